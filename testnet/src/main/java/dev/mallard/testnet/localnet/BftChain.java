@@ -17,6 +17,9 @@ import java.util.Optional;
  * power is its stake. Two thirds of the power make a block, and each block is final at once.
  */
 final class BftChain implements LocalChain {
+  static final GoProgram.Recipe PROGRAM =
+      new GoProgram.Recipe("chain", "the BFT chain", "1 to 8 minutes");
+
   /** Each is a chain node of 200 MiB, and takes a twentieth of a core when idle. */
   static final int VALIDATORS_MAX = 10;
 
@@ -67,7 +70,7 @@ final class BftChain implements LocalChain {
   /**
    * Starts its nodes and does not wait for them.
    *
-   * @param program {@link BftProgram}
+   * @param program {@link GoProgram}
    * @param stakes of the validators, in index order
    */
   static BftChain launch(

@@ -30,7 +30,8 @@ final class ChainStarter {
   List<LocalChain> run() throws StartFailedException, IOException {
     Optional<Path> program = Optional.empty();
     if (plan.chains().contains(ChainFamily.BFT)) {
-      program = Optional.of(BftProgram.ofCheckout().ready(progress, network::onStarted));
+      program =
+          Optional.of(GoProgram.ofCheckout(BftChain.PROGRAM).ready(progress, network::onStarted));
     }
     progress.onStep(
         "starting chains "

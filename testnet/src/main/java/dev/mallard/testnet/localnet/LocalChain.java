@@ -6,7 +6,7 @@ import java.net.URI;
 import java.util.List;
 
 /** A real chain of a local network, as the one who starts it sees it. */
-interface LocalChain {
+public interface LocalChain {
   /** The chain id. */
   RsmId id();
 

@@ -40,7 +40,7 @@ final class BftChainTest {
   }
 
   private static Path program() throws IOException, StartFailedException {
-    return BftProgram.ofCheckout().ready(BftChainTest::tell, process -> {});
+    return GoProgram.ofCheckout(BftChain.PROGRAM).ready(BftChainTest::tell, process -> {});
   }
 
   /** Those that are written in Go, beside what they test. */
@@ -48,7 +48,7 @@ final class BftChainTest {
   void itsOwnTestsHold() throws IOException, StartFailedException {
     requireGo();
     program(); // shows its progress, where this takes minutes
-    String sources = Checkout.find(BftProgram.SOURCES).orElseThrow().toString();
+    String sources = Checkout.find(BftChain.PROGRAM.sources()).orElseThrow().toString();
     Errand tests = Errand.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
     assertTrue(tests.isDone(), tests::output);
   }

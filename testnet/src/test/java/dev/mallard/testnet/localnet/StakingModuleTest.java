@@ -58,7 +58,7 @@ final class StakingModuleTest {
     try {
       BftChain chain =
           BftChain.launch(
-              BftProgram.ofCheckout().ready(BftChainTest::tell, process -> {}),
+              GoProgram.ofCheckout(BftChain.PROGRAM).ready(BftChainTest::tell, process -> {}),
               new RsmId(ID),
               List.of(BigInteger.valueOf(5), BigInteger.TWO),
               folder,

@@ -19,20 +19,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With a program of one line in place of the chain. */
-final class BftProgramTest {
+final class GoProgramTest {
   private static final String HELLO = "package main\n\nfunc main() { println(\"hello\") }\n";
 
   @TempDir private Path temp = Path.of("");
   private final List<String> progress = new ArrayList<>();
 
-  private BftProgram program(String source) throws IOException {
+  private GoProgram program(String source) throws IOException {
     Path sources = Files.createDirectories(temp.resolve("sources"));
     Files.writeString(sources.resolve("go.mod"), "module hello\n\ngo 1.25\n");
     Files.writeString(sources.resolve("main.go"), source);
-    return new BftProgram(sources, temp.resolve("cache"), Errand::run);
+    return new GoProgram(BftChain.PROGRAM, sources, temp.resolve("cache"), Errand::run);
   }
 
-  private Path ready(BftProgram program) throws IOException, StartFailedException {
+  private Path ready(GoProgram program) throws IOException, StartFailedException {
     return program.ready(progress::add, process -> {});
   }
 
@@ -54,7 +54,7 @@ final class BftProgramTest {
   @Test
   void whatDoesNotCompileIsShown() throws IOException {
     assumeTrue(GoTools.missing(Errand::run).isEmpty(), "no Go");
-    BftProgram broken = program(HELLO.replace("println", "printnl"));
+    GoProgram broken = program(HELLO.replace("println", "printnl"));
     StartFailedException failed = assertThrows(StartFailedException.class, () -> ready(broken));
     assertTrue(String.valueOf(failed.getMessage()).contains("undefined: printnl"));
     assertFalse(broken.isBuilt());
@@ -63,9 +63,12 @@ final class BftProgramTest {
   @Test
   void allThatIsMissingIsNamedInOneMessageBeforeAnythingStarts() throws IOException {
     program(HELLO);
-    BftProgram nothingHere =
-        new BftProgram(
-            temp.resolve("sources"), temp.resolve("cache"), command -> new Errand(false, "absent"));
+    GoProgram nothingHere =
+        new GoProgram(
+            BftChain.PROGRAM,
+            temp.resolve("sources"),
+            temp.resolve("cache"),
+            command -> new Errand(false, "absent"));
     StartFailedException refused =
         assertThrows(StartFailedException.class, () -> ready(nothingHere));
     String message = String.valueOf(refused.getMessage());
@@ -98,7 +101,7 @@ final class BftProgramTest {
   @Test
   void theCacheIsTheUsers() {
     assertEquals(
-        Path.of("/caches/mallard"), BftProgram.cacheFolder(Map.of("XDG_CACHE_HOME", "/caches")));
-    assertTrue(BftProgram.cacheFolder(Map.of()).endsWith(".cache/mallard"));
+        Path.of("/caches/mallard"), GoProgram.cacheFolder(Map.of("XDG_CACHE_HOME", "/caches")));
+    assertTrue(GoProgram.cacheFolder(Map.of()).endsWith(".cache/mallard"));
   }
 }

@@ -19,16 +19,32 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The program that {@link BftChain}'s nodes are. It is built from the repository's Go sources on
- * first use, and then kept in the user's cache folder under the hash of these sources.
+ * A program that chain nodes are. It is built from the repository's Go sources on first use, and
+ * then kept in the user's cache folder under the hash of these sources.
  */
-final class BftProgram {
-  static final String SOURCES = "testnet/src/main/chain";
-  private static final String NAME = "mallard-chain";
+public final class GoProgram {
   private static final Duration HEARTBEAT = Duration.ofSeconds(15);
   private static final int HASH_BYTES_SHOWN = 8;
   private static final int KEPT_MAX = 3;
 
+  /**
+   * What is built.
+   *
+   * @param folder of its Go module, in {@code testnet/src/main}
+   * @param title for people: "the BFT chain"
+   * @param takes how long its first build takes: "1 to 8 minutes"
+   */
+  public record Recipe(String folder, String title, String takes) {
+    String sources() {
+      return "testnet/src/main/" + folder;
+    }
+
+    private String name() {
+      return "mallard-" + folder;
+    }
+  }
+
+  private final Recipe recipe;
   private final Path sources;
   private final Path cache;
   private final Function<List<String>, Errand> shell;
@@ -38,24 +54,32 @@ final class BftProgram {
    *
    * @param shell runs short commands
    */
-  BftProgram(Path sources, Path cache, Function<List<String>, Errand> shell) {
+  GoProgram(Recipe recipe, Path sources, Path cache, Function<List<String>, Errand> shell) {
+    this.recipe = recipe;
     this.sources = sources;
     this.cache = cache;
     this.shell = shell;
   }
 
   /** That of this repository, for this user. */
-  static BftProgram ofCheckout() throws StartFailedException {
+  public static GoProgram ofCheckout(Recipe recipe) throws StartFailedException {
     Path sources =
-        Checkout.find(SOURCES)
+        Checkout.find(recipe.sources())
             .orElseThrow(() ->
                 new StartFailedException(
-                    "the BFT chain's sources, "
-                        + SOURCES
+                    "the sources of "
+                        + recipe.title()
+                        + ", "
+                        + recipe.sources()
                         + ", are not below "
                         + Checkout.home()
                         + "; run ./mallard from the repository"));
-    return new BftProgram(sources, cacheFolder(System.getenv()), Errand::run);
+    return new GoProgram(recipe, sources, cacheFolder(System.getenv()), Errand::run);
+  }
+
+  /** Whether this machine has what a build needs. */
+  public static boolean canBuild() {
+    return GoTools.missing(Errand::run).isEmpty();
   }
 
   static Path cacheFolder(Map<String, String> environment) {
@@ -70,7 +94,7 @@ final class BftProgram {
   }
 
   /** The program's file; builds it if it is not there, which takes minutes. */
-  Path ready(Progress progress, LocalChain.OnStarted onStarted)
+  public Path ready(Progress progress, LocalChain.OnStarted onStarted)
       throws IOException, StartFailedException {
     Path program = program();
     if (isBuilt()) {
@@ -79,14 +103,17 @@ final class BftProgram {
     List<String> missing = GoTools.missing(shell);
     if (!missing.isEmpty()) {
       throw new StartFailedException(
-          "a BFT chain is built from Go sources on first use, which needs what is not here:\n  - "
+          recipe.title()
+              + " is built from Go sources on first use, which needs what is not here:\n  - "
               + String.join("\n  - ", missing)
               + "\nWithout it there is --chains evm.");
     }
     Files.createDirectories(program.resolveSibling(""));
     try (FileChannel door =
         FileChannel.open(
-            cache.resolve("build.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            cache.resolve(recipe.folder() + ".lock"),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE)) {
       FileLock lock = lock(door, progress);
       try {
         if (!isBuilt()) {
@@ -99,23 +126,27 @@ final class BftProgram {
     return program;
   }
 
-  private static FileLock lock(FileChannel door, Progress progress) throws IOException {
+  private FileLock lock(FileChannel door, Progress progress) throws IOException {
     FileLock free = door.tryLock();
     if (free != null) {
       return free;
     }
-    progress.onStep("another program is building the BFT chain, waiting for it");
+    progress.onStep("another program is building " + recipe.title() + ", waiting for it");
     return door.lock();
   }
 
   private void build(Path program, Progress progress, LocalChain.OnStarted onStarted)
       throws IOException, StartFailedException {
-    Path draft = program.resolveSibling(NAME + ".new");
+    Path draft = program.resolveSibling(recipe.name() + ".new");
     Path log = program.resolveSibling("build.log");
     Files.deleteIfExists(draft);
     Files.deleteIfExists(log);
     progress.onStep(
-        "building the BFT chain from its Go sources: 1 to 8 minutes, only this once (log: "
+        "building "
+            + recipe.title()
+            + " from its Go sources: "
+            + recipe.takes()
+            + ", only this once (log: "
             + log
             + ")");
     List<String> command =
@@ -132,7 +163,8 @@ final class BftProgram {
             draft.toString(),
             ".");
     long begin = System.nanoTime();
-    try (ChildProcess go = ChildProcess.start("the BFT chain's build", command, sources, log)) {
+    try (ChildProcess go =
+        ChildProcess.start("the build of " + recipe.title(), command, sources, log)) {
       onStarted.onStarted(go);
       while (!Await.until(HEARTBEAT, () -> !go.isAlive())
           && !Thread.currentThread().isInterrupted()) {
@@ -142,7 +174,7 @@ final class BftProgram {
     }
     if (!Files.exists(draft)) {
       throw new StartFailedException(
-          "the BFT chain could not be built; " + log + " ends:\n" + ChildProcess.tail(log));
+          recipe.title() + " could not be built; " + log + " ends:\n" + ChildProcess.tail(log));
     }
     Files.move(draft, program, StandardCopyOption.ATOMIC_MOVE);
     removeOld();
@@ -153,7 +185,7 @@ final class BftProgram {
     List<Path> newestFirst;
     try (Stream<Path> all = Files.list(cache)) {
       newestFirst =
-          all.map(folder -> folder.resolve(NAME))
+          all.map(folder -> folder.resolve(recipe.name()))
               .filter(Files::exists)
               .sorted(Comparator.comparingLong(program -> -program.toFile().lastModified()))
               .toList();
@@ -170,7 +202,7 @@ final class BftProgram {
   }
 
   private Path program() throws IOException {
-    return cache.resolve("chain-" + hash()).resolve(NAME);
+    return cache.resolve(recipe.folder() + "-" + hash()).resolve(recipe.name());
   }
 
   /** Of all that the program is made from. */
@@ -178,7 +210,7 @@ final class BftProgram {
     MessageDigest digest = sha256();
     List<Path> files;
     try (Stream<Path> all = Files.list(sources)) {
-      files = all.filter(BftProgram::isSource).sorted().toList();
+      files = all.filter(GoProgram::isSource).sorted().toList();
     }
     for (Path file : files) {
       byte[] content = Files.readAllBytes(file);
