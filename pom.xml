@@ -58,6 +58,7 @@
     <kotlin.version>2.3.10</kotlin.version>
     <jspecify.version>1.0.0</jspecify.version>
     <logback.version>1.5.18</logback.version>
+    <okhttp.version>4.12.0</okhttp.version>
     <picocli.version>4.7.7</picocli.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <secp256k1.version>0.23.0</secp256k1.version>
@@ -246,6 +247,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.okhttp3</groupId>
+        <artifactId>okhttp</artifactId>
+        <version>${okhttp.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

@@ -43,6 +43,15 @@
       <artifactId>tuweni-units</artifactId>
     </dependency>
     <dependency>
+      <!-- HTTP/2 without TLS, for etcd; the JDK has none. web3j brings it anyway. -->
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

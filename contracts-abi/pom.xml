@@ -315,6 +315,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>generate-wrapper-shared-keys</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${wrappers.areDone}</skip>
+              <commandlineArgs>-a ${solidity.target}/SharedKeys.abi -b ${solidity.target}/SharedKeys.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
             <id>generate-wrapper-reverting-receiver</id>
             <phase>process-sources</phase>
             <goals>

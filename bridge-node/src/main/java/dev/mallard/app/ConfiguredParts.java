@@ -30,7 +30,7 @@ public final class ConfiguredParts implements NodeParts {
 
   /** With a key that is thrown away: a check only reads. */
   @Override
-  public ChainConnector connect(NodeConfig config) {
+  public ChainConnector connect(NodeConfig config) throws IOException {
     return Connectors.open(config, BridgeKey.generate(scheme, new SecureRandom()));
   }
 

@@ -8,6 +8,9 @@ import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.cometbft.LightClient;
+import dev.mallard.chain.etcd.EtcdLedger;
+import dev.mallard.chain.etcd.share.Applier;
+import dev.mallard.chain.etcd.share.Clerk;
 import dev.mallard.chain.evm.EvmConnector;
 import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.FeeOptions;
@@ -15,6 +18,7 @@ import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.evm.TransactionSigner;
 import dev.mallard.chain.ledger.LedgerConnector;
+import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.setup.Ledgers;
 import dev.mallard.stake.BridgeAddress;
@@ -23,6 +27,7 @@ import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /** What a configuration says of chains, as the connector of their family provides it. */
@@ -32,7 +37,7 @@ final class Connectors {
   private Connectors() {}
 
   /** The local chain; never fails because it is away. */
-  static ChainConnector open(NodeConfig config, BridgeSigner key) {
+  static ChainConnector open(NodeConfig config, BridgeSigner key) throws IOException {
     return switch (config.chain().place()) {
       case NodeConfig.Contracts contracts -> evm(config, contracts, key);
       case NodeConfig.Ledger ledger -> ledger(config, ledger, key.address());
@@ -40,14 +45,25 @@ final class Connectors {
   }
 
   private static LedgerConnector ledger(
-      NodeConfig config, NodeConfig.Ledger place, BridgeAddress key) {
+      NodeConfig config, NodeConfig.Ledger place, BridgeAddress key) throws IOException {
+    LedgerDesk desk =
+        new LedgerDesk(config.chain().id(), Ledgers.open(place.url()), InstantSource.system());
     return new LedgerConnector(
-        config.chain().id(),
-        Ledgers.open(place.url()),
+        desk,
+        desk.ledger() instanceof EtcdLedger etcd
+            ? Optional.of(new Applier(etcd, desk))
+            : Optional.empty(),
         key,
         Duration.ofMillis(config.chain().pollMillis()),
-        Duration.ofSeconds(config.chain().headAgeSecondsMax()).dividedBy(3),
-        InstantSource.system());
+        Duration.ofSeconds(config.chain().headAgeSecondsMax()).dividedBy(3));
+  }
+
+  /** What a node beside etcd runs besides; not started yet. */
+  static Optional<Clerk> clerk(NodeConfig config, ChainConnector chain, BridgeAddress key) {
+    return chain instanceof LedgerConnector ledger
+            && ledger.desk().ledger() instanceof EtcdLedger etcd
+        ? Optional.of(new Clerk(etcd, ledger.desk(), key, config.net().endpoint().orElseThrow()))
+        : Optional.empty();
   }
 
   private static EvmConnector evm(NodeConfig config, NodeConfig.Contracts chain, BridgeSigner key) {
@@ -79,11 +95,11 @@ final class Connectors {
   }
 
   /** The validators of the chain that the node runs beside. */
-  static ValidatorList localValidators(NodeConfig config) {
+  static ValidatorList localValidators(NodeConfig config) throws IOException {
     return switch (config.chain().place()) {
       case NodeConfig.Contracts chain ->
           new RegistryReader(config.chain().id(), chain.registry(), chain.rpcUrls());
-      case NodeConfig.Ledger place -> ledger(config, place, BridgeAddress.ZERO).validators();
+      case NodeConfig.Ledger place -> ledger(config, place, BridgeAddress.ZERO).desk().validators();
     };
   }
 

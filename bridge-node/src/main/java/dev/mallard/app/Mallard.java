@@ -10,7 +10,9 @@ import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.InitCommand;
 import dev.mallard.app.cli.LedgerCommand;
 import dev.mallard.app.cli.MessageCommand;
+import dev.mallard.app.cli.MirrorCommand;
 import dev.mallard.app.cli.NodeCommand;
+import dev.mallard.app.cli.ReconcileCommand;
 import dev.mallard.app.cli.StatusCommand;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransferCommand;
@@ -45,6 +47,7 @@ import picocli.CommandLine.Spec;
       "  4. check --live          each validator sees what is not right yet",
       "  5. run                   and starts its node",
       "",
+      "For etcd clusters begin with mallard mirror or mallard reconcile.",
       "Each command ends with the next step; mallard COMMAND --help tells more."
     })
 public final class Mallard implements Runnable {
@@ -83,6 +86,8 @@ public final class Mallard implements Runnable {
         .addSubcommand(new DeployCommand(terminal))
         .addSubcommand(new ConnectCommand(terminal))
         .addSubcommand(new LedgerCommand())
+        .addSubcommand(new MirrorCommand())
+        .addSubcommand(new ReconcileCommand())
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(Mallard::onWrongArgument)
         .setExecutionExceptionHandler(Mallard::onFailure);

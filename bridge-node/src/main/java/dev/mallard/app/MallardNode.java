@@ -5,6 +5,7 @@ import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.etcd.share.Clerk;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.metrics.NodeMetrics;
 import dev.mallard.metrics.StoreSamples;
@@ -23,6 +24,7 @@ import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -52,6 +54,7 @@ public final class MallardNode implements AutoCloseable {
   private final SignatureScheme scheme = SignatureSchemes.fastest();
   private final BridgeSigner key;
   private final ChainConnector chain;
+  private final Optional<Clerk> clerk;
   private final BridgeStore store;
   private final ChainBoard board;
   private final Vertx vertx;
@@ -85,6 +88,8 @@ public final class MallardNode implements AutoCloseable {
             journalDisk,
             config.tokenBridges());
     this.chain = Connectors.open(config, key);
+    this.clerk = Connectors.clerk(config, chain, key.address());
+    ClerkView sharing = new ClerkView(clerk);
     this.upkeep = new Upkeep(config, chain, key.address(), store);
     this.board =
         new ChainBoard(config.chain().headAgeSecondsMax(), config.delivery().waitSecondsMax());
@@ -102,7 +107,7 @@ public final class MallardNode implements AutoCloseable {
             key.address(),
             chain,
             board,
-            new NodeHealth(board),
+            new NodeHealth(board, sharing),
             store,
             NodeVersion.text(),
             System.currentTimeMillis());
@@ -110,6 +115,7 @@ public final class MallardNode implements AutoCloseable {
         new NodeMetrics(
             view,
             List.of(
+                sharing,
                 new StoreSamples(() -> store.metrics().snapshot()),
                 text ->
                     text.gauge(
@@ -145,6 +151,7 @@ public final class MallardNode implements AutoCloseable {
       node.close();
       throw e;
     }
+    node.clerk.ifPresent(Clerk::start);
     node.upkeepThread.start();
     long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.tryKey());
     return node;
@@ -260,6 +267,7 @@ public final class MallardNode implements AutoCloseable {
     }
     closeQuietly(api::close);
     closeRunning();
+    clerk.ifPresent(Clerk::close);
     chain.close();
     store.close();
     closeQuietly(() -> Blocking.await(vertx.close()));

@@ -15,8 +15,10 @@ import java.util.Optional;
 /** The rows of health of a node that runs. */
 final class NodeHealth {
   private final ChainBoard board;
+  private final ClerkView sharing;
 
-  NodeHealth(ChainBoard board) {
+  NodeHealth(ChainBoard board, ClerkView sharing) {
+    this.sharing = sharing;
     this.board = board;
   }
 
@@ -41,6 +43,7 @@ final class NodeHealth {
       rows.add(link.health().source(link.replica().source().status(), now));
       rows.add(link.health().destination(link.replica().destination().status(), now));
     }
+    rows.addAll(sharing.health());
     return rows;
   }
 

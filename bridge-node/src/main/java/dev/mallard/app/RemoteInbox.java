@@ -1,6 +1,7 @@
 package dev.mallard.app;
 
 import dev.mallard.api.NodeStatus;
+import dev.mallard.certify.Protection;
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.net.PeerStatus;
 import dev.mallard.stake.BridgeAddress;
@@ -52,6 +53,20 @@ final class RemoteInbox {
 
   private static NodeStatus.Health problem(
       SigningDomain configured, BridgeAddress other, RsmId believed) {
+    for (Protection theirs : Protection.values()) {
+      if (theirs.named(SigningDomain.ofLedger(configured.chain())).inbox().equals(other)) {
+        return new NodeStatus.Health(
+            "net.protection",
+            false,
+            "validators of chain "
+                + believed
+                + " have \""
+                + theirs.word()
+                + "\", and no Inbox for chain "
+                + configured.chain(),
+            "write the same net.protection at all nodes, and inbox = \"none\" below that [[remote]]; then restart");
+      }
+    }
     return new NodeStatus.Health(
         "remote.inbox of " + configured.chain(),
         false,

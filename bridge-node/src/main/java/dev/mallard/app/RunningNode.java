@@ -2,7 +2,7 @@ package dev.mallard.app;
 
 import dev.mallard.c3b.C3bParameters;
 import dev.mallard.certify.BridgeSigner;
-import dev.mallard.certify.Protection;
+import dev.mallard.certify.Claimant;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.ChainConnector;
@@ -122,7 +122,7 @@ final class RunningNode implements AutoCloseable {
                 config.net().port(),
                 config.dataFolder().resolve("contacts"),
                 NetLimits.defaults(),
-                Protection.SIGNED),
+                config.net().protection()),
             router,
             onPeerSocket);
     router.bind(network);
@@ -188,6 +188,7 @@ final class RunningNode implements AutoCloseable {
     network.expect(first); // who left may still have to hear from this node
     network.expect(present.start().table());
     ThreadWorkers delivery = new ThreadWorkers("deliver-" + remote.id(), 1, DELIVERY_WORK_MAX);
+    boolean isSigned = config.net().protection().isSigned();
     ReplicaPorts ports =
         new ReplicaPorts(
             name -> new ThreadLoop(name, pace),
@@ -198,8 +199,8 @@ final class RunningNode implements AutoCloseable {
             store,
             store.messages(),
             chain.submitter(values.incoming()),
-            key,
-            scheme,
+            isSigned ? key : new Claimant(key.address()),
+            isSigned ? scheme : Claimant.BELIEVED,
             followerThread::wake);
     BridgeReplica replica;
     LinkEvents events;
@@ -215,7 +216,7 @@ final class RunningNode implements AutoCloseable {
     links.add(
         new ChainLink(
             values.topology(),
-            new SigningDomain(remote.id(), remote.inbox()),
+            config.net().protection().named(new SigningDomain(remote.id(), remote.inbox())),
             replica,
             delivery,
             new LinkHealth(board, config.delivery().waitSecondsMax())));

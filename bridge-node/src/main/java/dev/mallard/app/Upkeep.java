@@ -37,7 +37,8 @@ final class Upkeep {
   private final ValidatorDuties duties;
   private final LieReports reports;
 
-  Upkeep(NodeConfig config, ChainConnector chain, BridgeAddress key, BridgeStore store) {
+  Upkeep(NodeConfig config, ChainConnector chain, BridgeAddress key, BridgeStore store)
+      throws IOException {
     this.config = config;
     this.chain = chain;
     this.key = key;

@@ -2,6 +2,7 @@ package dev.mallard.certify;
 
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StakeTable;
+import java.util.Locale;
 
 /**
  * How a stream is guarded against those who lie and those who listen. Both sides must have the same
@@ -9,7 +10,7 @@ import dev.mallard.stake.StakeTable;
  */
 public enum Protection {
   /** Everything is signed, and connections are encrypted: for chains, and for all who may lie. */
-  SIGNED(1),
+  SIGNED(0),
   /** Connections are encrypted, and show who is there; nothing else is signed. */
   ENCRYPTED(2),
   /** The same without encryption, for a network that nobody else can reach. */
@@ -33,13 +34,18 @@ public enum Protection {
   }
 
   /**
-   * Where there is no contract, this stands for the Inbox in what nodes tell each other first
-   * ({@link SigningDomain}): who is guarded otherwise names another one, and is turned away.
+   * A domain as nodes tell it each other first: who is guarded otherwise names another one, and is
+   * turned away.
    */
-  public BridgeAddress inbox() {
-    byte[] address = new byte[BridgeAddress.ADDRESS_BYTES];
-    address[address.length - 1] = (byte) number;
-    return BridgeAddress.of(address);
+  public SigningDomain named(SigningDomain domain) {
+    byte[] address = domain.inbox().toBytes();
+    address[0] ^= (byte) number;
+    return new SigningDomain(domain.chain(), BridgeAddress.of(address));
+  }
+
+  /** As a configuration writes it. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT);
   }
 
   /**

@@ -2,7 +2,6 @@ package dev.mallard.certify;
 
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
 
@@ -13,9 +12,7 @@ public record SigningDomain(RsmId chain, BridgeAddress inbox) {
 
   /** A chain without contracts has no Inbox to name: its id stands in the address' place. */
   public static SigningDomain ofLedger(RsmId chain) {
-    byte[] address = new byte[BridgeAddress.ADDRESS_BYTES];
-    ByteBuffer.wrap(address).putLong(address.length - Long.BYTES, chain.value());
-    return new SigningDomain(chain, BridgeAddress.of(address));
+    return new SigningDomain(chain, chain.asAddress());
   }
 
   /** By ascending chain id: the order in which nodes name them. */

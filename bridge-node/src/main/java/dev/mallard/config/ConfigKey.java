@@ -42,6 +42,7 @@ enum ConfigKey {
   NET_ENDPOINT("net.endpoint"),
   NET_LISTEN_HOST("net.listen-host"),
   NET_PORT("net.port"),
+  NET_PROTECTION("net.protection"),
 
   API_HOST("api.host"),
   API_PORT("api.port"),

@@ -1,6 +1,7 @@
 package dev.mallard.config;
 
 import dev.mallard.c3b.C3bParameters;
+import dev.mallard.certify.Protection;
 import dev.mallard.chain.Mistake;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Builds a {@link NodeConfig} section by section, then checks how the sections relate. */
@@ -107,9 +109,39 @@ final class ConfigReader {
   private Optional<NodeConfig.Net> net() {
     String host = fields.host(ConfigKey.NET_LISTEN_HOST, NET_HOST);
     Optional<Endpoint> endpoint = fields.endpoint(ConfigKey.NET_ENDPOINT);
+    if (fields.has(ConfigKey.CHAIN_LEDGER) && !fields.has(ConfigKey.NET_ENDPOINT)) {
+      fields.note(
+          ConfigKey.NET_ENDPOINT,
+          "write where others reach this node, \"host:port\": beside a ledger it tells them itself");
+    }
+    Protection protection = protection();
     return fields
         .number(ConfigKey.NET_PORT, 1, PORT_MAX)
-        .map(port -> new NodeConfig.Net(endpoint, host, port.intValue()));
+        .map(port -> new NodeConfig.Net(endpoint, host, port.intValue(), protection));
+  }
+
+  private Protection protection() {
+    if (!fields.has(ConfigKey.NET_PROTECTION)) {
+      return Protection.SIGNED;
+    }
+    Protection protection =
+        fields
+            .text(
+                ConfigKey.NET_PROTECTION,
+                "write \"signed\", \"encrypted\" or \"plain\"",
+                text ->
+                    Stream.of(Protection.values())
+                        .filter(each -> each.word().equals(text))
+                        .findAny())
+            .orElse(Protection.SIGNED);
+    if (!protection.isSigned()
+        && !(fields.has(ConfigKey.CHAIN_LEDGER)
+            && remotes.stream().allMatch(RemotesReader::hasNoContracts))) {
+      fields.note(
+          ConfigKey.NET_PROTECTION,
+          "write \"signed\": only ledgers do without signatures, and only among each other");
+    }
+    return protection;
   }
 
   private Optional<NodeConfig.Api> api() {

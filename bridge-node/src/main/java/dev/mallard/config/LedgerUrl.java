@@ -20,8 +20,9 @@ public final class LedgerUrl {
       return switch (scheme) {
         case "file" -> Optional.of(url).filter(file -> file.getPath() != null);
         case "http", "https" ->
-            Optional.of(url.getRawPath().endsWith("/") ? url : URI.create(url + "/"))
-                .filter(member -> member.getHost() != null && member.getRawQuery() == null);
+            Optional.of(url)
+                .filter(member -> member.getHost() != null && member.getRawPath().length() > 1)
+                .map(member -> URI.create(member.toString().replaceFirst("/?(\\?|$)", "/$1")));
         default -> Optional.empty();
       };
     } catch (IllegalArgumentException noUrl) {

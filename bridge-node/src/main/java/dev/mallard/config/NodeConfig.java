@@ -2,6 +2,7 @@ package dev.mallard.config;
 
 import dev.mallard.c3b.C3bParameters;
 import dev.mallard.certify.Introduction;
+import dev.mallard.certify.Protection;
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.cometbft.LightClientOptions;
 import dev.mallard.stake.BridgeAddress;
@@ -42,7 +43,7 @@ public record NodeConfig(
     List<SigningDomain> domains = new ArrayList<>();
     domains.add(new SigningDomain(chain.id(), chain.inbox()));
     remotes.forEach(remote -> domains.add(new SigningDomain(remote.id(), remote.inbox())));
-    return SigningDomain.ordered(domains);
+    return SigningDomain.ordered(domains.stream().map(net.protection()::named).toList());
   }
 
   /** The TokenBridges that it knows of, by their chains. */
@@ -159,8 +160,10 @@ public record NodeConfig(
    * Where peers reach this node.
    *
    * @param endpoint what peers are told, and the registry; empty for what the registry says
+   * @param protection the same at all its peers
    */
-  public record Net(Optional<Endpoint> endpoint, String listenHost, int port) {}
+  public record Net(
+      Optional<Endpoint> endpoint, String listenHost, int port, Protection protection) {}
 
   /**
    * The REST interface.

@@ -56,7 +56,7 @@ final class RemotesReader {
           "write another chain's id: this is chain.id, or that of another [[remote]]");
     }
     Optional<BridgeAddress> inbox =
-        table.value(ConfigKey.REMOTE_INBOX).equals(Optional.of(NO_CONTRACTS))
+        hasNoContracts(table)
             ? id.map(chain -> SigningDomain.ofLedger(chain).inbox())
             : table.address(ConfigKey.REMOTE_INBOX);
     Optional<BridgeAddress> bridge = table.addressIfAny(ConfigKey.REMOTE_BRIDGE);
@@ -71,6 +71,10 @@ final class RemotesReader {
     return id.isPresent() && inbox.isPresent()
         ? Optional.of(new NodeConfig.Remote(id.get(), inbox.get(), bridge, contacts, registry))
         : Optional.empty();
+  }
+
+  static boolean hasNoContracts(ConfigFields table) {
+    return table.value(ConfigKey.REMOTE_INBOX).equals(Optional.of(NO_CONTRACTS));
   }
 
   private static Optional<NodeConfig.RemoteRegistry> registry(ConfigFields table) {

@@ -19,14 +19,16 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public final class DeliveryAssembly {
   private final DeliveryLimits limits;
+  private final long bytesMax;
   private final List<OutboxEntry> entries = new ArrayList<>();
   private long entriesBytes;
   private Optional<CertifiedBundle> first = Optional.empty();
   private Optional<CertifiedBundle> last = Optional.empty();
 
-  /** An empty one. */
-  public DeliveryAssembly(DeliveryLimits limits) {
+  /** An empty one, for a chain that takes so many bytes of entries at once. */
+  public DeliveryAssembly(DeliveryLimits limits, long bytesMax) {
     this.limits = limits;
+    this.bytesMax = bytesMax;
   }
 
   /**
@@ -42,9 +44,7 @@ public final class DeliveryAssembly {
                 bundle.body().encoded(), bundle.header().firstIndex(), bundle.header().entryCount())
             .orElseThrow(() -> new IllegalStateException("a held bundle cannot be read"));
     long bytes = entriesBytes + more.stream().mapToLong(DeliveryCost::bytes).sum();
-    boolean fits =
-        entries.size() + more.size() <= limits.entriesMax()
-            && bytes <= DeliveryCost.ENTRIES_BYTES_MAX;
+    boolean fits = entries.size() + more.size() <= limits.entriesMax() && bytes <= bytesMax;
     if (last.isPresent() && !fits) {
       return false;
     }

@@ -99,6 +99,11 @@ final class BundleIntake {
    */
   Built build(OutboxRead.Progress progress) {
     handedOver.decrementAndGet();
+    if (progress.passedBundles() > 0) { // acks bring the quack frontier there
+      lastSequence = progress.passedBundles();
+      acc = progress.next().acc();
+      count = progress.next().count();
+    }
     List<BuiltBundle> bundles = builder.build(lastSequence, acc, withOpen(progress.blocks()));
     OutboxCursor next = progress.next();
     Hash32 end = bundles.isEmpty() ? acc : bundles.getLast().header().accAfter();

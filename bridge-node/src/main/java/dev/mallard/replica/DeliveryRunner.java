@@ -202,7 +202,7 @@ final class DeliveryRunner {
   }
 
   private DeliveryAssembly assemble(long from, long to) throws StoreException {
-    DeliveryAssembly assembly = new DeliveryAssembly(limits);
+    DeliveryAssembly assembly = new DeliveryAssembly(limits, submitter.entriesBytesMax());
     for (long sequence = from; sequence <= to; sequence++) {
       Optional<CertifiedBundle> bundle = journal.readInbound(stream, sequence);
       if (bundle.isEmpty() || !assembly.add(bundle.get())) {

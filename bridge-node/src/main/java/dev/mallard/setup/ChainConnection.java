@@ -1,7 +1,9 @@
 package dev.mallard.setup;
 
+import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
@@ -30,19 +32,17 @@ public final class ChainConnection {
   private static final MathContext SHOWN = new MathContext(2);
 
   private final ChainEnd here;
-  private final ChainEnd there;
+
   private final ChainContracts contracts;
   private final BigInteger remote;
 
   /**
    * @param here the chain that is to take up the other one
-   * @param there the other one
    */
-  public ChainConnection(ChainEnd here, ChainEnd there) {
+  public ChainConnection(ChainEnd here, RsmId other) {
     this.here = here;
-    this.there = there;
     this.contracts = here.contracts();
-    this.remote = BigInteger.valueOf(there.file().id().value());
+    this.remote = BigInteger.valueOf(other.value());
   }
 
   /** Whether this chain has taken up the other one. */
@@ -63,20 +63,13 @@ public final class ChainConnection {
    *
    * @param weiPerGas coins of this chain that a message pays for a unit of gas, there and here
    */
-  public Work work(BigInteger weiPerGas) throws IOException {
-    StakeTable validators = there.finalRegistry().table();
-    List<Step> steps = new ArrayList<>();
-    steps.add(
-        new Step(
-            "take up " + validators(validators.size()) + " of chain " + remote,
-            200_000 + 9_000L * validators.size(),
-            this::isKnown,
-            transaction(
-                contracts.inbox(),
-                contracts
-                    .inbox()
-                    .addSource(remote, CouncilDesk.validatorsOf(there.file(), there.chain())))));
-    steps.add(price(signersMax(here.finalRegistry().table()) + signersMax(validators), weiPerGas));
+  public Work work(ChainEnd there, BigInteger weiPerGas) throws IOException {
+    List<Step> steps =
+        new ArrayList<>(
+            messages(
+                there.finalRegistry().table(),
+                CouncilDesk.validatorsOf(there.file(), there.chain()),
+                weiPerGas));
     steps.add(
         new Step(
             "bind the bridge of chain " + remote,
@@ -91,9 +84,29 @@ public final class ChainConnection {
     }
     steps.add(arriving(BridgeAddress.ZERO, "Coin of chain " + remote, "C" + remote, COIN_DECIMALS));
     for (BridgeAddress token : there.file().tokens()) {
-      steps.add(arriving(token));
+      steps.add(arriving(there, token));
     }
     return new Work(here.chain(), here.admin(), BigInteger.ZERO, steps);
+  }
+
+  /** The same for a chain without contracts, which has no tokens. */
+  public Work work(NamedTable there, BigInteger weiPerGas) throws IOException {
+    return new Work(
+        here.chain(),
+        here.admin(),
+        BigInteger.ZERO,
+        messages(there.table(), there.toUpdate().toArray(), weiPerGas));
+  }
+
+  private List<Step> messages(StakeTable validators, byte[] update, BigInteger weiPerGas)
+      throws IOException {
+    return List.of(
+        new Step(
+            "take up " + validators(validators.size()) + " of chain " + remote,
+            200_000 + 9_000L * validators.size(),
+            this::isKnown,
+            transaction(contracts.inbox(), contracts.inbox().addSource(remote, update))),
+        price(signersMax(here.finalRegistry().table()) + signersMax(validators), weiPerGas));
   }
 
   static String validators(int count) {
@@ -157,7 +170,7 @@ public final class ChainConnection {
         transaction(contracts.bridge(), contracts.bridge().registerHome(token.toHex())));
   }
 
-  private Step arriving(BridgeAddress token) throws IOException {
+  private Step arriving(ChainEnd there, BridgeAddress token) throws IOException {
     BridgedToken home = // any ERC-20 token answers these
         BridgedToken.load(
             token.toHex(), there.chain().web3j(), there.chain().reader(), ChainContracts.UNUSED);

@@ -3,6 +3,7 @@ package dev.mallard.setup;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.ledger.Ledger;
 import dev.mallard.chain.log.LogLedger;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -17,11 +18,10 @@ public final class Ledgers {
    * @param place {@code file:/srv/blocks.log}, or an etcd member and a prefix for its keys: {@code
    *     http://host:2379/mallard/}
    */
-  public static Ledger open(URI place) {
+  public static Ledger open(URI place) throws IOException {
     if (Objects.equals(place.getScheme(), "file")) {
       return new LogLedger(Path.of(place.getPath()));
     }
-    String path = place.getRawPath();
-    return new EtcdLedger(place.resolve("/"), path.isEmpty() ? "" : path.substring(1));
+    return new EtcdLedger(place);
   }
 }

@@ -2,9 +2,12 @@ package dev.mallard.setup;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
+import dev.mallard.certify.Protection;
 import dev.mallard.certify.SignatureScheme;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,8 +113,76 @@ public final class NodeFolder {
             apiPort,
             data.toString().replace("\\", "\\\\"),
             local.bridge().toHex())
-        + chainFilesOf(local, remotes)
+        + (remotes.isEmpty() ? "" : chainFilesOf(local, remotes))
         + remotes.stream().map(NodeFolder::remoteOf).collect(Collectors.joining());
+  }
+
+  /**
+   * The same beside a ledger.
+   *
+   * @param remotes as {@link #remoteOf} writes them
+   */
+  public static String configOf(
+      RsmId id,
+      URI ledger,
+      String remotes,
+      Protection protection,
+      Endpoint endpoint,
+      String listenHost,
+      int apiPort) {
+    return String.format(
+            Locale.ROOT,
+            """
+            # A bridge node beside chain %1$d, written by `mallard ledger init`.
+            # `mallard run --example-config` tells every other key, its meaning and its default.
+            data-folder = "data"
+
+            [identity]
+            keystore = "bridge-key.json"
+            password-file = "bridge-key.password"
+
+            [chain]
+            id = %1$d
+            ledger = "%2$s"
+            poll-millis = 100
+
+            [net]
+            endpoint = "%3$s"
+            listen-host = "%4$s"
+            port = %5$d
+            protection = "%6$s"
+
+            [api]
+            port = %7$d
+
+            # A ledger's bundles may be large.
+            [delivery]
+            retention-bundles = 64
+            """,
+            id.value(),
+            ledger,
+            endpoint,
+            listenHost,
+            endpoint.port(),
+            protection.word(),
+            apiPort)
+        + remotes;
+  }
+
+  /** What a configuration says of another chain that has no contracts. */
+  public static String remoteOf(RsmId id, List<Endpoint> contacts) {
+    return String.format(
+        Locale.ROOT,
+        """
+
+        # A chain without contracts that is connected to this one, and some of its bridge nodes.
+        [[remote]]
+        id = %d
+        inbox = "none"
+        contacts = [%s]
+        """,
+        id.value(),
+        contacts.stream().map(contact -> "\"" + contact + "\"").collect(Collectors.joining(", ")));
   }
 
   private static String chainFilesOf(ChainFile local, List<ChainFile> remotes) {

@@ -8,6 +8,7 @@ import dev.mallard.c3b.fixture.Tables;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +36,9 @@ final class ProtectionTest {
   @Test
   void whoIsGuardedOtherwiseSignsForSomethingElse() {
     Set<BridgeAddress> inboxes =
-        Stream.of(Protection.values()).map(Protection::inbox).collect(Collectors.toSet());
+        Stream.of(Protection.values())
+            .map(each -> each.named(SigningDomain.ofLedger(new RsmId(1))).inbox())
+            .collect(Collectors.toSet());
     assertEquals(Protection.values().length, inboxes.size());
   }
 

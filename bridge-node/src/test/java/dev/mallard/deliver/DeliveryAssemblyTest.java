@@ -32,7 +32,8 @@ class DeliveryAssemblyTest {
   }
 
   private static DeliveryAssembly assembly(int entriesMax) {
-    return new DeliveryAssembly(new DeliveryLimits(entriesMax, 64, 5));
+    return new DeliveryAssembly(
+        new DeliveryLimits(entriesMax, 64, 5), DeliveryCost.ENTRIES_BYTES_MAX);
   }
 
   @Test

@@ -32,4 +32,9 @@ public interface DeliverySubmitter {
    * that makes some only when they are asked for must go on now. Called often; returns at once.
    */
   default void onWaiting() {}
+
+  /** Of the entries of a delivery, by {@link DeliveryCost#bytes}; a single bundle may have more. */
+  default long entriesBytesMax() {
+    return DeliveryCost.ENTRIES_BYTES_MAX;
+  }
 }

@@ -45,9 +45,14 @@ public record OutboxEntry(
   /** Written by the bridge contracts themselves: receipts, validator set updates. */
   public static final int SYSTEM = 0x80;
 
-  /** The same at another place in a stream. */
-  public OutboxEntry at(long place) {
+  /** Whether it has any of these flags. */
+  public boolean has(int anyFlag) {
+    return (flags & anyFlag) != 0;
+  }
+
+  /** The same at another place in a stream, with more flags. */
+  public OutboxEntry at(long place, int moreFlags) {
     return new OutboxEntry(
-        place, sender, recipient, gasLimit, flags, deadlineSeconds, fee, payload);
+        place, sender, recipient, gasLimit, flags | moreFlags, deadlineSeconds, fee, payload);
   }
 }

@@ -10,10 +10,19 @@ public sealed interface OutboxRead {
    * @param blocks those with entries, in order
    * @param next the cursor behind them: its block may lie beyond the last of {@code blocks}, or
    *     just before it if more of that one is to come ({@link #isLastOpen})
+   * @param passedBundles 0, unless the chain has dropped entries before {@code next}, which the
+   *     destination has executed: then there are no blocks, and this is the number of the last
+   *     bundle that they made
    */
-  record Progress(List<BlockEntries> blocks, OutboxCursor next) implements OutboxRead {
+  record Progress(List<BlockEntries> blocks, OutboxCursor next, long passedBundles)
+      implements OutboxRead {
     public Progress {
       blocks = List.copyOf(blocks);
+    }
+
+    /** With nothing passed over. */
+    public Progress(List<BlockEntries> blocks, OutboxCursor next) {
+      this(blocks, next, 0);
     }
 
     /** Whether the last block may hold more entries; the next reading tells. */

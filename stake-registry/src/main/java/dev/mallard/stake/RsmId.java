@@ -1,5 +1,7 @@
 package dev.mallard.stake;
 
+import java.util.Locale;
+
 /**
  * A replicated state machine: a chain, or another cluster with its own consensus (DESIGN §1).
  *
@@ -53,5 +55,12 @@ public record RsmId(long value) implements Comparable<RsmId> {
   @Override
   public String toString() {
     return Long.toString(value);
+  }
+
+  /**
+   * A chain without contracts has no Inbox and no account to name: its id stands in their place.
+   */
+  public BridgeAddress asAddress() {
+    return BridgeAddress.fromHex(String.format(Locale.ROOT, "0x%040x", value));
   }
 }

@@ -8,7 +8,9 @@ import dev.mallard.setup.ChainEnd;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.CouncilDesk;
 import dev.mallard.setup.FirstEpoch;
+import dev.mallard.setup.LedgerFile;
 import dev.mallard.setup.MessagePrice;
+import dev.mallard.setup.NodeFolder;
 import dev.mallard.setup.Wallet;
 import dev.mallard.setup.Work;
 import dev.mallard.stake.BridgeAddress;
@@ -20,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +57,8 @@ public final class ConnectCommand implements Callable<Integer> {
   @Parameters(
       arity = "2",
       paramLabel = "CHAIN",
-      description = "The two chains, as `mallard deploy` described them.")
+      description =
+          "The two chains, as `mallard deploy` described them; or one of them as `mallard ledger describe` did.")
   private List<Path> files = List.of();
 
   @Option(
@@ -103,6 +107,12 @@ public final class ConnectCommand implements Callable<Integer> {
           spec.commandLine(), "--coin-value " + coinValue + " is not above 0");
     }
     Set<BridgeAddress> leftOut = leftOut();
+    for (List<Path> pair : List.of(files, files.reversed())) {
+      Optional<LedgerFile> ledger = LedgerFile.read(pair.getLast());
+      if (ledger.isPresent()) {
+        return connect(ChainFile.read(pair.getFirst()), ledger.get(), leftOut, out);
+      }
+    }
     ChainFile left = ChainFile.read(files.getFirst());
     ChainFile right = ChainFile.read(files.getLast());
     BridgeKey key = options.open(terminal);
@@ -126,6 +136,46 @@ public final class ConnectCommand implements Callable<Integer> {
                       spec.commandLine(), "--leave-out '" + text + "' is no bridge key")));
     }
     return keys;
+  }
+
+  /** The half of the chain with contracts; the ledger's owner does the other one. */
+  private int connect(
+      ChainFile file, LedgerFile ledger, Set<BridgeAddress> leftOut, PrintWriter out)
+      throws IOException, InterruptedException {
+    try (ChainClient chain = ChainClient.connect(file.rpc())) {
+      ChainEnd here = new ChainEnd(file, chain, Wallet.open(chain, options.open(terminal)));
+      if (!here.isAdmin()) {
+        throw new IOException(
+            "account "
+                + here.admin().address()
+                + " is not the administrator of chain "
+                + file.id()
+                + ": give the key that deployed the contracts, or see `mallard council`");
+      }
+      out.println(
+          "Chain "
+              + ledger.id()
+              + " pays no fees: this chain's validators pay the gas of all that it sends.");
+      WorkOptions.End end =
+          options.carryOut(activations(List.of(here), leftOut, out), terminal, out);
+      if (end == WorkOptions.End.DONE) {
+        awaitEpochs(List.of(here), out);
+        Work work =
+            new ChainConnection(here, ledger.id())
+                .work(ledger.validators(), weiPerGas == null ? chain.feePerGas() : weiPerGas);
+        end = options.carryOut(List.of(work), terminal, out);
+      }
+      if (end == WorkOptions.End.DONE && isHandedOver) {
+        end = options.carryOut(List.of(CouncilDesk.handOver(here)), terminal, out);
+      }
+      if (end == WorkOptions.End.DONE) {
+        out.println(
+            "Next: its owner runs `mallard ledger connect`. Each validator here needs this in node.toml:");
+        out.println(NodeFolder.remoteOf(ledger.id(), ledger.contacts()));
+      }
+      out.flush();
+      return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+    }
   }
 
   private int connect(ChainEnd left, ChainEnd right, Set<BridgeAddress> leftOut, PrintWriter out)
@@ -154,8 +204,8 @@ public final class ConnectCommand implements Callable<Integer> {
       for (ChainEnd here : mine) {
         connections.add(
             here.equals(left)
-                ? new ChainConnection(left, right).work(price.onFirst())
-                : new ChainConnection(right, left).work(price.onSecond()));
+                ? new ChainConnection(left, right.file().id()).work(right, price.onFirst())
+                : new ChainConnection(right, left.file().id()).work(left, price.onSecond()));
       }
       end = options.carryOut(connections, terminal, out);
     }
@@ -170,8 +220,8 @@ public final class ConnectCommand implements Callable<Integer> {
       boolean isMadeThere =
           mine.size() == 2
               || (mine.getFirst().equals(left)
-                  ? new ChainConnection(right, left).isMade()
-                  : new ChainConnection(left, right).isMade());
+                  ? new ChainConnection(right, left.file().id()).isMade()
+                  : new ChainConnection(left, right.file().id()).isMade());
       tellNext(mine.getFirst(), isMadeThere, out);
       if (!isHandedOver) {
         out.println(

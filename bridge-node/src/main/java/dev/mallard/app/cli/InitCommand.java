@@ -4,6 +4,7 @@ import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.LedgerFile;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class InitCommand implements Callable<Integer> {
-  private static final int API_PORT = 8001;
+  static final int API_PORT = 8001;
 
   private final Terminal terminal;
 
@@ -103,7 +104,15 @@ public final class InitCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     ChainFile local = ChainFile.read(chain);
-    List<ChainFile> others = others(local);
+    List<Path> withContracts = new ArrayList<>();
+    StringBuilder ledgers = new StringBuilder();
+    for (Path file : remotes) {
+      LedgerFile.read(file)
+          .ifPresentOrElse(
+              ledger -> ledgers.append(NodeFolder.remoteOf(ledger.id(), ledger.contacts())),
+              () -> withContracts.add(file));
+    }
+    List<ChainFile> others = others(local, withContracts);
     Endpoint reached = endpoint();
     NodeFolder node = new NodeFolder(folder, new SecureRandom());
     BridgeKey key = node.makeKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
@@ -114,12 +123,13 @@ public final class InitCommand implements Callable<Integer> {
     boolean isNew =
         node.writeConfig(
             NodeFolder.configOf(
-                rpc == null ? local : local.at(rpc),
-                others,
-                data == null ? Path.of("data") : data.toAbsolutePath(),
-                reached,
-                listenHost,
-                apiPort));
+                    rpc == null ? local : local.at(rpc),
+                    others,
+                    data == null ? Path.of("data") : data.toAbsolutePath(),
+                    reached,
+                    listenHost,
+                    apiPort)
+                + ledgers);
     out.println(
         "The bridge key is " + key.address().toHex() + ". Back up its keystore and password.");
     out.println(
@@ -137,7 +147,7 @@ public final class InitCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private List<ChainFile> others(ChainFile local) throws IOException {
+  private static List<ChainFile> others(ChainFile local, List<Path> remotes) throws IOException {
     Set<RsmId> ids = new HashSet<>(Set.of(local.id()));
     List<ChainFile> others = new ArrayList<>();
     for (Path file : remotes) {

@@ -1,37 +1,40 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.chain.ledger.LedgerConnector;
+import dev.mallard.chain.etcd.EtcdLedger;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.share.Rules;
+import dev.mallard.chain.etcd.share.Sharing;
+import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LedgerMessage;
+import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.log.LogLedger;
-import dev.mallard.config.LedgerUrl;
+import dev.mallard.config.Eip55;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.CouncilDesk;
+import dev.mallard.setup.LedgerFile;
 import dev.mallard.setup.Ledgers;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.Stake;
-import dev.mallard.stake.StakeTable;
-import dev.mallard.stake.Validator;
 import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.stake.registry.Registry;
-import dev.mallard.stake.registry.RegistryEntry;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.math.BigInteger;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
-import picocli.CommandLine;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code mallard ledger}: what contracts and their deployment are elsewhere. */
@@ -42,61 +45,19 @@ import picocli.CommandLine.Spec;
       "Whoever may write to it may use these commands."
     },
     mixinStandardHelpOptions = true,
-    sortOptions = false,
     synopsisSubcommandLabel = "COMMAND",
+    subcommands = {LedgerInitCommand.class, LedgerStatusCommand.class},
     footer = {
       "",
-      "  mallard ledger members --id 1001 --ledger http://127.0.0.1:2379/mallard/ \\\\",
-      "      --member 0x…@10.0.0.1:7001 --member 0x…@10.0.0.2:7001 --member 0x…@10.0.0.3:7001",
-      "  mallard ledger connect --id 1001 --ledger … --other 1002 --other-ledger …",
-      "  mallard ledger send --id 1001 --ledger … --to 1002 --text hello"
+      "  1. ledger init, run    a node beside each member; for a file, then members",
+      "  2. ledger describe     each side writes a file for the other",
+      "  3. ledger connect      and takes up the other's",
+      "  4. reconcile start, ledger publish or ledger send",
+      "",
+      "For a mirror, `mallard mirror start` does steps 2 to 4."
     })
 public final class LedgerCommand implements Runnable {
-  /** Others believe members for so long, unless newer ones are named meanwhile. */
-  private static final Duration BELIEVED = Duration.ofDays(366);
-
-  /** These commands are over before anything beats. */
-  private static final Duration NO_BEAT = Duration.ofDays(1);
-
   @Spec private CommandSpec spec = CommandSpec.create();
-
-  /** Which ledger. */
-  static final class Place {
-    @Option(names = "--id", paramLabel = "ID", required = true, description = "The chain's id.")
-    private long id;
-
-    @Option(
-        names = "--ledger",
-        paramLabel = "URL",
-        required = true,
-        description =
-            "An etcd member and a prefix, http://host:2379/mallard/, or a file, file:/srv/blocks.log.",
-        converter = LedgerConverter.class)
-    private URI ledger = URI.create("");
-
-    LedgerConnector open() {
-      return LedgerCommand.open(id, ledger);
-    }
-  }
-
-  /** Takes the same as {@code chain.ledger} in a node's configuration. */
-  static final class LedgerConverter implements CommandLine.ITypeConverter<URI> {
-    @Override
-    public URI convert(String text) {
-      return LedgerUrl.parse(text)
-          .orElseThrow(() -> new CommandLine.TypeConversionException(LedgerUrl.REMEDY));
-    }
-  }
-
-  private static LedgerConnector open(long id, URI ledger) {
-    return new LedgerConnector(
-        new RsmId(id),
-        Ledgers.open(ledger),
-        BridgeAddress.ZERO,
-        NO_BEAT,
-        NO_BEAT,
-        InstantSource.system());
-  }
 
   @Override
   public void run() {
@@ -106,90 +67,173 @@ public final class LedgerCommand implements Runnable {
   @Command(
       name = "members",
       description = {
-        "Names who validates the chain: its members' bridge keys, and where their nodes are.",
-        "Run it again when members change. Half of them, and one more, must be up."
+        "Names who validates a file. An etcd cluster follows its members by itself.",
+        "Run it again when they change, and once a year. More than half must be up."
       },
       mixinStandardHelpOptions = true,
       sortOptions = false)
   int members(
-      @Mixin Place place,
+      @Mixin LedgerPlace place,
+      @Option(names = "--id", paramLabel = "ID", required = true, description = "The chain's id.")
+          long id,
       @Option(
               names = "--member",
               paramLabel = "KEY@HOST:PORT",
               required = true,
-              description = "A member's bridge key and where its node listens; again for each.")
+              description = "A node's bridge key and where it listens; again for each.")
           List<String> members)
       throws IOException {
-    List<RegistryEntry> entries = new ArrayList<>();
+    Map<BridgeAddress, String> nodes = new HashMap<>();
     for (String member : members) {
-      entries.add(entry(member));
+      int at = member.indexOf('@');
+      nodes.put(
+          address("--member", member.substring(0, Math.max(0, at))),
+          Endpoint.parse(member.substring(at + 1))
+              .orElseThrow(() -> wrong("--member '" + member + "' does not end with host:port"))
+              .toString());
     }
-    if ("file".equals(place.ledger.getScheme()) && Files.notExists(Path.of(place.ledger))) {
-      LogLedger.create(Path.of(place.ledger));
+    if (id < 1) {
+      throw wrong("--id " + id + " is not above 0");
     }
-    FaultModel faults = FaultModel.cft(new Stake(BigInteger.valueOf(entries.size())));
-    try (LedgerConnector chain = place.open()) {
-      Registry named = chain.name(entries, faults, BELIEVED);
-      say(
-          "Epoch "
-              + named.table().epoch()
-              + " of chain "
-              + place.id
-              + " begins with "
-              + entries.size()
-              + " members.");
+    if ("file".equals(place.url.getScheme()) && Files.notExists(Path.of(place.url))) {
+      LogLedger.create(Path.of(place.url));
     }
-    return ExitCode.OK;
+    try (LedgerDesk desk =
+        new LedgerDesk(new RsmId(id), Ledgers.open(place.url), InstantSource.system())) {
+      if (desk.ledger() instanceof EtcdLedger) {
+        throw wrong("an etcd cluster needs no such list: start a node beside each member");
+      }
+      desk.name(nodes);
+      return LedgerPlace.done(
+          spec,
+          "Chain "
+              + id
+              + " has these "
+              + nodes.size()
+              + " members in epoch "
+              + desk.table().table().epoch()
+              + ".");
+    }
   }
 
-  private RegistryEntry entry(String member) {
-    int at = member.indexOf('@');
-    try {
-      BridgeAddress key = BridgeAddress.fromHex(member.substring(0, Math.max(0, at)));
-      Endpoint endpoint = Endpoint.parse(member.substring(at + 1)).orElseThrow();
-      return new RegistryEntry(
-          new Validator(0, key, new Stake(BigInteger.ONE)), endpoint.toString());
-    } catch (RuntimeException unreadable) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "--member '"
-              + member
-              + "': write the node's bridge key, an @ and where it listens, as in 0x12…ef@10.0.0.1:7001",
-          unreadable);
-    }
+  @Command(
+      name = "describe",
+      description = "Prints the file that another chain needs to connect to this one.",
+      mixinStandardHelpOptions = true)
+  int describe(@Mixin LedgerPlace place) throws IOException {
+    return place.use(desk -> LedgerPlace.done(spec, LedgerFile.of(desk).toToml().strip()));
   }
 
   @Command(
       name = "connect",
       description = {
-        "Lets messages go to another chain without contracts, and come from there.",
+        "Lets messages go to another chain, and come from there.",
         "Each of the two has to be connected to the other.",
-        "Run it again if the other chain's members have all changed while it was away."
+        "Run it again if nobody believes the other chain's validators any more."
       },
+      mixinStandardHelpOptions = true)
+  int connect(
+      @Mixin LedgerPlace place,
+      @Parameters(
+              index = "1",
+              paramLabel = "CHAIN",
+              description = "Its file, from `mallard ledger describe` or `mallard deploy`.")
+          Path file)
+      throws IOException {
+    if (Files.notExists(file)) {
+      throw new NoSuchFileException(file.toString());
+    }
+    Optional<LedgerFile> ledger = LedgerFile.read(file);
+    NamedTable validators =
+        ledger.isPresent() ? ledger.get().validators() : validatorsOf(ChainFile.read(file));
+    RsmId other = validators.table().rsm();
+    return place.use(desk ->
+        LedgerPlace.done(
+            spec,
+            desk.connect(validators, ledger.isEmpty())
+                ? "Chain "
+                    + desk.rsm()
+                    + " believes the "
+                    + validators.table().size()
+                    + " validators of chain "
+                    + other
+                    + " now. The other side has to connect too."
+                : "Chain "
+                    + desk.rsm()
+                    + " knows epoch "
+                    + desk.link(other).believed().epoch()
+                    + " of chain "
+                    + other
+                    + " already; nothing has changed."));
+  }
+
+  private static NamedTable validatorsOf(ChainFile file) throws IOException {
+    try (ChainClient chain = ChainClient.connect(file.rpc())) {
+      return NamedTable.read(file.id(), Bytes.wrap(CouncilDesk.validatorsOf(file, chain)))
+          .orElseThrow(() ->
+              new IOException(
+                  "the registry of chain " + file.id() + " names no sound stake table"));
+    }
+  }
+
+  @Command(
+      name = "publish",
+      description = "Shares keys of an etcd cluster with a contract on a chain that is connected.",
       mixinStandardHelpOptions = true,
       sortOptions = false)
-  int connect(
-      @Mixin Place place,
-      @Option(names = "--other", paramLabel = "ID", required = true, description = "Its id.")
-          long other,
+  int publish(
+      @Mixin LedgerPlace place,
       @Option(
-              names = "--other-ledger",
-              paramLabel = "URL",
+              names = "--contract",
+              paramLabel = "ADDRESS",
               required = true,
-              description = "Where it names its members; only read.",
-              converter = LedgerConverter.class)
-          URI otherLedger)
+              description = "It gets and sends abi.encode(bytes key, bytes value, bool isDeleted).")
+          String contract,
+      @Option(
+              names = "--out",
+              paramLabel = "PREFIX",
+              required = true,
+              description = "Each change below it is a message to the contract, and public.")
+          String out,
+      @Option(
+              names = "--in",
+              paramLabel = "PREFIX",
+              required = true,
+              description = "What the contract sends is written below it.")
+          String in,
+      @Option(
+              names = "--gas",
+              paramLabel = "N",
+              defaultValue = "300000",
+              description = "For each message (default: ${DEFAULT-VALUE}).")
+          long gas,
+      @Option(names = "--with", paramLabel = "ID", description = LedgerPlace.WITH)
+          @Nullable Long with)
       throws IOException {
-    try (LedgerConnector chain = place.open();
-        LedgerConnector there = open(other, otherLedger)) {
-      StakeTable members = there.validators().read().table();
-      boolean isNew = chain.connect(members);
-      say(
-          isNew
-              ? "Chain " + place.id + " takes messages of chain " + other + " now."
-              : "Chain " + place.id + " believes these members already; nothing has changed.");
-    }
-    return ExitCode.OK;
+    return place.use(desk -> {
+      LedgerPlace.sharing(desk, with)
+          .declare(Rules.ofContract(address("--contract", contract), gas, Key.of(out), Key.of(in)));
+      return LedgerPlace.done(
+          spec, "The keys below " + out + " go to the contract now, and then their changes.");
+    });
+  }
+
+  @Command(
+      name = "unshare",
+      description = "Ends a mirror, a reconciliation or a publication on this side. The keys stay.",
+      mixinStandardHelpOptions = true)
+  int unshare(
+      @Mixin LedgerPlace place,
+      @Option(names = "--with", paramLabel = "ID", description = LedgerPlace.WITH)
+          @Nullable Long with)
+      throws IOException {
+    return place.use(desk -> {
+      Sharing sharing = LedgerPlace.sharing(desk, with);
+      sharing.declare(Rules.of(Rules.Kind.NOTHING, List.of()));
+      return LedgerPlace.done(
+          spec,
+          "Chain " + desk.rsm() + " shares no keys with chain " + sharing.other() + " any more.");
+    });
   }
 
   @Command(
@@ -198,30 +242,37 @@ public final class LedgerCommand implements Runnable {
       mixinStandardHelpOptions = true,
       sortOptions = false)
   int send(
-      @Mixin Place place,
+      @Mixin LedgerPlace place,
       @Option(names = "--to", paramLabel = "ID", required = true, description = "The other chain.")
           long to,
-      @Option(names = "--text", required = true, description = "What it says.") String text)
+      @Option(names = "--text", paramLabel = "TEXT", required = true, description = "What it says.")
+          String text)
       throws IOException {
     LedgerMessage message =
         new LedgerMessage(
             BridgeAddress.ZERO,
             BridgeAddress.ZERO,
             0,
-            0,
             Bytes.wrap(text.getBytes(StandardCharsets.UTF_8)));
-    try (LedgerConnector chain = place.open()) {
-      long index = chain.send(new RsmId(to), List.of(message));
-      say("Sent as message " + place.id + "-" + to + "-" + index + ".");
-    } catch (IllegalArgumentException notConnected) {
-      throw new IOException(notConnected.getMessage(), notConnected);
-    }
-    return ExitCode.OK;
+    return place.use(desk ->
+        LedgerPlace.done(
+            spec,
+            "Sent as message "
+                + desk.rsm()
+                + "-"
+                + to
+                + "-"
+                + desk.send(new RsmId(to), List.of(message))
+                + "."));
   }
 
-  private void say(String line) {
-    PrintWriter out = spec.commandLine().getOut();
-    out.println(line);
-    out.flush();
+  private BridgeAddress address(String option, String text) {
+    return Eip55.read(text)
+        .orElseThrow(
+            () -> wrong(option + ": '" + text + "' is no address; write 0x and 40 digits"));
+  }
+
+  private ParameterException wrong(String what) {
+    return new ParameterException(spec.commandLine(), what);
   }
 }

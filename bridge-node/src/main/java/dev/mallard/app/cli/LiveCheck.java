@@ -36,7 +36,10 @@ final class LiveCheck {
     KeyChecks keys = new KeyChecks(config, parts);
     rows.addAll(keys.run(local));
     rows.addAll(new InboxChecks(config, parts).run(keys.key().map(BridgeSigner::address)));
-    if (local.isPresent() && keys.key().isPresent()) {
+    if (local.isPresent()
+        && keys.key().isPresent()
+        && config.net().protection().isEncrypted()) { // a visitor speaks TLS
+
       rows.addAll(peers(local.get(), keys.key().get()));
     }
     rows.addAll(new HealthChecks(config.api()).run());

@@ -1,5 +1,6 @@
 package dev.mallard.chain.cometbft;
 
+import dev.mallard.chain.proto.ProtoWriter;
 import org.apache.tuweni.bytes.Bytes;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 

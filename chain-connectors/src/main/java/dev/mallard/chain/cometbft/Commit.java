@@ -1,5 +1,6 @@
 package dev.mallard.chain.cometbft;
 
+import dev.mallard.chain.proto.ProtoWriter;
 import java.time.Instant;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;

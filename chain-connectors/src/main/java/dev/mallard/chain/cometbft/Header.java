@@ -2,6 +2,7 @@ package dev.mallard.chain.cometbft;
 
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.proto.ProtoWriter;
 import dev.mallard.stake.Hash32;
 import java.time.Instant;
 import java.util.List;

@@ -1,111 +1,195 @@
 package dev.mallard.chain.etcd;
 
-import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.proto.ProtoMessage;
+import dev.mallard.chain.proto.ProtoWriter;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * One member of an etcd cluster. Reads are linearizable: they show all that any member has
- * confirmed before. Keys are text here, values are bytes.
+ * confirmed before. Field numbers are those of etcd's {@code rpc.proto}. Calls block; thread-safe.
  */
-final class EtcdClient {
-  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+public final class EtcdClient implements AutoCloseable {
+  /** In the place of a revision: the newest. */
+  public static final long NOW = 0;
 
-  /** Of an answer ([G-4]); values take a third more there than they have. */
-  private static final int ANSWER_BYTES_MAX = 1 << 26;
+  /** Of anything in an answer, which has a limit in bytes too. */
+  public static final int REPEATED_MAX = 1 << 20;
 
-  private final HttpEndpoint member;
-  private final JsonMapper json = new JsonMapper();
+  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(8);
+  private static final List<String> LOGIN_WANTED =
+      List.of("user name is empty", "invalid auth token", "revision of auth store is old");
 
-  EtcdClient(URI member) {
-    this.member = new HttpEndpoint(member, ANSWER_TIMEOUT, ANSWER_BYTES_MAX);
+  private final EtcdAccess access;
+  private final GrpcChannel channel;
+  private volatile String token = "";
+
+  /**
+   * Asks nothing yet.
+   *
+   * @param member its client address, as {@link EtcdAccess} reads it
+   * @throws IOException if files that it names are of no use
+   */
+  public EtcdClient(URI member) throws IOException {
+    this.access = new EtcdAccess(member);
+    this.channel = new GrpcChannel(member, access);
   }
 
-  String name() {
-    return member.name();
-  }
-
-  /** The value of a key; empty if there is none. */
-  Optional<byte[]> get(String key) throws IOException {
-    ObjectNode range = json.createObjectNode().put("key", base64(key));
-    return values(ask("range", range)).stream().findFirst();
+  /** Where it is, without credentials. */
+  public String name() {
+    return channel.name();
   }
 
   /**
-   * Values in the order of their keys.
+   * Keys as they were in one revision.
    *
-   * @param to the first key that is not wanted any more
-   * @throws HttpEndpoint.TooLongException if they are too long together
+   * @param revision the newest of the cluster
+   * @param count how many there are, of which {@code found} has the first
    */
-  List<byte[]> range(String from, String to) throws IOException {
-    ObjectNode range = json.createObjectNode();
-    range.put("key", base64(from)).put("range_end", base64(to));
-    return values(ask("range", range));
-  }
+  public record Reading(long revision, NavigableMap<Key, KeyValue> found, long count) {
+    /** One of them, if it exists. */
+    public Optional<KeyValue> get(Key key) {
+      return Optional.ofNullable(found.get(key));
+    }
 
-  /**
-   * Writes all pairs, or nothing unless a key has this value.
-   *
-   * @param expected empty for a key that does not exist
-   */
-  boolean putIf(String key, Optional<byte[]> expected, Map<String, byte[]> pairs)
-      throws IOException {
-    ObjectNode transaction = json.createObjectNode();
-    ObjectNode compare = transaction.putArray("compare").addObject().put("key", base64(key));
-    expected.ifPresentOrElse(
-        value -> compare.put("target", "VALUE").put("value", base64(value)),
-        () -> compare.put("target", "VERSION").put("version", "0"));
-    var puts = transaction.putArray("success");
-    pairs.forEach((name, value) ->
-        puts.addObject()
-            .putObject("request_put")
-            .put("key", base64(name))
-            .put("value", base64(value)));
-    JsonNode succeeded = ask("txn", transaction).get("succeeded"); // false is left out
-    return succeeded != null && succeeded.booleanValue();
-  }
+    /** When one was last changed; 0 if it does not exist. */
+    public long revisionOf(Key key) {
+      return get(key).map(KeyValue::revision).orElse(0L);
+    }
 
-  private JsonNode ask(String what, ObjectNode question) throws IOException {
-    try {
-      return json.readTree(member.post("/v3/kv/" + what, json.writeValueAsBytes(question)));
-    } catch (JacksonException e) {
-      throw new IOException("answers no JSON: is it an etcd member?", e);
+    /** Whether the range has no more. */
+    public boolean isAll() {
+      return found.size() == count;
     }
   }
 
-  private static List<byte[]> values(JsonNode answer) throws IOException {
-    List<byte[]> values = new ArrayList<>();
-    JsonNode pairs = answer.get("kvs");
-    if (pairs == null) {
-      return values;
-    }
+  /** A key, if it exists. */
+  public Optional<KeyValue> get(Key key) throws IOException {
+    return range(KeyRange.of(key), 1, NOW).get(key);
+  }
+
+  /** The first keys of a range; fewer than {@code keysMax} if they are long. */
+  public Reading range(KeyRange keys, int keysMax, long revision) throws IOException {
     try {
-      for (JsonNode pair : pairs) {
-        JsonNode value = pair.get("value"); // an empty one is left out
-        values.add(value == null ? new byte[0] : Base64.getDecoder().decode(value.stringValue()));
+      ProtoMessage answer =
+          call("KV/Range", keys.toRequest().number(3, keysMax).number(4, revision));
+      return reading(answer, List.of(answer));
+    } catch (EtcdException e) {
+      if (!e.says(EtcdException.TOO_LONG)) {
+        throw e;
       }
-      return values;
-    } catch (JacksonException | IllegalArgumentException e) {
-      throw new IOException("malformed answer: " + e.getMessage(), e);
+      if (keysMax == 1) {
+        throw new IOException(
+            "a value from key " + keys.from().cut(200) + " on has more than 6 MiB", e);
+      }
+      return range(keys, (keysMax + 3) / 4, revision);
     }
   }
 
-  private static String base64(String text) {
-    return base64(text.getBytes(StandardCharsets.UTF_8));
+  /**
+   * Up to 128 keys at once.
+   *
+   * @param keys whose values are wanted, and short
+   * @param bare whose values are left out
+   */
+  public Reading read(Collection<Key> keys, Collection<Key> bare, long revision)
+      throws IOException {
+    ProtoWriter request = new ProtoWriter();
+    Stream.concat(
+            keys.stream().map(key -> KeyRange.of(key).toRequest().number(4, revision)),
+            bare.stream()
+                .map(key -> KeyRange.of(key).toRequest().number(4, revision).flag(8, true)))
+        .forEach(range -> request.message(2, new ProtoWriter().message(1, range)));
+    ProtoMessage answer = call("KV/Txn", request);
+    return reading(
+        answer, answer.messages(3, REPEATED_MAX).stream().map(each -> each.message(1)).toList());
   }
 
-  private static String base64(byte[] bytes) {
-    return Base64.getEncoder().encodeToString(bytes);
+  /** A few short keys as they are now. */
+  public Reading read(Key... keys) throws IOException {
+    return read(List.of(keys), List.of(), NOW);
+  }
+
+  private static Reading reading(ProtoMessage answer, List<ProtoMessage> ranges) {
+    NavigableMap<Key, KeyValue> found = new TreeMap<>();
+    long count = 0;
+    for (ProtoMessage range : ranges) {
+      range.messages(2, REPEATED_MAX).stream()
+          .map(KeyValue::read)
+          .forEach(pair -> found.put(pair.key(), pair));
+      count += range.number(4);
+    }
+    return new Reading(answer.message(1).number(3), found, count);
+  }
+
+  /**
+   * Makes a transaction's writes.
+   *
+   * @return their revision; empty if a condition did not hold
+   * @throws IOException if it is not known whether they were made
+   */
+  public OptionalLong commit(Transaction transaction) throws IOException {
+    ProtoMessage answer = call("KV/Txn", transaction.toRequest());
+    return answer.flag(2) ? OptionalLong.of(answer.message(1).number(3)) : OptionalLong.empty();
+  }
+
+  /** All changes of some keys, from a revision on. */
+  public EtcdWatch watch(KeyRange keys, long revision) throws IOException {
+    get(Key.EMPTY.next()); // logs in, if that is due
+    ProtoWriter create = keys.toRequest().number(3, revision).flag(8, true);
+    return new EtcdWatch(
+        channel.call("Watch/Watch", new ProtoWriter().message(1, create), token, Duration.ZERO));
+  }
+
+  /** Makes a lease, and returns its id; with an id of 0 etcd chooses one. */
+  public long grant(long id, long seconds) throws IOException {
+    return call("Lease/LeaseGrant", new ProtoWriter().number(1, seconds).number(2, id)).number(2);
+  }
+
+  /** Lets a lease begin anew; false if it has ended. */
+  public boolean keepAlive(long lease) throws IOException {
+    return call("Lease/LeaseKeepAlive", new ProtoWriter().number(1, lease)).number(3) > 0;
+  }
+
+  /** The seconds that a lease was granted for; 0 if it has ended. */
+  public long leaseSeconds(long lease) throws IOException {
+    return call("Lease/LeaseTimeToLive", new ProtoWriter().number(1, lease)).number(4);
+  }
+
+  /**
+   * Any method with one answer, such as {@code Auth/RoleList}. Logs in when etcd asks for it.
+   *
+   * @throws EtcdException if it is refused
+   */
+  public ProtoMessage call(String method, ProtoWriter request) throws IOException {
+    try {
+      return call(method, request, token);
+    } catch (EtcdException refused) {
+      if (LOGIN_WANTED.stream().noneMatch(refused::says)) {
+        throw refused;
+      }
+      token = call("Auth/Authenticate", access.login().orElseThrow(() -> refused), "").text(2);
+      return call(method, request, token);
+    }
+  }
+
+  private ProtoMessage call(String method, ProtoWriter request, String withToken)
+      throws IOException {
+    try (GrpcChannel.Answers answers = channel.call(method, request, withToken, ANSWER_TIMEOUT)) {
+      return answers.only();
+    }
+  }
+
+  @Override
+  public void close() {
+    channel.close();
   }
 }

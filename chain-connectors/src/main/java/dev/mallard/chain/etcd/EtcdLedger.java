@@ -1,93 +1,127 @@
 package dev.mallard.chain.etcd;
 
-import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.ledger.Ledger;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.tuweni.bytes.Bytes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Blocks in an etcd cluster: each has a key, whose name ends with its number, and one more key
- * holds the newest number. A transaction writes both if nobody was faster, so each number is given
- * once whoever else writes.
+ * Blocks in an etcd cluster: each has a key, whose name ends with its number. One more key is
+ * written with every block, so that its version counts them. A transaction writes both if nobody
+ * was faster.
  */
 public final class EtcdLedger implements Ledger {
-  /** Blocks that are asked for together, while they are short. */
-  private static final int READ_MAX = 64;
+  private static final Logger LOG = LoggerFactory.getLogger(EtcdLedger.class);
+
+  /** Blocks that are asked for together. */
+  private static final int READ_MAX = 12;
+
+  private static final Duration WATCH_AGAIN = Duration.ofSeconds(1);
 
   private final EtcdClient member;
-  private final String newestKey;
-  private final String blocksPrefix;
+  private final Key prefix;
+  private final Key newestKey;
+  private final Key blocksPrefix;
+  private final List<Thread> watchers = new CopyOnWriteArrayList<>();
 
   /**
    * Asks nothing yet.
    *
-   * @param member client address of the member that the node runs beside
-   * @param prefix of all keys of the bridge, for example {@code mallard/}; nobody else writes there
+   * @param place the client address of a member. Its path is the prefix of all keys of the bridge,
+   *     where nobody else writes: {@code http://127.0.0.1:2379/mallard/}
    */
-  public EtcdLedger(URI member, String prefix) {
-    this.member = new EtcdClient(member);
-    this.newestKey = prefix + "newest";
-    this.blocksPrefix = prefix + "blocks/";
+  public EtcdLedger(URI place) throws IOException {
+    this.member = new EtcdClient(place);
+    this.prefix = Key.of(place.getPath().substring(1));
+    this.newestKey = prefix.plus("newest");
+    this.blocksPrefix = prefix.plus("blocks/");
+  }
+
+  /** Whom it asks. */
+  public EtcdClient member() {
+    return member;
+  }
+
+  /** Of all keys of the bridge. */
+  public Key prefix() {
+    return prefix;
   }
 
   @Override
   public String name() {
-    return member.name();
+    return member.name() + "/" + prefix;
   }
 
   @Override
   public long newest() throws IOException {
-    Optional<byte[]> newest = member.get(newestKey);
-    try {
-      return newest.isEmpty() ? 0 : Long.parseLong(text(newest.get()));
-    } catch (NumberFormatException e) {
-      throw new IOException("key " + newestKey + " holds no number: who else writes it?", e);
-    }
+    return member.get(newestKey).map(KeyValue::version).orElse(0L);
   }
 
   @Override
-  public List<byte[]> read(long from, int blocksMax) throws IOException {
-    int count = Math.min(blocksMax, READ_MAX);
-    while (true) {
-      try {
-        List<byte[]> blocks = member.range(key(from), key(from + count));
-        if (blocks.isEmpty()) {
-          throw new IOException("there is no block " + from);
+  public NavigableMap<Long, byte[]> read(long from, int blocksMax) throws IOException {
+    NavigableMap<Long, byte[]> blocks = new TreeMap<>();
+    KeyRange keys = new KeyRange(key(from), key(Long.MAX_VALUE));
+    for (KeyValue block :
+        member.range(keys, Math.min(blocksMax, READ_MAX), EtcdClient.NOW).found().values()) {
+      blocks.put(
+          HexFormat.fromHexDigitsToLong(block.key().after(blocksPrefix).chars()),
+          block.value().toArrayUnsafe());
+    }
+    return blocks;
+  }
+
+  @Override
+  public boolean append(long number, byte[] block) throws IOException {
+    return member
+        .commit(
+            new Transaction()
+                .ifVersion(newestKey, number - 1)
+                .put(newestKey, Long.toString(number))
+                .put(key(number), Bytes.wrap(block)))
+        .isPresent();
+  }
+
+  @Override
+  public void release(long first, long last) throws IOException {
+    member.commit(new Transaction().delete(new KeyRange(key(first), key(last + 1))));
+  }
+
+  @Override
+  public void onAppended(Runnable hint) {
+    watchers.add(Thread.ofPlatform().name("etcd-hints").daemon().start(() -> watch(hint)));
+  }
+
+  private void watch(Runnable hint) {
+    while (!Thread.currentThread().isInterrupted()) {
+      try (EtcdWatch watch = member.watch(KeyRange.of(newestKey), EtcdClient.NOW)) {
+        while (!Thread.currentThread().isInterrupted()) {
+          hint.run();
+          watch.take();
         }
-        return blocks;
-      } catch (HttpEndpoint.TooLongException e) {
-        if (count == 1) {
-          throw e;
-        }
-        count = (count + 3) / 4;
+      } catch (IOException | RuntimeException away) {
+        LOG.debug("no hints from {}: {}", name(), away.getMessage());
+        LockSupport.parkNanos(WATCH_AGAIN.toNanos());
       }
     }
   }
 
   @Override
-  public boolean append(long number, byte[] block) throws IOException {
-    Optional<byte[]> before = number == 1 ? Optional.empty() : Optional.of(bytes(number - 1));
-    return member.putIf(newestKey, before, Map.of(newestKey, bytes(number), key(number), block));
+  public void close() {
+    watchers.forEach(Thread::interrupt);
+    member.close();
   }
-
-  @Override
-  public void close() {}
 
   /** Keys are in the order of their numbers. */
-  private String key(long number) {
-    return blocksPrefix + HexFormat.of().toHexDigits(number);
-  }
-
-  private static byte[] bytes(long number) {
-    return Long.toString(number).getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static String text(byte[] bytes) {
-    return new String(bytes, StandardCharsets.UTF_8);
+  private Key key(long number) {
+    return blocksPrefix.plus(HexFormat.of().toHexDigits(number));
   }
 }

@@ -17,7 +17,9 @@ import dev.mallard.stake.registry.Registry;
 import dev.mallard.stake.registry.RegistryEntry;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +32,19 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Blocks as JSON, so that people can read a ledger with the tools they have. A block's hash is that
- * of its bytes.
+ * A block is a head of JSON, a tab, and the payloads of its entries as they are, in the head's
+ * order. So people can read a ledger with the tools they have. Its hash is that of the head, whose
+ * accumulators cover the payloads.
  */
 final class BlockCodec {
+  private static final byte HEAD_END = '\t';
+
   private final JsonMapper json = new JsonMapper();
 
   byte[] encode(LedgerBlock block) {
+    List<Bytes> payloads = new ArrayList<>();
     ObjectNode root = json.createObjectNode();
+    root.put("chain", block.chain().value());
     root.put("parent", block.head().parentHash().toHex());
     root.put("time", block.head().timestampSeconds());
     root.put("writer", block.writer());
@@ -48,25 +55,43 @@ final class BlockCodec {
     block.connected().ifPresent(table -> write(table, root.putObject("connected")));
     root.put("epoch", block.present().epoch());
     root.put("validatorsAt", block.present().namedAt());
+    root.put("validatorsUntil", block.present().endSeconds());
     block.validators().ifPresent(registry -> write(registry, root.putObject("validators")));
     if (!block.sent().isEmpty()) {
       ObjectNode sent = root.putObject("sent");
-      block.sent().forEach((to, entries) -> writeEntries(entries, sent.putArray(to.toString())));
+      block
+          .sent()
+          .forEach((to, departure) -> {
+            ObjectNode out = sent.putObject(to.toString());
+            write(departure.before(), out.putObject("before"));
+            writeEntries(departure.entries(), out.putArray("messages"), payloads);
+          });
     }
-    block.arrival().ifPresent(arrival -> write(arrival, root.putObject("arrived")));
-    return json.writeValueAsBytes(root);
+    block.arrival().ifPresent(arrival -> write(arrival, root.putObject("arrived"), payloads));
+    byte[] head = json.writeValueAsBytes(root);
+    ByteBuffer bytes =
+        ByteBuffer.allocate(head.length + 1 + payloads.stream().mapToInt(Bytes::size).sum());
+    bytes.put(head).put(HEAD_END);
+    payloads.forEach(payload -> bytes.put(payload.toArrayUnsafe()));
+    return bytes.array();
   }
 
   private static void write(LinkState link, ObjectNode out) {
-    out.put("sent", link.sent());
-    out.put("sentAcc", link.sentAcc().toHex());
-    out.put("accepted", link.accepted());
-    out.put("acceptedAcc", link.acceptedAcc().toHex());
-    out.put("bundle", link.sequence());
-    out.put("epoch", link.epoch().number());
-    out.put("validatorsAt", link.tableAt());
-    out.put("validatorsUntil", link.tableEnd());
+    out.put("contracts", link.hasContracts());
     out.put("firstEpoch", link.firstEpoch().number());
+    write(link.sent(), out.putObject("sent"));
+    out.put("confirmed", link.confirmed());
+    out.put("bookmark", link.bookmark().toBase64String());
+    write(link.accepted(), out.putObject("accepted"));
+    out.put("epoch", link.believed().epoch().number());
+    out.put("validatorsAt", link.believed().namedAt());
+    out.put("validatorsUntil", link.believed().endSeconds());
+  }
+
+  private static void write(LinkState.Position position, ObjectNode out) {
+    out.put("count", position.count())
+        .put("bundles", position.bundles())
+        .put("acc", position.acc().toHex());
   }
 
   private static void write(StakeTable table, ObjectNode out) {
@@ -88,15 +113,16 @@ final class BlockCodec {
     registry.entries().forEach(entry -> endpoints.add(entry.endpoint()));
   }
 
-  private static void write(LedgerBlock.Arrival arrival, ObjectNode out) {
+  private static void write(LedgerBlock.Arrival arrival, ObjectNode out, List<Bytes> payloads) {
     out.put("from", arrival.source().value());
     out.put("submitter", arrival.submitter().toHex());
+    out.put("first", arrival.firstIndex());
     ArrayNode outcomes = out.putArray("outcomes");
     arrival.outcomes().forEach(outcome -> outcomes.add(outcome.code()));
-    writeEntries(arrival.entries(), out.putArray("messages"));
+    writeEntries(arrival.kept(), out.putArray("messages"), payloads);
   }
 
-  private static void writeEntries(List<OutboxEntry> entries, ArrayNode out) {
+  private static void writeEntries(List<OutboxEntry> entries, ArrayNode out, List<Bytes> payloads) {
     for (OutboxEntry entry : entries) {
       ObjectNode row = out.addObject();
       row.put("index", entry.index());
@@ -106,7 +132,8 @@ final class BlockCodec {
       row.put("flags", entry.flags());
       row.put("deadline", Long.toUnsignedString(entry.deadlineSeconds()));
       row.put("fee", entry.fee().toString());
-      row.put("payload", entry.payload().toHexString());
+      row.put("bytes", entry.payload().size());
+      payloads.add(entry.payload());
     }
   }
 
@@ -117,19 +144,28 @@ final class BlockCodec {
    */
   LedgerBlock decode(long number, byte[] bytes) throws IOException {
     try {
-      JsonNode root = json.readTree(bytes);
-      BlockRef ref = new BlockRef(number, KeccakAccumulator.keccak(bytes));
+      int headBytes = 0;
+      while (headBytes < bytes.length && bytes[headBytes] != HEAD_END) {
+        headBytes++;
+      }
+      byte[] head = Arrays.copyOf(bytes, headBytes);
+      ByteBuffer payloads = ByteBuffer.wrap(bytes).position(headBytes + 1);
+      JsonNode root = json.readTree(head);
+      BlockRef ref = new BlockRef(number, KeccakAccumulator.keccak(head));
       return new LedgerBlock(
+          new RsmId(root.required("chain").longValue()),
           new BlockHead(
               ref, Hash32.fromHex(text(root, "parent")), root.required("time").longValue()),
           text(root, "writer"),
           links(root.required("streams")),
-          sent(root),
-          optional(root, "arrived").map(BlockCodec::arrival),
+          sent(root, payloads),
+          optional(root, "arrived").map(arrived -> arrival(arrived, payloads)),
           optional(root, "connected").map(BlockCodec::table),
           optional(root, "validators").map(BlockCodec::registry),
           new LedgerBlock.Present(
-              root.required("epoch").longValue(), root.required("validatorsAt").longValue()));
+              root.required("epoch").longValue(),
+              root.required("validatorsAt").longValue(),
+              root.required("validatorsUntil").longValue()));
     } catch (JacksonException | IllegalArgumentException e) {
       throw new IOException("block " + number + " can't be read: " + e.getMessage(), e);
     }
@@ -143,27 +179,39 @@ final class BlockCodec {
 
   private static LinkState link(JsonNode link) {
     return new LinkState(
-        link.required("sent").longValue(),
-        Hash32.fromHex(text(link, "sentAcc")),
-        link.required("accepted").longValue(),
-        Hash32.fromHex(text(link, "acceptedAcc")),
-        link.required("bundle").longValue(),
-        new Epoch(link.required("epoch").longValue()),
-        link.required("validatorsAt").longValue(),
-        link.required("validatorsUntil").longValue(),
-        new Epoch(link.required("firstEpoch").longValue()));
+        link.required("contracts").booleanValue(),
+        new Epoch(link.required("firstEpoch").longValue()),
+        position(link.required("sent")),
+        link.required("confirmed").longValue(),
+        Bytes.fromBase64String(text(link, "bookmark")),
+        position(link.required("accepted")),
+        new LinkState.Belief(
+            new Epoch(link.required("epoch").longValue()),
+            link.required("validatorsAt").longValue(),
+            link.required("validatorsUntil").longValue()));
   }
 
-  private static Map<RsmId, List<OutboxEntry>> sent(JsonNode root) {
-    Map<RsmId, List<OutboxEntry>> sent = new HashMap<>();
-    optional(root, "sent")
-        .ifPresent(all ->
-            all.properties()
-                .forEach(to -> sent.put(RsmId.parse(to.getKey()), entries(to.getValue()))));
+  private static LinkState.Position position(JsonNode position) {
+    return new LinkState.Position(
+        position.required("count").longValue(),
+        position.required("bundles").longValue(),
+        Hash32.fromHex(text(position, "acc")));
+  }
+
+  private static Map<RsmId, LedgerBlock.Departure> sent(JsonNode root, ByteBuffer payloads) {
+    Map<RsmId, LedgerBlock.Departure> sent = new HashMap<>();
+    for (Map.Entry<String, JsonNode> to : root.path("sent").properties()) {
+      JsonNode departure = to.getValue();
+      sent.put(
+          RsmId.parse(to.getKey()),
+          new LedgerBlock.Departure(
+              position(departure.required("before")),
+              entries(departure.required("messages"), payloads)));
+    }
     return sent;
   }
 
-  private static LedgerBlock.Arrival arrival(JsonNode arrival) {
+  private static LedgerBlock.Arrival arrival(JsonNode arrival, ByteBuffer payloads) {
     List<Outcome> outcomes = new ArrayList<>();
     for (JsonNode outcome : arrival.required("outcomes")) {
       outcomes.add(Outcome.ofCode(outcome.intValue()));
@@ -171,13 +219,16 @@ final class BlockCodec {
     return new LedgerBlock.Arrival(
         new RsmId(arrival.required("from").longValue()),
         BridgeAddress.fromHex(text(arrival, "submitter")),
-        entries(arrival.required("messages")),
-        outcomes);
+        arrival.required("first").longValue(),
+        outcomes,
+        entries(arrival.required("messages"), payloads));
   }
 
-  private static List<OutboxEntry> entries(JsonNode rows) {
+  private static List<OutboxEntry> entries(JsonNode rows, ByteBuffer payloads) {
     List<OutboxEntry> entries = new ArrayList<>(rows.size());
     for (JsonNode row : rows) {
+      int from = payloads.position();
+      payloads.position(from + row.required("bytes").intValue());
       entries.add(
           new OutboxEntry(
               row.required("index").longValue(),
@@ -187,7 +238,7 @@ final class BlockCodec {
               row.required("flags").intValue(),
               Long.parseUnsignedLong(text(row, "deadline")),
               new BigInteger(text(row, "fee")),
-              Bytes.fromHexString(text(row, "payload"))));
+              Bytes.wrap(Arrays.copyOfRange(payloads.array(), from, payloads.position()))));
     }
     return entries;
   }

@@ -1,12 +1,12 @@
 package dev.mallard.chain.ledger;
 
 import java.io.IOException;
-import java.util.List;
+import java.util.NavigableMap;
 
 /**
  * A list of blocks that only grows and is the same for all who read it: what an RSM must provide to
- * be bridged by {@link LedgerConnector}. Blocks are numbered 1, 2, 3 … and never change. Calls
- * block, and may come from several threads.
+ * be bridged by {@link LedgerConnector}. Blocks are any bytes, are numbered 1, 2, 3 … and never
+ * change. Calls block, and may come from several threads.
  */
 public interface Ledger extends AutoCloseable {
   /** For people: where it is, without credentials. */
@@ -21,12 +21,12 @@ public interface Ledger extends AutoCloseable {
   long newest() throws IOException;
 
   /**
-   * Blocks from a number on, in their order.
+   * Blocks by their numbers, the first ones that there are from a number on.
    *
-   * @param from the first; it exists
+   * @param from not beyond the newest
    * @param blocksMax to return at the most; fewer if they are long or there are no more, but one
    */
-  List<byte[]> read(long from, int blocksMax) throws IOException;
+  NavigableMap<Long, byte[]> read(long from, int blocksMax) throws IOException;
 
   /**
    * Appends a block, durably, if its number is the next one.
@@ -35,6 +35,14 @@ public interface Ledger extends AutoCloseable {
    * @throws IOException if that is not known: the block may be there or not
    */
   boolean append(long number, byte[] block) throws IOException;
+
+  /**
+   * Nobody needs blocks {@code first..last} any more; a ledger that is short of room drops them.
+   */
+  default void release(long first, long last) throws IOException {}
+
+  /** Runs {@code hint} whenever there may be a new block. Without hints nodes poll. */
+  default void onAppended(Runnable hint) {}
 
   @Override
   void close();

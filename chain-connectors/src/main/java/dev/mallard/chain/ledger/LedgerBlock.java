@@ -2,6 +2,7 @@ package dev.mallard.chain.ledger;
 
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.stake.BridgeAddress;
@@ -21,31 +22,34 @@ import java.util.Optional;
  * @param links the streams with each other RSM, behind this block
  * @param sent entries that leave with it, by destination
  * @param arrival what arrives with it
- * @param connected the validators of an RSM that is connected with it
+ * @param connected the validators of another RSM that are believed from this block on
  * @param validators of the ledger itself, if it names others than before
  * @param present who validates the ledger behind this block
  */
 record LedgerBlock(
+    RsmId chain,
     BlockHead head,
     String writer,
     Map<RsmId, LinkState> links,
-    Map<RsmId, List<OutboxEntry>> sent,
+    Map<RsmId, Departure> sent,
     Optional<Arrival> arrival,
     Optional<StakeTable> connected,
     Optional<Registry> validators,
     Present present) {
 
   /** Before the first one. */
-  static final LedgerBlock NONE =
-      new LedgerBlock(
-          new BlockHead(new BlockRef(0, Hash32.ZERO), Hash32.ZERO, 0),
-          "",
-          Map.of(),
-          Map.of(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          new Present(0, 0));
+  static LedgerBlock none(RsmId chain) {
+    return new LedgerBlock(
+        chain,
+        new BlockHead(new BlockRef(0, Hash32.ZERO), Hash32.ZERO, 0),
+        "",
+        Map.of(),
+        Map.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        new Present(0, 0, 0));
+  }
 
   LedgerBlock {
     links = Map.copyOf(links);
@@ -53,22 +57,29 @@ record LedgerBlock(
   }
 
   /**
-   * The epoch of the ledger itself, and the block that names its validators; both 0 before the
-   * first one.
+   * The epoch of the ledger itself, the block that names its validators, and the last second in
+   * which others believe them; all 0 before the first one.
    */
-  record Present(long epoch, long namedAt) {}
+  record Present(long epoch, long namedAt, long endSeconds) {}
+
+  /** Entries that leave, and where their stream stood before them. */
+  record Departure(LinkState.Position before, List<OutboxEntry> entries) {}
 
   /**
-   * Entries of another RSM.
+   * A delivery from another RSM.
    *
-   * @param submitter the bridge key of whose node wrote them
-   * @param outcomes of each entry
+   * @param submitter the bridge key of whose node wrote it
+   * @param outcomes of each entry from {@code firstIndex} on
+   * @param kept its entries; only receipts where a {@link Recipient} has taken the others
    */
   record Arrival(
-      RsmId source, BridgeAddress submitter, List<OutboxEntry> entries, List<Outcome> outcomes) {
-    Arrival {
-      entries = List.copyOf(entries);
-      outcomes = List.copyOf(outcomes);
+      RsmId source,
+      BridgeAddress submitter,
+      long firstIndex,
+      List<Outcome> outcomes,
+      List<OutboxEntry> kept) {
+    List<Receipts.Report> reports() {
+      return kept.stream().flatMap(entry -> Receipts.reportIn(entry).stream()).toList();
     }
   }
 
@@ -89,8 +100,24 @@ record LedgerBlock(
     return Optional.ofNullable(links.get(other));
   }
 
-  /** What leaves with it for an RSM. */
-  List<OutboxEntry> sentTo(RsmId other) {
-    return sent.getOrDefault(other, List.of());
+  LinkState requireLink(RsmId other) throws ChainUnavailableException {
+    return link(other)
+        .orElseThrow(() ->
+            new ChainUnavailableException(
+                "chain "
+                    + chain
+                    + " is not connected to chain "
+                    + other
+                    + ": see `mallard ledger --help`"));
+  }
+
+  /** Where the stream to an RSM stands behind this block. */
+  LinkState.Position sentAfter(RsmId other) {
+    return link(other).map(LinkState::sent).orElse(LinkState.Position.START);
+  }
+
+  /** What leaves with it for an RSM; perhaps nothing. */
+  Departure sentTo(RsmId other) {
+    return sent.getOrDefault(other, new Departure(sentAfter(other), List.of()));
   }
 }

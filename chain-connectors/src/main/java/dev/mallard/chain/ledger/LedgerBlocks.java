@@ -1,6 +1,5 @@
 package dev.mallard.chain.ledger;
 
-import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.stake.RsmId;
@@ -9,127 +8,159 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /**
  * A ledger's blocks, read and written. Reads nothing twice that was read a moment ago. Thread-safe.
  */
 final class LedgerBlocks {
-  private static final int KEPT_MAX = 16;
+  private static final int KEPT_MAX = 256;
+  private static final int KEPT_BYTES_MAX = 6 << 20;
 
   /** With each try somebody else's block went through: nobody loses as often but a broken clock. */
   private static final int RACES_MAX = 1_000;
 
   private final RsmId own;
   private final Ledger ledger;
-  private final Accumulator accumulator;
+
   private final InstantSource clock;
   private final BlockCodec codec = new BlockCodec();
-  private final Map<Long, LedgerBlock> kept =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
+  private final NavigableMap<Long, Kept> kept = new TreeMap<>();
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, LedgerBlock> eldest) {
-          return size() > KEPT_MAX;
-        }
-      };
+  /** Threads of one process need not race each other. */
+  private final ReentrantLock writing = new ReentrantLock(true);
 
   /** Of this object, among all that ever write to the ledger. */
   private final String instance = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
 
+  private long keptBytes;
   private long marks;
-  private long known;
+  private final AtomicLong known = new AtomicLong();
   private long failures;
   private String lastError = "";
 
-  LedgerBlocks(RsmId own, Ledger ledger, Accumulator accumulator, InstantSource clock) {
+  private record Kept(LedgerBlock block, int bytes) {}
+
+  LedgerBlocks(RsmId own, Ledger ledger, InstantSource clock) {
     this.own = own;
     this.ledger = ledger;
-    this.accumulator = accumulator;
+
     this.clock = clock;
   }
 
-  /** The newest block; {@link LedgerBlock#NONE} if there is none. */
+  /** The newest block; {@link LedgerBlock#none} if there is none. */
   LedgerBlock newest() throws ChainUnavailableException {
+    long before = known.get();
     long newest = asked(ledger::newest);
-    synchronized (this) {
-      if (newest < known) {
-        kept.clear();
-        throw unavailable(
-            "it has " + newest + " blocks, and had " + known + ": was it restored from a backup?");
-      }
-      known = newest;
+    if (newest < before) {
+      throw unavailable(
+          "it has " + newest + " blocks, and had " + before + ": was it restored from a backup?");
     }
+    known.accumulateAndGet(newest, Math::max);
     return block(newest);
   }
 
-  /** One that exists. */
+  /** One that has been appended. */
   LedgerBlock block(long number) throws ChainUnavailableException {
-    return number == 0 ? LedgerBlock.NONE : blocks(number, 1).getFirst();
+    if (number == 0) {
+      return LedgerBlock.none(own);
+    }
+    LedgerBlock found = blocks(number, number).getFirst();
+    if (found.number() != number) {
+      throw unavailable("block " + number + " is there no more");
+    }
+    return found;
   }
 
   /**
-   * Blocks from a number on that exists, each linked to the one before; fewer than asked for if
-   * they are long.
+   * The first of the blocks {@code from..to}, at least one. Where some were released, later ones
+   * take their place.
    */
-  List<LedgerBlock> blocks(long from, int blocksMax) throws ChainUnavailableException {
-    synchronized (this) {
-      LedgerBlock first = kept.get(from);
-      if (blocksMax == 1 && first != null) {
-        return List.of(first);
+  List<LedgerBlock> blocks(long from, long to) throws ChainUnavailableException {
+    List<LedgerBlock> blocks = remembered(from, to);
+    if (blocks.isEmpty()) {
+      int count = missing(from, to);
+      for (Map.Entry<Long, byte[]> read : asked(() -> ledger.read(from, count)).entrySet()) {
+        blocks.add(keep(read.getKey(), read.getValue()));
       }
     }
-    List<LedgerBlock> blocks =
-        asked(() -> {
-          List<LedgerBlock> read = new ArrayList<>();
-          for (byte[] bytes : ledger.read(from, blocksMax)) {
-            read.add(codec.decode(from + read.size(), bytes));
-          }
-          return read;
-        });
-    for (int i = 1; i < blocks.size(); i++) {
-      if (!blocks.get(i).head().parentHash().equals(blocks.get(i - 1).ref().hash())) {
-        throw unavailable("block " + blocks.get(i).number() + " does not follow the one before it");
-      }
+    if (blocks.isEmpty()) {
+      throw unavailable("there is no block " + from);
     }
-    keep(blocks.getLast());
     return blocks;
   }
 
-  /** A ledger that was restored from a backup has other blocks under the same numbers. */
-  private synchronized void forget() {
-    kept.clear();
+  private synchronized List<LedgerBlock> remembered(long from, long to) {
+    List<LedgerBlock> run = new ArrayList<>();
+    for (Kept next : kept.subMap(from, true, to, true).values()) {
+      if (next.block().number() == from + run.size()) {
+        run.add(next.block());
+      }
+    }
+    return run;
   }
 
-  private synchronized void keep(LedgerBlock block) {
-    kept.put(block.number(), block);
+  private synchronized int missing(long from, long to) {
+    Long next = kept.higherKey(from);
+    return (int) ((next == null ? to + 1 : Math.min(next, to + 1)) - from);
+  }
+
+  private LedgerBlock keep(long number, byte[] bytes) throws ChainUnavailableException {
+    LedgerBlock block = asked(() -> codec.decode(number, bytes));
+    if (!block.chain().equals(own)) {
+      throw unavailable(
+          "that is the ledger of chain "
+              + block.chain()
+              + ": correct the id, or the ledger's address");
+    }
+    synchronized (this) {
+      if (kept.putIfAbsent(number, new Kept(block, bytes.length)) == null) {
+        keptBytes += bytes.length;
+      }
+      while (kept.size() > KEPT_MAX || keptBytes > KEPT_BYTES_MAX) {
+        keptBytes -= Objects.requireNonNull(kept.pollFirstEntry()).getValue().bytes();
+      }
+    }
+    return block;
+  }
+
+  /** An empty one behind the newest. */
+  NextBlock next() throws ChainUnavailableException {
+    return new NextBlock(newest(), clock.instant().getEpochSecond());
   }
 
   /**
    * Appends a block behind whatever is the newest one then.
    *
    * @param content fills the block, and says whether it is worth writing
-   * @return the newest block, ours if it was written
+   * @return empty if it was not
    */
-  LedgerBlock append(Predicate<NextBlock> content) throws ChainUnavailableException {
-    for (int races = 0; races < RACES_MAX; races++) {
-      forget();
-      LedgerBlock last = newest();
-      NextBlock next = new NextBlock(own, accumulator, last, clock.instant().getEpochSecond());
-      if (!content.test(next)) {
-        return last;
+  Optional<LedgerBlock> append(Predicate<NextBlock> content) throws ChainUnavailableException {
+    writing.lock();
+    try {
+      for (int races = 0; races < RACES_MAX; races++) {
+        NextBlock next = next();
+        if (!content.test(next)) {
+          return Optional.empty();
+        }
+        String mark = mark();
+        byte[] bytes = codec.encode(next.block(mark));
+        boolean isWritten = asked(() -> ledger.append(next.number(), bytes));
+        if (isWritten
+            || block(next.number()).writer().equals(mark)) { // its answer may have been lost
+          return Optional.of(keep(next.number(), bytes));
+        }
       }
-      byte[] bytes = codec.encode(next.block(mark()));
-      LedgerBlock ours = asked(() -> codec.decode(next.number(), bytes));
-      boolean isWritten = asked(() -> ledger.append(next.number(), bytes));
-      if (isWritten || block(next.number()).equals(ours)) { // its answer may have been lost
-        keep(ours);
-        return ours;
-      }
+    } finally {
+      writing.unlock();
     }
     throw unavailable("others were faster " + RACES_MAX + " times");
   }
@@ -161,6 +192,8 @@ final class LedgerBlocks {
   }
 
   private synchronized ChainUnavailableException unavailable(String reason) {
+    kept.clear(); // what comes back may be a backup, with other blocks under the same numbers
+    keptBytes = 0;
     failures++;
     lastError = reason;
     return new ChainUnavailableException("chain " + own + " at " + ledger.name() + ": " + reason);

@@ -1,6 +1,5 @@
 package dev.mallard.chain.ledger;
 
-import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
@@ -11,21 +10,14 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
-import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxCursor;
-import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.OutboxRead;
-import dev.mallard.chain.TableUpdate;
-import dev.mallard.chain.ValidatorList;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
-import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
-import dev.mallard.stake.registry.Registry;
-import dev.mallard.stake.registry.RegistryEntry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * An RSM without contracts as its bridge nodes see it, by way of its {@link Ledger}. Blocks are
@@ -47,14 +38,14 @@ public final class LedgerConnector implements ChainConnector {
   private static final int BEATS_MAX = 64;
 
   private final RsmId own;
-  private final Ledger ledger;
+  private final LedgerDesk desk;
+  private final Optional<Recipient> recipient;
   private final BridgeAddress key;
   private final Duration beat;
   private final Duration idleBeat;
   private final InstantSource clock;
-  private final Accumulator accumulator = new KeccakAccumulator();
   private final LedgerBlocks blocks;
-  private BlockRef seen = LedgerBlock.NONE.ref();
+  private BlockRef seen;
   private long seenMillis;
   private int emptyInRow;
   private volatile boolean isWaitedFor;
@@ -62,85 +53,33 @@ public final class LedgerConnector implements ChainConnector {
   /**
    * A connector that has not asked anything yet.
    *
+   * @param recipient of what arrives; without one it stays in the blocks, for whoever reads them
    * @param key of this node, by which others know who wrote a delivery
    * @param beat after so long without a new block this node writes an empty one if deliveries are
    *     due, because turns are counted in blocks
    * @param idleBeat the same if none are due: it shows that the ledger lives
    */
   public LedgerConnector(
-      RsmId own,
-      Ledger ledger,
+      LedgerDesk desk,
+      Optional<Recipient> recipient,
       BridgeAddress key,
       Duration beat,
-      Duration idleBeat,
-      InstantSource clock) {
-    this.own = own;
-    this.ledger = ledger;
+      Duration idleBeat) {
+    this.own = desk.rsm();
+    this.desk = desk;
+    this.recipient = recipient;
     this.key = key;
     this.beat = beat;
     this.idleBeat = idleBeat;
-    this.clock = clock;
-    this.blocks = new LedgerBlocks(own, ledger, accumulator, clock);
+    this.clock = desk.clock();
+    this.blocks = desk.blocks();
+    this.seen = LedgerBlock.none(own).ref();
     this.seenMillis = clock.millis();
   }
 
-  /**
-   * Connects another RSM: from now on messages may be sent there, and may come from there. If it is
-   * connected already, but nobody believes its validators any more, this names the present ones.
-   *
-   * @param validators whose word counts; their owner must have confirmed them
-   * @return false if that is so already
-   */
-  public boolean connect(StakeTable validators) throws ChainUnavailableException {
-    boolean[] isNew = new boolean[1];
-    var _ =
-        blocks.append(next -> {
-          isNew[0] = next.connect(validators);
-          return isNew[0];
-        });
-    return isNew[0];
-  }
-
-  /**
-   * Names who validates this RSM from now on: the members of a cluster, and where their nodes are.
-   * All that are connected are told ([EPOCH-1]).
-   *
-   * @param members in any order; their places follow from their keys
-   * @param believed for so long by others, unless newer ones are named meanwhile ([EPOCH-5])
-   */
-  public Registry name(List<RegistryEntry> members, FaultModel faultModel, Duration believed)
-      throws ChainUnavailableException {
-    AtomicReference<Optional<Registry>> named = new AtomicReference<>(Optional.empty());
-    var _ =
-        blocks.append(next -> {
-          Registry registry = Registry.of(own, next.nextEpoch(), members, faultModel);
-          next.name(registry, clock.instant().plus(believed).getEpochSecond());
-          named.set(Optional.of(registry));
-          return true;
-        });
-    return named.get().orElseThrow();
-  }
-
-  /** Who validates this RSM, as {@link #name} has it. */
-  public ValidatorList validators() {
-    return new LedgerValidators(blocks);
-  }
-
-  /**
-   * Sends messages, in this order.
-   *
-   * @return the index of the last one
-   * @throws IllegalArgumentException if the destination is not connected
-   * @throws ChainUnavailableException if nobody answers; they may have been sent nevertheless
-   */
-  public long send(RsmId destination, List<LedgerMessage> messages)
-      throws ChainUnavailableException {
-    LedgerBlock written =
-        blocks.append(next -> {
-          next.send(destination, messages);
-          return true;
-        });
-    return written.sentTo(destination).getLast().index();
+  /** The ledger that it reads. */
+  public LedgerDesk desk() {
+    return desk;
   }
 
   @Override
@@ -172,7 +111,7 @@ public final class LedgerConnector implements ChainConnector {
   private LedgerBlock beaten(LedgerBlock still) {
     isWaitedFor = false;
     try {
-      return blocks.append(next -> next.number() == still.number() + 1);
+      return blocks.append(next -> next.number() == still.number() + 1).orElse(still);
     } catch (ChainUnavailableException told) { // by health
       return still;
     }
@@ -180,64 +119,69 @@ public final class LedgerConnector implements ChainConnector {
 
   @Override
   public OutboxCursor start(StreamId stream) {
-    return new OutboxCursor(LedgerBlock.NONE.ref(), 0, Hash32.ZERO);
+    return new OutboxCursor(LedgerBlock.none(own).ref(), 0, Hash32.ZERO);
   }
 
   @Override
   public OutboxRead readOutbox(
       StreamId stream, OutboxCursor cursor, BlockHead finalized, int blocksMax)
       throws ChainUnavailableException {
-    for (BlockRef expected : List.of(cursor.block(), finalized.ref())) {
-      BlockRef found = blocks.block(expected.number()).ref();
-      if (!found.equals(expected)) {
-        return new OutboxRead.FinalityBroken(expected, found);
-      }
-    }
+    long to = Math.min(finalized.ref().number(), cursor.block().number() + READ_BLOCKS_MAX);
+    List<LedgerBlock> next =
+        to <= cursor.block().number() ? List.of() : blocks.blocks(cursor.block().number() + 1, to);
     List<BlockEntries> read = new ArrayList<>();
     OutboxCursor at = cursor;
-    long left = finalized.ref().number() - cursor.block().number();
-    List<LedgerBlock> next =
-        left == 0
-            ? List.of()
-            : blocks.blocks(cursor.block().number() + 1, (int) Math.min(left, READ_BLOCKS_MAX));
     for (LedgerBlock block : next) {
-      List<OutboxEntry> entries = block.sentTo(stream.destination());
-      at = after(stream, at, block, entries);
-      if (!entries.isEmpty()) {
+      if (block.number() > finalized.ref().number() || read.size() == blocksMax) {
+        break;
+      }
+      BlockRef parent = new BlockRef(block.number() - 1, block.head().parentHash());
+      LedgerBlock.Departure sent = block.sentTo(stream.destination());
+      boolean isNext = parent.number() == at.block().number();
+      if (isNext && !parent.equals(at.block())) {
+        return new OutboxRead.FinalityBroken(at.block(), parent);
+      }
+      if (!isNext && sent.before().count() > at.count()) {
+        return read.isEmpty()
+            ? passOver(stream, parent, sent.before())
+            : new OutboxRead.Progress(read, at);
+      }
+      at =
+          new OutboxCursor(
+              block.ref(),
+              at.count() + sent.entries().size(),
+              NextBlock.extend(stream, at.acc(), sent.entries()));
+      if (!at.acc().equals(block.sentAfter(stream.destination()).acc())) {
+        throw tampered(block.ref());
+      } // [OUT-2]
+      if (!sent.entries().isEmpty()) {
         read.add(
             new BlockEntries(
-                block.head(), entries, Collections.nCopies(entries.size(), block.ref().hash())));
-      }
-      if (read.size() == blocksMax) {
-        break;
+                block.head(),
+                sent.entries(),
+                Collections.nCopies(sent.entries().size(), block.ref().hash())));
       }
     }
     return new OutboxRead.Progress(read, at);
   }
 
-  /** Behind a block's entries, which must give what it says ([OUT-2]). */
-  private OutboxCursor after(
-      StreamId stream, OutboxCursor before, LedgerBlock block, List<OutboxEntry> entries)
+  /** Entries are gone. That is in order only if the destination has executed them. */
+  private OutboxRead passOver(StreamId stream, BlockRef last, LinkState.Position behind)
       throws ChainUnavailableException {
-    Hash32 acc = before.acc();
-    for (OutboxEntry entry : entries) {
-      acc = accumulator.extend(stream, acc, entry);
+    if (behind.count() > desk.link(stream.destination()).confirmed()) {
+      throw tampered(last);
     }
-    OutboxCursor after = new OutboxCursor(block.ref(), before.count() + entries.size(), acc);
-    boolean isSound =
-        block
-            .link(stream.destination())
-            .map(link -> link.sent() == after.count() && link.sentAcc().equals(after.acc()))
-            .orElse(after.count() == 0);
-    if (!isSound) {
-      throw new ChainUnavailableException(
-          "chain "
-              + own
-              + ": the messages up to block "
-              + block.number()
-              + " are not those that it counts: somebody has written to the ledger by hand");
-    }
-    return after;
+    return new OutboxRead.Progress(
+        List.of(), new OutboxCursor(last, behind.count(), behind.acc()), behind.bundles());
+  }
+
+  private ChainUnavailableException tampered(BlockRef upTo) {
+    return new ChainUnavailableException(
+        "chain "
+            + own
+            + ": the messages up to block "
+            + upTo.number()
+            + " are not those that it counts: somebody has changed the ledger by hand");
   }
 
   @Override
@@ -247,15 +191,13 @@ public final class LedgerConnector implements ChainConnector {
       throw new ChainUnavailableException(
           "chain " + own + ": block " + at + " is not in its ledger; there is " + block.ref());
     }
-    return block
-        .link(stream.source())
-        .map(link ->
-            new InboxState(at, link.accepted(), link.sequence(), link.epoch(), link.acceptedAcc()))
-        .orElseThrow(() -> notConnected(stream.source()));
-  }
-
-  private ChainUnavailableException notConnected(RsmId other) {
-    return new ChainUnavailableException("chain " + own + " does not know chain " + other);
+    LinkState link = block.requireLink(stream.source());
+    return new InboxState(
+        at,
+        link.accepted().count(),
+        link.accepted().bundles(),
+        link.believed().epoch(),
+        link.accepted().acc());
   }
 
   @Override
@@ -264,26 +206,36 @@ public final class LedgerConnector implements ChainConnector {
     List<InboxEvent> events = new ArrayList<>();
     long from = Math.max(1, fromBlock);
     while (from <= toBlock) {
-      List<LedgerBlock> read = blocks.blocks(from, (int) (toBlock - from + 1));
+      List<LedgerBlock> read = blocks.blocks(from, toBlock);
       for (LedgerBlock block : read) {
         block
             .arrival()
-            .filter(arrival -> arrival.source().equals(incoming.source()))
-            .ifPresent(arrival -> events.add(delivered(block, arrival)));
+            .filter(
+                arrival -> block.number() <= toBlock && arrival.source().equals(incoming.source()))
+            .ifPresent(arrival -> events.addAll(events(block, arrival)));
       }
-      from += read.size();
+      from = read.getLast().number() + 1;
     }
     return events;
   }
 
-  private static InboxEvent delivered(LedgerBlock block, LedgerBlock.Arrival arrival) {
-    return new InboxEvent.Delivered(
-        block.head(),
-        block.ref().hash(),
-        arrival.entries().getFirst().index(),
-        block.link(arrival.source()).orElseThrow().sequence(),
-        arrival.submitter(),
-        arrival.outcomes());
+  private static List<InboxEvent> events(LedgerBlock block, LedgerBlock.Arrival arrival) {
+    List<InboxEvent> events = new ArrayList<>();
+    long sequence = block.link(arrival.source()).orElseThrow().accepted().bundles();
+    events.add(
+        new InboxEvent.Delivered(
+            block.head(),
+            block.ref().hash(),
+            arrival.firstIndex(),
+            sequence,
+            arrival.submitter(),
+            arrival.outcomes()));
+    for (Receipts.Report report : arrival.reports()) {
+      events.add(
+          new InboxEvent.ReceiptReceived(
+              block.head(), block.ref().hash(), report.firstIndex(), report.outcomes()));
+    }
+    return events;
   }
 
   @Override
@@ -292,55 +244,34 @@ public final class LedgerConnector implements ChainConnector {
     return blocks
         .block(at.number())
         .link(source)
-        .map(LinkState::tableEnd)
-        .filter(end -> end != 0)
-        .map(Instant::ofEpochSecond);
+        .map(link -> Instant.ofEpochSecond(link.believed().endSeconds()));
   }
 
   @Override
   public Epoch firstEpoch(StreamId outgoing) throws ChainUnavailableException {
-    return blocks
-        .newest()
-        .link(outgoing.destination())
-        .map(LinkState::firstEpoch)
-        .orElseThrow(() -> notConnected(outgoing.destination()));
+    return desk.link(outgoing.destination()).firstEpoch();
   }
 
-  /** The newest that is known, or one before it: each block that names one tells where to look. */
+  /** Only the one that is believed now: blocks with former ones are released. */
   @Override
   public StakeTable remoteStakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
-    LedgerBlock block = blocks.newest();
-    while (true) {
-      LinkState link = block.link(source).orElseThrow(() -> notConnected(source));
-      if (link.epoch().equals(epoch)) {
-        return named(source, blocks.block(link.tableAt()));
-      }
-      if (link.epoch().compareTo(epoch) < 0 || link.tableAt() == 1) {
-        throw new ChainUnavailableException(
-            "chain " + own + " does not know who validates chain " + source + " in epoch " + epoch);
-      }
-      block = blocks.block(link.tableAt() - 1);
+    LinkState.Belief believed = desk.link(source).believed();
+    if (!believed.epoch().equals(epoch)) {
+      throw new ChainUnavailableException(
+          "chain " + own + " does not know who validates chain " + source + " in epoch " + epoch);
     }
-  }
-
-  private static StakeTable named(RsmId source, LedgerBlock block) {
-    Optional<StakeTable> first = block.connected().filter(table -> table.rsm().equals(source));
-    return first
-        .or(() ->
-            block
-                .arrival()
-                .flatMap(arrival -> TableUpdate.read(source, arrival.entries().getLast())))
-        .orElseThrow();
+    return blocks.block(believed.namedAt()).connected().orElseThrow();
   }
 
   @Override
   public DeliverySubmitter submitter(StreamId incoming) {
-    return new LedgerSubmitter(blocks, key, () -> isWaitedFor = true);
+    return new LedgerSubmitter(desk, recipient, key, () -> isWaitedFor = true);
   }
 
-  /** Hints would save nothing: looking at a ledger costs little. */
   @Override
-  public void onHeadHint(Runnable hint) {}
+  public void onHeadHint(Runnable hint) {
+    desk.ledger().onAppended(hint);
+  }
 
   @Override
   public ChainHealth health() {
@@ -349,6 +280,6 @@ public final class LedgerConnector implements ChainConnector {
 
   @Override
   public void close() {
-    ledger.close();
+    desk.close();
   }
 }

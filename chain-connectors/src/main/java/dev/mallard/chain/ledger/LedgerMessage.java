@@ -7,44 +7,47 @@ import java.util.Locale;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What somebody sends through a ledger. No receipt comes back, and no refund.
+ * What somebody sends through a ledger.
  *
  * @param sender known to the recipient by this address; whoever may write to the ledger chooses it
  * @param recipient an account or a contract there
  * @param gasLimit for the recipient, where the destination counts gas
- * @param deadlineSeconds as in {@link OutboxEntry}
  */
 public record LedgerMessage(
-    BridgeAddress sender,
-    BridgeAddress recipient,
-    long gasLimit,
-    long deadlineSeconds,
-    Bytes payload) {
+    BridgeAddress sender, BridgeAddress recipient, long gasLimit, Bytes payload) {
+  /** Between two ledgers: with the rest of its block it fits a request to etcd. */
+  public static final int PAYLOAD_BYTES_MAX = 1_545_000;
 
-  /** As long as on chains with contracts, so that it can go anywhere. */
-  public static final int PAYLOAD_BYTES_MAX = 8_192;
+  /** Towards a chain with contracts: what its own Outbox allows. */
+  public static final int CONTRACT_BYTES_MAX = 8_192;
 
-  public LedgerMessage {
-    if (payload.size() > PAYLOAD_BYTES_MAX || gasLimit < 0) {
+  /** The same for gas: a message that fits no transaction would stop its stream. */
+  public static final int GAS_MAX = 2_000_000;
+
+  /**
+   * Without its place in a stream. A ledger has no coins to pay a fee with.
+   *
+   * @throws IllegalArgumentException if the destination could not take it
+   */
+  OutboxEntry entry(boolean isForContract) {
+    int bytesMax = isForContract ? CONTRACT_BYTES_MAX : PAYLOAD_BYTES_MAX;
+    if (payload.size() > bytesMax || gasLimit < 0 || gasLimit > GAS_MAX) {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "a message has at most %d bytes of payload, got %d, and a gas limit from 0 up, got %d",
-              PAYLOAD_BYTES_MAX,
+              "a message to that chain has at most %d bytes and %d gas, got %d bytes and %d gas",
+              bytesMax,
+              GAS_MAX,
               payload.size(),
               gasLimit));
     }
-  }
-
-  /** Without its place in a stream. A ledger has no coins to pay a fee with. */
-  OutboxEntry entry() {
     return new OutboxEntry(
         0,
         Bytes.wrap(sender.toBytes()),
         Bytes.wrap(recipient.toBytes()),
         gasLimit,
+        isForContract ? OutboxEntry.RECEIPT : 0,
         0,
-        deadlineSeconds,
         BigInteger.ZERO,
         payload);
   }

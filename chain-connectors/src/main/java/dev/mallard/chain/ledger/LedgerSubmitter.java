@@ -1,22 +1,33 @@
 package dev.mallard.chain.ledger;
 
+import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** Writes deliveries into a ledger; each is final when {@link #submit} returns. */
 final class LedgerSubmitter implements DeliverySubmitter {
-  private final LedgerBlocks blocks;
+  private static final long ENTRIES_BYTES_MAX = 1_200_000;
+
+  private final LedgerDesk desk;
+  private final Optional<Recipient> recipient;
   private final BridgeAddress key;
   private final Runnable onWaiting;
 
-  LedgerSubmitter(LedgerBlocks blocks, BridgeAddress key, Runnable onWaiting) {
-    this.blocks = blocks;
+  LedgerSubmitter(
+      LedgerDesk desk, Optional<Recipient> recipient, BridgeAddress key, Runnable onWaiting) {
+    this.desk = desk;
+    this.recipient = recipient;
     this.key = key;
     this.onWaiting = onWaiting;
   }
@@ -27,40 +38,53 @@ final class LedgerSubmitter implements DeliverySubmitter {
   }
 
   @Override
-  public Submission submit(Delivery delivery) throws ChainUnavailableException {
-    AtomicReference<Optional<NextBlock.Objection>> objection =
-        new AtomicReference<>(Optional.empty());
-    LedgerBlock newest =
-        blocks.append(next -> {
-          objection.set(next.deliver(delivery, key));
-          return objection.get().isEmpty();
-        });
-    return objection
-        .get()
-        .map(why -> refusal(why, delivery))
-        .orElseGet(() -> new Submission.Sent(newest.ref().hash(), newest.number()));
-  }
-
-  private static Submission refusal(NextBlock.Objection objection, Delivery delivery) {
-    return switch (objection) {
-      case KNOWN -> new Submission.AlreadyDelivered();
-      case NOT_NEXT ->
-          new Submission.Refused(
-              "message " + delivery.firstIndex() + " is not the next one of " + delivery.stream());
-      case NOT_BELIEVED ->
-          new Submission.Refused(
-              "nobody believes the validators of chain "
-                  + delivery.stream().source()
-                  + " of epoch "
-                  + delivery.epoch());
-    };
+  public long entriesBytesMax() {
+    return ENTRIES_BYTES_MAX;
   }
 
   @Override
-  public SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException {
-    LedgerBlock block = blocks.block(sent.nonce());
-    return block.ref().hash().equals(sent.transaction())
-        ? new SubmissionStatus.Mined(sent.transaction(), block.ref(), true, 0)
-        : new SubmissionStatus.Dropped();
+  public Submission submit(Delivery delivery) throws ChainUnavailableException {
+    Optional<Submission> objection = desk.blocks().next().objection(delivery);
+    if (objection.isPresent()) {
+      return objection.get();
+    }
+    List<OutboxEntry> kept =
+        delivery.entries().stream()
+            .filter(entry -> recipient.isEmpty() || Receipts.reportIn(entry).isPresent())
+            .toList();
+    LedgerBlock.Arrival arrival =
+        new LedgerBlock.Arrival(
+            delivery.stream().source(), key, delivery.firstIndex(), execute(delivery), kept);
+    Hash32 acc = NextBlock.extend(delivery.stream(), delivery.previousAcc(), delivery.entries());
+    return desk.blocks()
+        .append(next -> {
+          boolean isTaken = next.objection(delivery).isEmpty();
+          if (isTaken) {
+            next.accept(delivery, acc, arrival);
+          }
+          return isTaken;
+        })
+        .<Submission>map(block -> new Submission.Sent(block.ref().hash(), block.number()))
+        .orElseGet(Submission.AlreadyDelivered::new);
+  }
+
+  private List<Outcome> execute(Delivery delivery) throws ChainUnavailableException {
+    if (recipient.isEmpty()) {
+      Instant now = desk.clock().instant();
+      return delivery.entries().stream()
+          .map(entry -> Recipient.refusal(entry, now).orElse(Outcome.EXECUTED))
+          .toList();
+    }
+    try {
+      return recipient.get().execute(delivery.stream().source(), delivery.entries());
+    } catch (IOException e) {
+      throw new ChainUnavailableException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  @Override
+  public SubmissionStatus check(Submission.Sent sent) {
+    return new SubmissionStatus.Mined(
+        sent.transaction(), new BlockRef(sent.nonce(), sent.transaction()), true, 0);
   }
 }

@@ -24,7 +24,8 @@ final class LedgerValidators implements ValidatorList {
   private Registry named(LedgerBlock behind) throws IOException {
     long at = behind.present().namedAt();
     if (at == 0) {
-      throw new ChainUnavailableException("its ledger names no validators yet");
+      throw new ChainUnavailableException(
+          "its ledger names no validators yet: beside etcd start the node of every member, for a file run `mallard ledger members`");
     }
     return blocks.block(at).validators().orElseThrow();
   }

@@ -2,49 +2,61 @@ package dev.mallard.chain.ledger;
 
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
+import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Where the two streams with one other RSM stand: what Outbox and Inbox keep on a chain with
  * contracts.
  *
- * @param sent entries that have left ([OUT-1])
- * @param sentAcc the accumulator after them
- * @param accepted entries that have arrived ([DLV-1])
- * @param acceptedAcc the accumulator after them
- * @param sequence the last bundle of them
- * @param epoch of the other RSM's validators that are believed now
- * @param tableAt the block that names them
- * @param tableEnd the last second in which they are believed ([EPOCH-5]); 0 if they are until
- *     others are named
+ * @param hasContracts whether the other one has: its messages are short, and their senders get
+ *     answers
  * @param firstEpoch of the ledger's own validators: those who certify the first entries
+ * @param sent what has left ([OUT-1])
+ * @param confirmed so many entries of it are executed there, by their receipts
+ * @param bookmark how far whoever sends has come in a source of its own; see {@link
+ *     LedgerDesk#sendFrom}
+ * @param accepted what has arrived ([DLV-1])
  */
-record LinkState(
-    long sent,
-    Hash32 sentAcc,
-    long accepted,
-    Hash32 acceptedAcc,
-    long sequence,
-    Epoch epoch,
-    long tableAt,
-    long tableEnd,
-    Epoch firstEpoch) {
+public record LinkState(
+    boolean hasContracts,
+    Epoch firstEpoch,
+    Position sent,
+    long confirmed,
+    Bytes bookmark,
+    Position accepted,
+    Belief believed) {
 
-  /** Of an RSM whose validators a block names for the first time. */
-  static LinkState first(Epoch epoch, long tableAt, Epoch own) {
-    return new LinkState(0, Hash32.ZERO, 0, Hash32.ZERO, 0, epoch, tableAt, 0, own);
+  /** A place in a stream: behind so many entries, in so many bundles, with this accumulator. */
+  public record Position(long count, long bundles, Hash32 acc) {
+    static final Position START = new Position(0, 0, Hash32.ZERO);
   }
 
-  LinkState withSent(long count, Hash32 acc) {
-    return new LinkState(
-        count, acc, accepted, acceptedAcc, sequence, epoch, tableAt, tableEnd, firstEpoch);
+  /**
+   * Whose certificates count.
+   *
+   * @param namedAt the block that names the validators
+   * @param endSeconds the last second in which they are believed ([EPOCH-5])
+   */
+  public record Belief(Epoch epoch, long namedAt, long endSeconds) {}
+
+  /** Entries that the ledger must keep, because no receipt covers them yet. */
+  public long unconfirmed() {
+    return sent.count() - confirmed;
   }
 
-  LinkState withAccepted(long count, Hash32 acc, long lastSequence) {
-    return new LinkState(
-        sent, sentAcc, count, acc, lastSequence, epoch, tableAt, tableEnd, firstEpoch);
+  LinkState withSent(Position next) {
+    return new LinkState(hasContracts, firstEpoch, next, confirmed, bookmark, accepted, believed);
   }
 
-  LinkState withTable(Epoch next, long at, long end) {
-    return new LinkState(sent, sentAcc, accepted, acceptedAcc, sequence, next, at, end, firstEpoch);
+  LinkState withBookmark(Bytes next) {
+    return new LinkState(hasContracts, firstEpoch, sent, confirmed, next, accepted, believed);
+  }
+
+  LinkState withAccepted(Position next, long confirmedNow) {
+    return new LinkState(hasContracts, firstEpoch, sent, confirmedNow, bookmark, next, believed);
+  }
+
+  LinkState withBelief(Belief next) {
+    return new LinkState(hasContracts, firstEpoch, sent, confirmed, bookmark, accepted, next);
   }
 }

@@ -3,9 +3,12 @@ package dev.mallard.chain.ledger;
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.Delivery;
+import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.Submission;
 import dev.mallard.chain.TableUpdate;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -19,24 +22,31 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/**
- * A block in the making. What it takes and what it refuses are the rules of Outbox and Inbox; what
- * is refused leaves it as it was.
- */
+/** A block in the making. What it takes and what it refuses are the rules of Outbox and Inbox. */
 final class NextBlock {
+  /** Every so many entries one asks for a receipt, so that those before it can be released. */
+  private static final int RECEIPT_ENTRIES = 16;
+
+  /** With so many entries that no receipt covers, no more messages are taken ([G-4]). */
+  private static final int UNCONFIRMED_MAX = 4_096;
+
+  /** Only a ledger that lies lets so many wait and sends on; it gets no more receipts. */
+  private static final int UNCONFIRMED_RECEIPTS_MAX = 8 * UNCONFIRMED_MAX;
+
+  private static final Accumulator ACCUMULATOR = new KeccakAccumulator();
+
   private final RsmId own;
-  private final Accumulator accumulator;
   private final LedgerBlock last;
   private final long timeSeconds;
   private final Map<RsmId, LinkState> links;
-  private final Map<RsmId, List<OutboxEntry>> sent = new HashMap<>();
+  private final Map<RsmId, LedgerBlock.Departure> sent = new HashMap<>();
   private Optional<LedgerBlock.Arrival> arrival = Optional.empty();
   private Optional<StakeTable> connected = Optional.empty();
   private Optional<Registry> validators = Optional.empty();
+  private LedgerBlock.Present present;
 
   /**
    * An empty one.
@@ -44,12 +54,12 @@ final class NextBlock {
    * @param nowSeconds by the clock of who writes it. It may go back: one wrong clock must not make
    *     it late for everybody
    */
-  NextBlock(RsmId own, Accumulator accumulator, LedgerBlock last, long nowSeconds) {
-    this.own = own;
-    this.accumulator = accumulator;
+  NextBlock(LedgerBlock last, long nowSeconds) {
+    this.own = last.chain();
     this.last = last;
     this.timeSeconds = nowSeconds;
     this.links = new HashMap<>(last.links());
+    this.present = last.present();
   }
 
   long number() {
@@ -64,151 +74,219 @@ final class NextBlock {
   LedgerBlock block(String writer) {
     BlockHead head =
         new BlockHead(new BlockRef(number(), Hash32.ZERO), last.ref().hash(), timeSeconds);
-    return new LedgerBlock(
-        head,
-        writer,
-        links,
-        sent,
-        arrival,
-        connected,
-        validators,
-        validators
-            .map(named -> new LedgerBlock.Present(named.table().epoch().number(), number()))
-            .orElse(last.present()));
+    return new LedgerBlock(own, head, writer, links, sent, arrival, connected, validators, present);
+  }
+
+  /** A stream's accumulator behind more entries ([OUT-1]). */
+  static Hash32 extend(StreamId stream, Hash32 before, List<OutboxEntry> entries) {
+    Hash32 acc = before;
+    for (OutboxEntry entry : entries) {
+      acc = ACCUMULATOR.extend(stream, acc, entry);
+    }
+    return acc;
   }
 
   /**
-   * Connects an RSM. If it is connected already, these validators are believed from now on in the
-   * place of those before them ([EPOCH-8]).
+   * Connects an RSM. If it is connected already, validators of a later epoch are believed from now
+   * on in the place of those before them ([EPOCH-8]).
    *
-   * @return false if they are already
+   * @return false if nothing changes
    */
-  boolean connect(StakeTable others) {
-    LinkState link = links.get(others.rsm());
-    if (link != null && link.epoch().equals(others.epoch())) {
-      return false;
+  boolean connect(NamedTable others, boolean hasContracts) {
+    RsmId other = others.table().rsm();
+    if (links.containsKey(other)) {
+      boolean isNewer = takeUp(others);
+      append(
+          other, confirmation(other).stream().map(payload -> systemEntry(own, payload)).toList());
+      return isNewer;
     }
-    Epoch own = new Epoch(Math.max(1, last.present().epoch()));
+    Epoch first = new Epoch(Math.max(1, present.epoch()));
     links.put(
-        others.rsm(),
-        link == null
-            ? LinkState.first(others.epoch(), number(), own)
-            : link.withTable(others.epoch(), number(), 0));
-    connected = Optional.of(others);
+        other,
+        new LinkState(
+            hasContracts,
+            first,
+            LinkState.Position.START,
+            0,
+            Bytes.EMPTY,
+            LinkState.Position.START,
+            believe(others)));
     return true;
   }
 
-  /** The one after the ledger's present epoch. */
-  Epoch nextEpoch() {
-    return new Epoch(last.present().epoch() + 1);
+  private boolean takeUp(NamedTable others) {
+    LinkState link = link(others.table().rsm());
+    boolean isNewer = others.table().epoch().compareTo(link.believed().epoch()) > 0;
+    if (isNewer) {
+      links.put(others.table().rsm(), link.withBelief(believe(others)));
+    }
+    return isNewer;
+  }
+
+  private LinkState.Belief believe(NamedTable others) {
+    connected = Optional.of(others.table());
+    return new LinkState.Belief(others.table().epoch(), number(), others.endSeconds());
+  }
+
+  /** Of the table that this block takes up, where bonds wait for it. */
+  private Optional<Bytes> confirmation(RsmId other) {
+    return connected
+        .filter(table -> link(other).hasContracts())
+        .map(table -> Receipts.confirmation(table.epoch()));
   }
 
   /**
    * Names who validates the ledger from here on, and tells all who are connected ([EPOCH-1]).
    *
-   * @param next of {@link #nextEpoch}
    * @param end the last second in which others believe them ([EPOCH-5])
+   * @return false if theirs is not the next epoch
    */
-  void name(Registry next, long end) {
-    validators = Optional.of(next);
-    OutboxEntry update = systemEntry(TableUpdate.write(next.table(), end));
-    for (RsmId other : List.copyOf(links.keySet())) {
-      append(other, List.of(update));
+  boolean name(Registry next, long end) {
+    if (next.table().epoch().number() != present.epoch() + 1) {
+      return false;
     }
+    validators = Optional.of(next);
+    present = new LedgerBlock.Present(present.epoch() + 1, number(), end);
+    OutboxEntry update = systemEntry(own, TableUpdate.write(next.table(), end));
+    List.copyOf(links.keySet()).forEach(other -> append(other, List.of(update)));
+    return true;
   }
 
-  private static OutboxEntry systemEntry(Bytes payload) {
-    Bytes nobody = Bytes.wrap(BridgeAddress.ZERO.toBytes());
-    return new OutboxEntry(0, nobody, nobody, 0, OutboxEntry.SYSTEM, 0, BigInteger.ZERO, payload);
+  /** Its sender is what stands for the ledger's Inbox: evidence against liars is bound to it. */
+  static OutboxEntry systemEntry(RsmId chain, Bytes payload) {
+    return new OutboxEntry(
+        0,
+        Bytes.wrap(chain.asAddress().toBytes()),
+        Bytes.wrap(BridgeAddress.ZERO.toBytes()),
+        0,
+        OutboxEntry.SYSTEM,
+        0,
+        BigInteger.ZERO,
+        payload);
+  }
+
+  boolean moveBookmark(RsmId destination, Bytes from, Bytes to) {
+    LinkState link = link(destination);
+    links.put(destination, link.withBookmark(to));
+    return link.bookmark().equals(from);
+  }
+
+  /** As {@link LedgerDesk#send}. */
+  void send(RsmId destination, List<LedgerMessage> messages) {
+    LinkState link = link(destination);
+    if (!messages.isEmpty() && link.unconfirmed() + messages.size() > UNCONFIRMED_MAX) {
+      throw new IllegalArgumentException(
+          link.unconfirmed()
+              + " messages wait for chain "
+              + destination
+              + ", and "
+              + UNCONFIRMED_MAX
+              + " may: send again when it has caught up");
+    }
+    append(
+        destination, messages.stream().map(message -> message.entry(link.hasContracts())).toList());
+  }
+
+  private LinkState link(RsmId other) {
+    LinkState link = links.get(other);
+    if (link == null) {
+      throw new IllegalArgumentException(
+          "chain " + other + " is not connected; connected are " + links.keySet());
+    }
+    return link;
   }
 
   /**
-   * Sends messages.
-   *
-   * @throws IllegalArgumentException if the destination is not connected
+   * Numbers entries, and counts the bundles that nodes will cut ([OUT-3]); once for a destination.
    */
-  void send(RsmId destination, List<LedgerMessage> messages) {
-    if (!links.containsKey(destination)) {
-      throw new IllegalArgumentException(
-          "chain " + destination + " is not connected; connected are " + links.keySet());
-    }
-    append(destination, messages.stream().map(LedgerMessage::entry).toList());
-  }
-
-  /** Numbers entries and takes them into the stream's accumulator ([OUT-1]). */
   private void append(RsmId destination, List<OutboxEntry> unnumbered) {
-    StreamId stream = new StreamId(own, destination);
-    LinkState link = Objects.requireNonNull(links.get(destination));
-    List<OutboxEntry> entries = new ArrayList<>(sent.getOrDefault(destination, List.of()));
-    long count = link.sent();
-    Hash32 acc = link.sentAcc();
-    for (OutboxEntry each : unnumbered) {
-      count++;
-      OutboxEntry entry = each.at(count);
-      acc = accumulator.extend(stream, acc, entry);
-      entries.add(entry);
+    if (unnumbered.isEmpty()) {
+      return;
     }
-    links.put(destination, link.withSent(count, acc));
-    sent.put(destination, List.copyOf(entries));
+    LinkState.Position before = link(destination).sent();
+    List<OutboxEntry> entries = new ArrayList<>();
+    for (OutboxEntry entry : unnumbered) {
+      long index = before.count() + entries.size() + 1;
+      entries.add(entry.at(index, index % RECEIPT_ENTRIES == 0 ? OutboxEntry.RECEIPT : 0));
+    }
+    long bundles = before.bundles();
+    for (int at = 0; at < entries.size(); at = BundleLimits.V1.cut(entries, at)) {
+      bundles++;
+    }
+    Hash32 acc = extend(new StreamId(own, destination), before.acc(), entries);
+    links.put(
+        destination,
+        link(destination)
+            .withSent(new LinkState.Position(entries.getLast().index(), bundles, acc)));
+    sent.put(destination, new LedgerBlock.Departure(before, entries));
   }
 
-  /** What speaks against a delivery ([DLV-1], [DLV-3]). */
-  enum Objection {
-    /** Its source is not connected, or others are believed there than those who certified it. */
-    NOT_BELIEVED,
-    /** It has arrived before, or a part of it. */
-    KNOWN,
-    /** The stream stands elsewhere than where it begins. */
-    NOT_NEXT
-  }
-
-  /** Takes a delivery in, unless something speaks against it. */
-  Optional<Objection> deliver(Delivery delivery, BridgeAddress submitter) {
+  /** Why a delivery is not taken ([DLV-1], [DLV-3]); empty if it is. */
+  Optional<Submission> objection(Delivery delivery) {
     RsmId source = delivery.stream().source();
     LinkState link = links.get(source);
     if (link == null) {
-      return Optional.of(Objection.NOT_BELIEVED);
+      return Optional.of(new Submission.Refused("chain " + source + " is not connected"));
     }
-    if (delivery.firstIndex() <= link.accepted()) {
-      return Optional.of(Objection.KNOWN);
+    if (delivery.firstIndex() <= link.accepted().count()) {
+      return Optional.of(new Submission.AlreadyDelivered());
     }
-    boolean isNext =
-        delivery.firstIndex() == link.accepted() + 1
-            && delivery.previousSequence() == link.sequence()
-            && delivery.previousAcc().equals(link.acceptedAcc());
-    if (!isNext) {
-      return Optional.of(Objection.NOT_NEXT);
+    if (!link.accepted()
+        .equals(
+            new LinkState.Position(
+                delivery.firstIndex() - 1, delivery.previousSequence(), delivery.previousAcc()))) {
+      return Optional.of(
+          new Submission.Refused(
+              "message " + delivery.firstIndex() + " is not the next one of " + delivery.stream()));
     }
-    boolean isBelieved = link.tableEnd() == 0 || timeSeconds <= link.tableEnd();
-    if (!isBelieved || !delivery.epoch().equals(link.epoch())) {
-      return Optional.of(Objection.NOT_BELIEVED);
+    if (timeSeconds > link.believed().endSeconds()
+        || !delivery.epoch().equals(link.believed().epoch())) {
+      return Optional.of(
+          new Submission.Refused(
+              "nobody believes the validators of chain "
+                  + source
+                  + " of epoch "
+                  + delivery.epoch()
+                  + "; `mallard ledger connect` names the present ones"));
     }
-    accept(delivery, link, submitter);
     return Optional.empty();
   }
 
-  private void accept(Delivery delivery, LinkState link, BridgeAddress submitter) {
-    RsmId source = delivery.stream().source();
-    Hash32 acc = link.acceptedAcc();
-    for (OutboxEntry entry : delivery.entries()) {
-      acc = accumulator.extend(delivery.stream(), acc, entry);
-    }
-    LinkState after = link.withAccepted(delivery.lastIndex(), acc, delivery.sequence());
-    OutboxEntry newest = delivery.entries().getLast();
-    Optional<StakeTable> next =
-        TableUpdate.read(source, newest).filter(table -> table.epoch().compareTo(link.epoch()) > 0);
+  /**
+   * Takes a delivery in to which there is no {@link #objection}, and sends back what it asks for
+   * ([DLV-4]).
+   *
+   * @param acc behind its entries
+   */
+  void accept(Delivery delivery, Hash32 acc, LedgerBlock.Arrival arrived) {
+    RsmId source = arrived.source();
+    LinkState link = link(source);
+    long reported =
+        arrived.reports().stream().mapToLong(Receipts.Report::lastIndex).max().orElse(0);
     links.put(
         source,
-        next.map(table -> after.withTable(table.epoch(), number(), TableUpdate.end(newest)))
-            .orElse(after));
-    List<Outcome> outcomes = delivery.entries().stream().map(this::outcome).toList();
-    arrival = Optional.of(new LedgerBlock.Arrival(source, submitter, delivery.entries(), outcomes));
+        link.withAccepted(
+            new LinkState.Position(delivery.lastIndex(), delivery.sequence(), acc),
+            Math.clamp(reported, link.confirmed(), link.sent().count())));
+    arrival = Optional.of(arrived);
+    NamedTable.in(source, delivery.entries().getLast()).ifPresent(this::takeUp);
+    append(source, receipts(source, delivery.entries(), arrived.outcomes()));
   }
 
-  private Outcome outcome(OutboxEntry entry) {
-    boolean isLate =
-        entry.deadlineSeconds() != 0
-            && Long.compareUnsigned(timeSeconds, entry.deadlineSeconds()) > 0;
-    return isLate ? Outcome.EXPIRED : Outcome.EXECUTED;
+  private List<OutboxEntry> receipts(
+      RsmId source, List<OutboxEntry> entries, List<Outcome> outcomes) {
+    LinkState link = link(source);
+    List<Bytes> back = new ArrayList<>();
+    for (int i = 0; link.hasContracts() && i < entries.size(); i++) {
+      Receipts.answer(entries.get(i), outcomes.get(i)).ifPresent(back::add);
+    }
+    confirmation(source).ifPresent(back::add);
+    boolean isAsked =
+        entries.stream()
+            .anyMatch(entry -> entry.has(OutboxEntry.RECEIPT) || entry.fee().signum() > 0);
+    if (isAsked && (link.hasContracts() || link.unconfirmed() < UNCONFIRMED_RECEIPTS_MAX)) {
+      back.add(Receipts.report(entries, outcomes));
+    }
+    return back.stream().map(payload -> systemEntry(own, payload)).toList();
   }
 }

@@ -3,6 +3,7 @@ package dev.mallard.chain.log;
 import dev.mallard.chain.ledger.Ledger;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -12,13 +13,15 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HexFormat;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /**
- * A file with a line for each block: its number, a space, and the block. Several processes may use
- * it; a file system that several machines share must know locks.
+ * A file with a line for each block: its number, a space, and the block, in which what can't be
+ * printed is written as in a URL. Several processes may use it; a file system that several machines
+ * share must know locks.
  */
 public final class LogLedger implements Ledger {
   private static final int CHUNK_BYTES = 4_096;
@@ -60,18 +63,18 @@ public final class LogLedger implements Ledger {
   }
 
   @Override
-  public List<byte[]> read(long from, int blocksMax) throws IOException {
+  public NavigableMap<Long, byte[]> read(long from, int blocksMax) throws IOException {
     try (FileChannel file = reading()) {
       long end = end(file);
       long left = Math.min(blocksMax, newest(file, end) - from + 1);
       file.position(find(file, from, end));
       BufferedReader lines =
           new BufferedReader(Channels.newReader(file, StandardCharsets.US_ASCII));
-      List<byte[]> blocks = new ArrayList<>();
+      NavigableMap<Long, byte[]> blocks = new TreeMap<>();
       for (long chars = 0; blocks.size() < left && chars < READ_CHARS_MAX; ) {
         String line = Objects.requireNonNull(lines.readLine());
         chars += line.length();
-        blocks.add(line.substring(line.indexOf(' ') + 1).getBytes(StandardCharsets.US_ASCII));
+        blocks.put(from + blocks.size(), unescaped(line.substring(line.indexOf(' ') + 1)));
       }
       return blocks;
     }
@@ -79,7 +82,24 @@ public final class LogLedger implements Ledger {
 
   @Override
   public boolean append(long number, byte[] block) throws IOException {
-    return append(path, number, block);
+    return append(path, number, escaped(block));
+  }
+
+  private static byte[] escaped(byte[] block) {
+    StringBuilder line = new StringBuilder(block.length);
+    for (byte each : block) {
+      if (each < ' ' || each > '~' || each == '%' || each == '+') {
+        line.append('%').append(HexFormat.of().toHexDigits(each));
+      } else {
+        line.append((char) each);
+      }
+    }
+    return line.toString().getBytes(StandardCharsets.US_ASCII);
+  }
+
+  private static byte[] unescaped(String line) {
+    return URLDecoder.decode(line, StandardCharsets.ISO_8859_1)
+        .getBytes(StandardCharsets.ISO_8859_1);
   }
 
   /**

@@ -51,7 +51,7 @@ final class LogLedgerTest {
       assertTrue(ledger.append(i, bytes("x".repeat(i * i))));
     }
     for (int i = 1; i <= BLOCKS; i++) {
-      assertArrayEquals(bytes("x".repeat(i * i)), ledger.read(i, 1).getFirst());
+      assertArrayEquals(bytes("x".repeat(i * i)), ledger.read(i, 1).get((long) i));
     }
     assertThrows(IOException.class, () -> ledger.read(BLOCKS + 1, 1));
   }

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.certify.Protection;
 import dev.mallard.testnet.bench.Bench;
 import dev.mallard.testnet.bench.BenchComparison;
 import dev.mallard.testnet.bench.BenchFile;
@@ -9,6 +10,8 @@ import dev.mallard.testnet.bench.BenchReport;
 import dev.mallard.testnet.bench.BenchText;
 import dev.mallard.testnet.bench.Network;
 import dev.mallard.testnet.bench.parts.PartsBench;
+import dev.mallard.testnet.etcd.MirrorBench;
+import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +38,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       BenchCommand.Quick.class,
       BenchCommand.Full.class,
+      BenchCommand.Etcd.class,
       BenchCommand.Show.class,
       BenchCommand.Compare.class,
       BenchCommand.Parts.class
@@ -69,6 +73,35 @@ final class BenchCommand {
       if (html != null) {
         Files.writeString(html, BenchPage.of(report));
       }
+    }
+  }
+
+  /** {@code mallard bench etcd}. */
+  @Command(
+      name = "etcd",
+      description =
+          "The mirror between two etcd clusters, beside etcd's own make-mirror: three minutes. Needs Go 1.26.",
+      mixinStandardHelpOptions = true)
+  static final class Etcd implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+        names = "--protection",
+        paramLabel = "KIND",
+        description = "signed, encrypted (default) or plain.")
+    private Protection protection = Protection.ENCRYPTED;
+
+    @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures as JSON.")
+    private @Nullable Path json;
+
+    @Override
+    public Integer call() throws IOException, StartFailedException {
+      return EtcdDemo.play(
+          network -> new MirrorBench(network, protection).run(),
+          NetworkFolder.temporary(),
+          json,
+          /* isKept= */ false,
+          spec);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.mallard.testnet.demo.Order;
 import dev.mallard.testnet.demo.ProgressView;
 import dev.mallard.testnet.demo.ReportJson;
 import dev.mallard.testnet.demo.ReportText;
+import dev.mallard.testnet.etcd.EtcdScript;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkPlan;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,6 +40,7 @@ import picocli.CommandLine.Spec;
       "Starts two chains or more and a bridge node process for each validator, sends transfers all"
           + " ways, kills a validator of each chain, halts one chain, cuts a node off from its peers,"
           + " lets validators join, leave and change, and checks what came of it.",
+      "With --chains etcd,etcd or etcd,evm keys of real etcd clusters cross instead; that needs Go 1.26.",
       "Exits with 0 only if every check holds."
     },
     mixinStandardHelpOptions = true)
@@ -84,8 +87,18 @@ final class DemoCommand implements Callable<Integer> {
       description = "Chooses the amounts (default: ${DEFAULT-VALUE}).")
   private long seed;
 
+  @Option(
+      names = "--app",
+      paramLabel = "APP",
+      description = "What two etcd clusters do: mirror (default) or reconcile.")
+  private EtcdDemo.@Nullable App app;
+
   @Override
   public Integer call() throws IOException, StartFailedException {
+    Optional<EtcdScript> script = EtcdDemo.script(start.chains(), app, spec);
+    if (script.isPresent()) {
+      return EtcdDemo.play(script.get(), folder(), json, keep, spec);
+    }
     NetworkPlan plan = start.plan(folder());
     List<Order> orders = orders(plan.chains().size());
     if (haltSeconds < 0 || haltSeconds > HALT_SECONDS_MAX) {

@@ -36,6 +36,11 @@ final class StartOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
 
+  /** As it was written. */
+  String chains() {
+    return chains;
+  }
+
   /** The network that was asked for. */
   NetworkPlan plan(NetworkFolder folder) {
     try {

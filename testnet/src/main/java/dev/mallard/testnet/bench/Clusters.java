@@ -133,8 +133,8 @@ final class Clusters implements AutoCloseable {
                   replica.key(),
                   table,
                   List.of(
-                      new SigningDomain(STREAM.source(), protection.inbox()),
-                      new SigningDomain(STREAM.destination(), protection.inbox())),
+                      protection.named(SigningDomain.ofLedger(STREAM.source())),
+                      protection.named(SigningDomain.ofLedger(STREAM.destination()))),
                   Optional.empty(),
                   hosts.address(number(replica)),
                   0,

@@ -43,17 +43,8 @@ public final class ReportText {
     lines.addAll(text.nodes());
     lines.add("");
     lines.add("Checks");
-    report.checks().forEach(check -> lines.add(line(check)));
+    report.checks().forEach(check -> lines.add(check.line()));
     return lines;
-  }
-
-  private static String line(Check check) {
-    return String.format(
-        Locale.ROOT,
-        "  %-8s  %s: %s",
-        check.held() ? "held" : "NOT HELD",
-        check.name(),
-        check.detail());
   }
 
   private List<String> transfers() {

@@ -146,7 +146,7 @@ final class BridgeSetup implements Deployment {
       throws IOException {
     Map<Long, NetworkState.Wrapped> wrapped = new HashMap<>();
     for (ChainEnd there : others) {
-      carryOut(new ChainConnection(here, there).work(WEI_PER_GAS));
+      carryOut(new ChainConnection(here, there.file().id()).work(there, WEI_PER_GAS));
       wrapped.put(
           there.file().id().value(),
           new NetworkState.Wrapped(

@@ -6,8 +6,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Starts node processes. */
-final class NodeStart {
+public final class NodeStart {
   private NodeStart() {}
+
+  /** Starts one, in the folder of its configuration. */
+  public static ChildProcess process(String name, Path config, NetworkFolder folder)
+      throws StartFailedException {
+    return process(JavaCommand.MAIN, name, config, folder);
+  }
 
   static ChildProcess process(String main, String name, Path config, NetworkFolder folder)
       throws StartFailedException {

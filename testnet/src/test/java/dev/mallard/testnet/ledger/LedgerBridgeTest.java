@@ -14,12 +14,13 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,29 +49,39 @@ final class LedgerBridgeTest {
       other.start(one);
       send(one, other);
       send(other, one);
-      awaitArrived(one, other, MESSAGES);
-      awaitArrived(other, one, MESSAGES);
+      awaitArrived(one, other);
+      awaitArrived(other, one);
       one.stopFirst();
       other.stopFirst();
       send(one, other);
-      awaitArrived(one, other, 2 * MESSAGES);
-      assertEquals(Collections.nCopies(2 * MESSAGES, Outcome.EXECUTED), outcomes(one, other));
+      awaitArrived(one, other);
+      assertEquals(Set.of(Outcome.EXECUTED), Set.copyOf(outcomes(one, other)));
+      assertEquals(
+          2 * MESSAGES,
+          Files.readString(folder.resolve("chain-1002/blocks.log")).split("from 1001", -1).length
+              - 1);
     }
   }
 
   private static void send(LedgerSide from, LedgerSide to) throws IOException {
     BridgeAddress anybody = BridgeAddress.ZERO;
     LedgerMessage message =
-        new LedgerMessage(anybody, anybody, 0, 0, Bytes.fromHexString("0xc0ffee"));
+        new LedgerMessage(
+            anybody,
+            anybody,
+            0,
+            Bytes.wrap(("from " + from.id()).getBytes(StandardCharsets.UTF_8)));
     for (int i = 0; i < MESSAGES; i += 2) {
-      long _ = from.ledger().send(to.id(), List.of(message, message));
+      from.ledger().desk().send(to.id(), List.of(message, message));
     }
   }
 
-  private static void awaitArrived(LedgerSide from, LedgerSide to, int count) {
+  private static void awaitArrived(LedgerSide from, LedgerSide to) throws IOException {
+    long count = from.ledger().desk().link(to.id()).sent().count(); // with receipts
+
     StreamId stream = new StreamId(from.id(), to.id());
     assertTrue(
-        Await.until(PATIENCE, () -> arrived(to.ledger(), stream) == count),
+        Await.until(PATIENCE, () -> arrived(to.ledger(), stream) >= count),
         () -> arrived(to.ledger(), stream) + " of " + count + " messages of " + stream);
   }
 

@@ -1,21 +1,19 @@
 package dev.mallard.testnet.ledger;
 
 import dev.mallard.app.MallardNode;
+import dev.mallard.certify.Protection;
 import dev.mallard.chain.ledger.Ledger;
 import dev.mallard.chain.ledger.LedgerConnector;
+import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
+import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.Stake;
-import dev.mallard.stake.StakeTable;
-import dev.mallard.stake.Validator;
-import dev.mallard.stake.registry.RegistryEntry;
+import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.FreePorts;
 import dev.mallard.testnet.localnet.ValidatorKeys;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,18 +21,16 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** One of two RSMs with a ledger, and a bridge node for each of its members, in this process. */
 final class LedgerSide implements AutoCloseable {
-  private static final Duration BELIEVED = Duration.ofDays(1);
 
   /** Time passes by the nodes. */
   private static final Duration NO_BEAT = Duration.ofDays(1);
-
-  private static final Stake ONE = new Stake(BigInteger.ONE);
 
   private final RsmId id;
   private final URI place;
@@ -43,7 +39,6 @@ final class LedgerSide implements AutoCloseable {
   private final List<ValidatorKeys> keys;
   private final List<Integer> peerPorts;
   private final List<MallardNode> nodes = new ArrayList<>();
-  private final StakeTable members;
 
   /**
    * Names its members in a ledger that is empty; no node runs yet.
@@ -56,18 +51,18 @@ final class LedgerSide implements AutoCloseable {
     this.folder = folder;
     this.ledger =
         new LedgerConnector(
-            id, empty, BridgeAddress.ZERO, NO_BEAT, NO_BEAT, InstantSource.system());
+            new LedgerDesk(id, empty, InstantSource.system()),
+            Optional.empty(),
+            BridgeAddress.ZERO,
+            NO_BEAT,
+            NO_BEAT);
     this.keys = ValidatorKeys.generate(replicas, new SecureRandom());
     this.peerPorts = FreePorts.pick(replicas);
-    List<RegistryEntry> entries = new ArrayList<>();
+    Map<BridgeAddress, String> members = new HashMap<>();
     for (int i = 0; i < replicas; i++) {
-      entries.add(
-          new RegistryEntry(
-              new Validator(i, keys.get(i).bridge().address(), ONE),
-              "127.0.0.1:" + peerPorts.get(i)));
+      members.put(keys.get(i).bridge().address(), "127.0.0.1:" + peerPorts.get(i));
     }
-    Stake total = new Stake(BigInteger.valueOf(replicas));
-    this.members = ledger.name(entries, FaultModel.cft(total), BELIEVED).table();
+    ledger.desk().name(members);
   }
 
   RsmId id() {
@@ -81,7 +76,7 @@ final class LedgerSide implements AutoCloseable {
 
   /** Lets messages go to another one, and come from there. */
   void connect(LedgerSide other) throws IOException {
-    boolean _ = ledger.connect(other.members);
+    ledger.desk().connect(other.ledger.desk().table(), false);
   }
 
   void start(LedgerSide other) throws IOException {
@@ -108,37 +103,14 @@ final class LedgerSide implements AutoCloseable {
   }
 
   private String config(int member, LedgerSide other) throws IOException {
-    return String.format(
-        Locale.ROOT,
-        """
-        data-folder = "data"
-
-        [identity]
-        keystore = "bridge-key.json"
-        password-file = "bridge-key.password"
-
-        [chain]
-        id = %d
-        ledger = "%s"
-        poll-millis = 100
-
-        [[remote]]
-        id = %d
-        inbox = "none"
-        contacts = ["127.0.0.1:%d"]
-
-        [net]
-        listen-host = "127.0.0.1"
-        port = %d
-
-        [api]
-        port = %d
-        """,
-        id.value(),
+    return NodeFolder.configOf(
+        id,
         place,
-        other.id.value(),
-        other.peerPorts.getFirst(),
-        peerPorts.get(member),
+        NodeFolder.remoteOf(
+            other.id, List.of(new Endpoint("127.0.0.1", other.peerPorts.getFirst()))),
+        Protection.PLAIN,
+        new Endpoint("127.0.0.1", peerPorts.get(member)),
+        "127.0.0.1",
         FreePorts.pick(1).getFirst());
   }
 

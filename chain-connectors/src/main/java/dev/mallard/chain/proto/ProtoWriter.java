@@ -1,21 +1,23 @@
-package dev.mallard.chain.cometbft;
+package dev.mallard.chain.proto;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The few protocol buffers that CometBFT hashes and signs. Zeros and empty fields are left out, as
- * the format wants it; fields must be written in ascending order.
+ * Writes a message of protocol buffers. Zeros and empty fields are left out, as the format wants
+ * it; fields must be written in ascending order.
  */
-final class ProtoWriter {
-  private static final int VARINT = 0;
-  private static final int FIXED_64 = 1;
-  private static final int DELIMITED = 2;
+public final class ProtoWriter {
+  static final int VARINT = 0;
+  static final int FIXED_64 = 1;
+  static final int DELIMITED = 2;
+  static final int FIXED_32 = 5;
 
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
 
-  ProtoWriter number(int field, long value) {
+  /** A varint. */
+  public ProtoWriter number(int field, long value) {
     if (value != 0) {
       tag(field, VARINT);
       varint(value);
@@ -23,7 +25,13 @@ final class ProtoWriter {
     return this;
   }
 
-  ProtoWriter fixed(int field, long value) {
+  /** A bool. */
+  public ProtoWriter flag(int field, boolean value) {
+    return number(field, value ? 1 : 0);
+  }
+
+  /** A number of 64 bits. */
+  public ProtoWriter fixed(int field, long value) {
     if (value != 0) {
       tag(field, FIXED_64);
       for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
@@ -33,25 +41,28 @@ final class ProtoWriter {
     return this;
   }
 
-  ProtoWriter bytes(int field, Bytes value) {
+  /** Bytes. */
+  public ProtoWriter bytes(int field, Bytes value) {
     return value.isEmpty() ? this : delimited(field, value);
   }
 
-  ProtoWriter text(int field, String value) {
+  /** A string. */
+  public ProtoWriter text(int field, String value) {
     return bytes(field, Bytes.wrap(value.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** Written even when it is empty: CometBFT declares these fields so. */
-  ProtoWriter message(int field, ProtoWriter message) {
+  /** Written even when it is empty. */
+  public ProtoWriter message(int field, ProtoWriter message) {
     return delimited(field, message.toBytes());
   }
 
-  Bytes toBytes() {
+  /** What was written. */
+  public Bytes toBytes() {
     return Bytes.wrap(written.toByteArray());
   }
 
   /** With its length in front, as CometBFT signs it. */
-  Bytes toDelimitedBytes() {
+  public Bytes toDelimitedBytes() {
     ProtoWriter length = new ProtoWriter();
     length.varint(written.size());
     return Bytes.concatenate(length.toBytes(), toBytes());

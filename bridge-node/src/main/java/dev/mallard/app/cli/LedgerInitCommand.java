@@ -1,0 +1,146 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.BridgeKeystore;
+import dev.mallard.certify.Protection;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.LedgerFile;
+import dev.mallard.setup.Ledgers;
+import dev.mallard.setup.NodeFolder;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code mallard ledger init}. */
+@Command(
+    name = "init",
+    description = {
+      "Makes the key and node.toml of a node beside an etcd member or a file.",
+      "What is there already stays."
+    },
+    mixinStandardHelpOptions = true,
+    sortOptions = false)
+final class LedgerInitCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private LedgerPlace place = new LedgerPlace();
+
+  @Option(
+      names = "--id",
+      paramLabel = "ID",
+      required = true,
+      description = "A number for this cluster: the same at all its nodes, and no other chain's.")
+  private long id;
+
+  @Option(
+      names = "--endpoint",
+      paramLabel = "HOST:PORT",
+      required = true,
+      description = "Where the nodes of both sides reach this one.")
+  private String endpoint = "";
+
+  @Option(
+      names = "--remote",
+      paramLabel = "CHAIN",
+      required = true,
+      description =
+          "The other side, once for each: its id and some of its nodes, as in 2@b1:7001,b2:7001; or its file.")
+  private List<String> remotes = List.of();
+
+  @Option(
+      names = "--protection",
+      paramLabel = "KIND",
+      description =
+          "signed (default). Between clusters of one owner also encrypted, without signatures, or plain, without TLS too. The same at all nodes.")
+  private Protection protection = Protection.SIGNED;
+
+  @Option(
+      names = "--listen-host",
+      paramLabel = "ADDRESS",
+      description = "Address to listen on (default: ${DEFAULT-VALUE}, all).")
+  private String listenHost = "0.0.0.0";
+
+  @Option(
+      names = "--api-port",
+      paramLabel = "PORT",
+      description = "Port of the REST interface on this machine (default: ${DEFAULT-VALUE}).")
+  private int apiPort = InitCommand.API_PORT;
+
+  @Option(
+      names = "--dir",
+      paramLabel = "FOLDER",
+      description = "Where the files go (default: this folder).")
+  private Path folder = Path.of(".");
+
+  @Override
+  public Integer call() throws IOException {
+    if (id < 1) {
+      throw wrong("--id " + id + " is not above 0");
+    }
+    Endpoint reached =
+        Endpoint.parse(endpoint)
+            .orElseThrow(() ->
+                wrong("--endpoint '" + endpoint + "' is no host:port that others could reach"));
+    Ledgers.open(place.url).close(); // names files that are missing
+    StringBuilder others = new StringBuilder();
+    for (String remote : remotes) {
+      others.append(remote(remote));
+    }
+    NodeFolder node = new NodeFolder(folder, new SecureRandom());
+    BridgeKey key = node.makeKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
+    boolean isNew =
+        node.writeConfig(
+            NodeFolder.configOf(
+                new RsmId(id),
+                place.url,
+                others.toString(),
+                protection,
+                reached,
+                listenHost,
+                apiPort));
+    return LedgerPlace.done(
+        spec,
+        "The bridge key is " + key.address().toHex() + ".",
+        node.config()
+            + (isNew
+                ? " is written."
+                : " was there already and stays as it is. It must have:\n" + others),
+        "Next: mallard run --config "
+            + node.config()
+            + ", and the same beside every other member.");
+  }
+
+  private String remote(String text) throws IOException {
+    Path file = Path.of(text);
+    if (Files.exists(file)) {
+      Optional<LedgerFile> ledger = LedgerFile.read(file);
+      return ledger.isPresent()
+          ? NodeFolder.remoteOf(ledger.get().id(), ledger.get().contacts())
+          : NodeFolder.remoteOf(ChainFile.read(file));
+    }
+    String[] parts = text.split("@", 2);
+    boolean hasId =
+        parts.length == 2 && parts[0].matches("[1-9][0-9]{0,17}") && Long.parseLong(parts[0]) != id;
+    List<Endpoint> contacts =
+        LedgerFile.endpoints(hasId ? parts[1] : "")
+            .orElseThrow(() ->
+                wrong("--remote '" + text + "' is no file, nor another chain's ID@HOST:PORT"));
+    return NodeFolder.remoteOf(RsmId.parse(parts[0]), contacts);
+  }
+
+  private ParameterException wrong(String what) {
+    return new ParameterException(spec.commandLine(), what);
+  }
+}

@@ -1,0 +1,167 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.share.Mirror;
+import dev.mallard.chain.etcd.share.RecoveryPoint;
+import dev.mallard.chain.etcd.share.Rules;
+import dev.mallard.chain.etcd.share.Share;
+import dev.mallard.chain.etcd.share.Sharing;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code mallard mirror}: disaster recovery for etcd. */
+@Command(
+    name = "mirror",
+    description = "Keeps a copy of an etcd cluster, and switches to it after a disaster.",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = LedgerStatusCommand.class,
+    footer = {"", "First a node has to run beside each member of both: see mallard ledger init."})
+public final class MirrorCommand implements Runnable {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Override
+  public void run() {
+    spec.commandLine().usage(spec.commandLine().getOut());
+  }
+
+  @Command(
+      name = "start",
+      description = {
+        "Makes one cluster the copy of another: first all keys, then every change.",
+        "Run it again to copy all keys anew, or with the two swapped after a promotion."
+      },
+      mixinStandardHelpOptions = true,
+      sortOptions = false)
+  int start(
+      @Option(
+              names = "--primary",
+              paramLabel = "LEDGER",
+              required = true,
+              converter = LedgerPlace.Converter.class,
+              description = "A member and the bridge's prefix: http://host:2379/mallard/.")
+          URI primaryUrl,
+      @Option(
+              names = "--copy",
+              paramLabel = "LEDGER",
+              required = true,
+              converter = LedgerPlace.Converter.class,
+              description = "The same for the copy, as a user who may change roles.")
+          URI copyUrl,
+      @Option(
+              names = "--prefix",
+              paramLabel = "FROM[=TO]",
+              description =
+                  "Keys to mirror, and their prefix on the copy; again for more (default: as before, or all keys).")
+          @Nullable List<String> prefixes,
+      @Option(
+              names = "--overwrite",
+              description = "Lets keys that the copy has there be replaced or deleted.")
+          boolean mayOverwrite,
+      @Option(
+              names = "--unfenced",
+              description = "Accepts a copy without authentication, which can't refuse writes.")
+          boolean mayBeUnfenced)
+      throws IOException {
+    return LedgerPlace.use(
+        primaryUrl,
+        here ->
+            LedgerPlace.use(
+                copyUrl,
+                there -> {
+                  if (here.rsm().equals(there.rsm())) {
+                    throw new IOException(
+                        "--primary and --copy are both chain "
+                            + here.rsm()
+                            + ": name two clusters, with an id each");
+                  }
+                  Sharing primary = new Sharing(LedgerPlace.etcd(here), here, there.rsm());
+                  List<Share> shares =
+                      prefixes == null && primary.rules().isPrimary()
+                          ? primary.rules().shares()
+                          : Objects.requireNonNullElse(prefixes, List.of("")).stream()
+                              .map(MirrorCommand::share)
+                              .toList();
+                  Optional<List<String>> roles =
+                      Mirror.start(
+                          primary,
+                          new Sharing(LedgerPlace.etcd(there), there, here.rsm()),
+                          shares,
+                          mayOverwrite,
+                          mayBeUnfenced);
+                  return LedgerPlace.done(
+                      spec,
+                      "Chain "
+                          + there.rsm()
+                          + " is the copy of chain "
+                          + here.rsm()
+                          + " now: "
+                          + shares,
+                      roles
+                          .map(taken ->
+                              "Only roles root and mallard may write there"
+                                  + (taken.isEmpty()
+                                      ? "."
+                                      : "; " + String.join(", ", taken) + " no more."))
+                          .orElse("It can't refuse writes; they are reported."),
+                      "Next: mallard mirror status PRIMARY COPY");
+                }));
+  }
+
+  private static Share share(String prefix) {
+    String[] parts = prefix.split("=", 2);
+    return new Share(Key.of(parts[0]), Key.of(parts[parts.length - 1]), Share.Way.OUT);
+  }
+
+  @Command(
+      name = "promote",
+      description = {
+        "Makes a copy the primary: it takes writes, and no more of the former one.",
+        "The former primary is not asked: keep its clients away from it."
+      },
+      mixinStandardHelpOptions = true,
+      sortOptions = false)
+  int promote(
+      @Mixin LedgerPlace place,
+      @Option(
+              names = "--force",
+              description = "Also while changes still arrive, or in the middle of a snapshot.")
+          boolean isForced,
+      @Option(names = "--with", paramLabel = "ID", description = LedgerPlace.WITH)
+          @Nullable Long with)
+      throws IOException {
+    return place.use(desk -> {
+      Sharing copy = LedgerPlace.sharing(desk, with);
+      Rules before = copy.rules();
+      if (before.kind() != Rules.Kind.MIRROR) {
+        throw new IOException(
+            "chain "
+                + desk.rsm()
+                + " is no copy of chain "
+                + copy.other()
+                + ": there is nothing to promote");
+      }
+      if (before.isCopy() && !isForced) {
+        LedgerPlace.done(spec, "Waiting until nothing more arrives ...");
+      }
+      RecoveryPoint point = Mirror.promote(copy, isForced);
+      return before.isPrimary()
+          ? LedgerPlace.done(spec, "Chain " + desk.rsm() + " is a primary already.")
+          : LedgerPlace.done(
+              spec,
+              "Chain " + desk.rsm() + " is the primary now, and takes writes.",
+              "It has of chain " + copy.other() + ": " + LedgerStatusCommand.text(point) + ".",
+              "When that one is back, `mirror status` with both counts what was lost, and",
+              "`mirror start --overwrite` makes it the copy.");
+    });
+  }
+}

@@ -1,0 +1,108 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.share.Rules;
+import dev.mallard.chain.etcd.share.Share;
+import dev.mallard.chain.etcd.share.Sharing;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code mallard reconcile}: two organisations share keys. */
+@Command(
+    name = "reconcile",
+    description = "Shares some keys of an etcd cluster with another owner's, both ways.",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = LedgerStatusCommand.class,
+    footer = {"", "First the two have to be connected: see mallard ledger."})
+public final class ReconcileCommand implements Runnable {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Override
+  public void run() {
+    spec.commandLine().usage(spec.commandLine().getOut());
+  }
+
+  @Command(
+      name = "start",
+      description = {
+        "Declares this side's rules. Keys cross once the other side has the same.",
+        "Each prefix option may be given more than once."
+      },
+      mixinStandardHelpOptions = true,
+      sortOptions = false)
+  int start(
+      @Mixin LedgerPlace place,
+      @Option(
+              names = "--ours",
+              paramLabel = "PREFIX",
+              description = "Only this cluster writes there.")
+          @Nullable List<String> ours,
+      @Option(names = "--theirs", paramLabel = "PREFIX", description = "Only the other one does.")
+          @Nullable List<String> theirs,
+      @Option(
+              names = "--both",
+              paramLabel = "PREFIX",
+              description = "Both do. The higher version wins, and conflicts are reported.")
+          @Nullable List<String> both,
+      @Option(
+              names = "--overwrite",
+              description = "Lets keys that are below --theirs now be replaced or deleted.")
+          boolean mayOverwrite,
+      @Option(names = "--with", paramLabel = "ID", description = LedgerPlace.WITH)
+          @Nullable Long with)
+      throws IOException {
+    List<Share> shares =
+        Stream.of(
+                shares(ours, Share.Way.OUT),
+                shares(theirs, Share.Way.IN),
+                shares(both, Share.Way.BOTH))
+            .flatMap(each -> each)
+            .sorted(Comparator.comparing(Share::here))
+            .toList();
+    if (shares.isEmpty()) {
+      throw new ParameterException(
+          spec.commandLine(), "give a prefix with --ours, --theirs or --both");
+    }
+    return place.use(desk -> {
+      Sharing sharing = LedgerPlace.sharing(desk, with);
+      Rules rules = Rules.of(Rules.Kind.RECONCILE, shares);
+      if (!mayOverwrite) {
+        sharing.checkNothingLost(rules);
+      }
+      sharing.declare(rules);
+      return LedgerPlace.done(
+          spec,
+          "Declared. Keys cross once chain " + sharing.other() + " has run this:",
+          "  mallard reconcile start LEDGER"
+              + shares.stream().map(ReconcileCommand::theirOption).collect(Collectors.joining()));
+    });
+  }
+
+  private static Stream<Share> shares(@Nullable List<String> prefixes, Share.Way way) {
+    return prefixes == null
+        ? Stream.empty()
+        : prefixes.stream().map(prefix -> new Share(Key.of(prefix), Key.of(prefix), way));
+  }
+
+  private static String theirOption(Share share) {
+    String option =
+        switch (share.way()) {
+          case OUT -> " --theirs '";
+          case IN -> " --ours '";
+          case BOTH -> " --both '";
+        };
+    return option + new String(share.there().toBytes().toArray(), StandardCharsets.UTF_8) + "'";
+  }
+}

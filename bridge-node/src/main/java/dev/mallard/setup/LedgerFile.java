@@ -1,0 +1,103 @@
+package dev.mallard.setup;
+
+import dev.mallard.chain.Mistake;
+import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.config.TomlFields;
+import dev.mallard.config.TomlText;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * A chain without contracts, as a file that its owner hands to the other side. Nothing in it is
+ * secret. Unlike a {@link ChainFile} it is believed: nobody else can ask that chain.
+ *
+ * @param contacts where its nodes are
+ */
+public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
+  private static final String REMEDY = "have `mallard ledger describe` write the file again";
+
+  /** A ledger as it is now. */
+  public static LedgerFile of(LedgerDesk desk) throws IOException {
+    return new LedgerFile(
+        desk.table(),
+        desk.validators().read().entries().stream()
+            .flatMap(entry -> entry.address().stream())
+            .toList());
+  }
+
+  /** Which chain. */
+  public RsmId id() {
+    return validators.table().rsm();
+  }
+
+  /**
+   * Reads a file; empty if it is not of this kind.
+   *
+   * @throws IOException if it is, with all that is wrong with it
+   */
+  public static Optional<LedgerFile> read(Path file) throws IOException {
+    List<Mistake> mistakes = new ArrayList<>();
+    String text = Files.exists(file) ? Files.readString(file) : "";
+    Optional<TomlFields> found =
+        TomlText.parse(text, mistakes, UnaryOperator.identity())
+            .map(toml -> new TomlFields(toml, "", mistakes))
+            .filter(fields -> fields.has("validators"));
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    TomlFields fields = found.get();
+    Optional<NamedTable> validators =
+        fields
+            .positive("id", REMEDY)
+            .flatMap(id ->
+                fields.text(
+                    "validators",
+                    REMEDY,
+                    hex -> NamedTable.read(new RsmId(id), Bytes.fromHexString(hex))));
+    Optional<List<Endpoint>> contacts = fields.text("contacts", REMEDY, LedgerFile::endpoints);
+    fields.noteUnknownKeys(Set.of("id", "validators", "contacts"));
+    if (!mistakes.isEmpty()) {
+      throw new IOException(
+          file + ": " + mistakes.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
+    }
+    return Optional.of(new LedgerFile(validators.orElseThrow(), contacts.orElseThrow()));
+  }
+
+  /** Reads {@code host:port,host:port}. */
+  public static Optional<List<Endpoint>> endpoints(String text) {
+    List<Optional<Endpoint>> read = Stream.of(text.split(",", -1)).map(Endpoint::parse).toList();
+    return read.contains(Optional.<Endpoint>empty())
+        ? Optional.empty()
+        : Optional.of(read.stream().flatMap(Optional::stream).toList());
+  }
+
+  /** The text that {@link #read} reads. */
+  public String toToml() {
+    return String.format(
+        Locale.ROOT,
+        """
+        # Chain %1$d in epoch %2$s, written by `mallard ledger describe`. Nothing here is secret. Whoever connects to it
+        # believes these validators, so hand it over in a way that nobody can tamper with.
+        id = %1$d
+        validators = "%3$s"
+        contacts = "%4$s"
+        """,
+        id().value(),
+        validators.table().epoch(),
+        validators.toUpdate().toHexString(),
+        contacts.stream().map(Endpoint::toString).collect(Collectors.joining(",")));
+  }
+}

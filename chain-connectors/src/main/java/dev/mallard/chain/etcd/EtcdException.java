@@ -1,0 +1,47 @@
+package dev.mallard.chain.etcd;
+
+import java.io.IOException;
+import java.util.Map;
+
+/** etcd has answered, and the answer is no. */
+public final class EtcdException extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  private static final String COMPACTED = "required revision has been compacted";
+  static final String TOO_LONG = "its answer is too long";
+
+  private static final Map<String, String> REMEDIES =
+      Map.of(
+          "user name is empty",
+              "write a user into the address: http://USER@host:2379/mallard/?password-file=FILE",
+          "permission denied",
+              "the user must be allowed to read and write all keys; commands that change roles need root",
+          "database space exceeded", "compact and defragment it, then `etcdctl alarm disarm`",
+          "too many operations", "its --max-txn-ops must be 128 or more",
+          "request is too large", "its --max-request-bytes must be 1572864 or more");
+
+  EtcdException(String reason) {
+    super(
+        reason
+            + REMEDIES.entrySet().stream()
+                .filter(remedy -> reason.contains(remedy.getKey()))
+                .map(remedy -> "; " + remedy.getValue())
+                .findAny()
+                .orElse(""));
+  }
+
+  /** Changes that were wanted are forgotten. */
+  public static EtcdException compacted() {
+    return new EtcdException(COMPACTED);
+  }
+
+  /** Whether the revision that was asked for is forgotten. */
+  public boolean isCompacted() {
+    return says(COMPACTED);
+  }
+
+  /** etcd's errors are known by their words, to its own clients too. */
+  public boolean says(String words) {
+    return String.valueOf(getMessage()).contains(words);
+  }
+}

@@ -1,0 +1,91 @@
+package dev.mallard.chain.etcd;
+
+import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.chain.proto.ProtoMessage;
+import dev.mallard.chain.proto.ProtoWriter;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes a stake table of a cluster's members ([EPOCH-1]). Each node writes down beside which member
+ * it runs. Those of the members that vote validate.
+ */
+public final class EtcdMembers {
+  private static final Logger LOG = LoggerFactory.getLogger(EtcdMembers.class);
+  private static final int MEMBERS_MAX = 100;
+
+  private final EtcdClient member;
+  private final Key prefix;
+  private final LedgerDesk desk;
+
+  /** Asks nothing yet. */
+  public EtcdMembers(EtcdLedger ledger, LedgerDesk desk) {
+    this.member = ledger.member();
+    this.prefix = ledger.prefix().plus("members/");
+    this.desk = desk;
+  }
+
+  /**
+   * Says that this node runs beside its member, in the place of whichever did before, and beside no
+   * other.
+   */
+  public void register(BridgeAddress key, Endpoint endpoint) throws IOException {
+    desk.hasEpoch(); // throws if the cluster is another chain
+    Key own = keyOf(list().message(1).number(2));
+    Transaction writes = new Transaction().put(own, key.toHex() + "@" + endpoint);
+    for (KeyValue node : nodes().found().values()) {
+      if (!node.key().equals(own) && node.text().startsWith(key.toHex())) {
+        writes.delete(KeyRange.of(node.key()));
+      }
+    }
+    member.commit(writes);
+  }
+
+  /**
+   * Begins an epoch if members or their nodes have changed. The first one waits for all of them.
+   */
+  public void follow() throws IOException {
+    Map<Key, KeyValue> nodes = new HashMap<>(nodes().found());
+    Map<BridgeAddress, String> validators = new HashMap<>();
+    int voters = 0;
+    for (ProtoMessage each : list().messages(2, MEMBERS_MAX)) {
+      KeyValue node = nodes.remove(keyOf(each.number(1)));
+      boolean isVoter = !each.flag(5);
+      voters += isVoter ? 1 : 0;
+      if (isVoter && node != null) {
+        String[] parts = node.text().split("@", 2);
+        validators.put(BridgeAddress.fromHex(parts[0]), parts[1]);
+      }
+    }
+    for (Key removed : nodes.keySet()) {
+      member.commit(new Transaction().delete(KeyRange.of(removed)));
+    }
+    boolean isEnough =
+        validators.size() == voters || (2 * validators.size() > voters && desk.hasEpoch());
+    if (isEnough && desk.name(validators)) {
+      LOG.info(
+          "chain {}: an epoch begins with the nodes of {} of {} members",
+          desk.rsm(),
+          validators.size(),
+          voters);
+    }
+  }
+
+  private ProtoMessage list() throws IOException {
+    return member.call("Cluster/MemberList", new ProtoWriter().flag(1, true));
+  }
+
+  private EtcdClient.Reading nodes() throws IOException {
+    return member.range(KeyRange.below(prefix), MEMBERS_MAX, EtcdClient.NOW);
+  }
+
+  /** As etcdctl writes a member's id. */
+  private Key keyOf(long memberId) {
+    return prefix.plus(Long.toHexString(memberId));
+  }
+}

@@ -1,0 +1,66 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * A change as a contract gets it and sends it: {@code abi.encode(bytes key, bytes value, bool
+ * isDeleted)}. The key is without its prefix.
+ */
+final class ContractCodec {
+  /** Of key and value together; with their padding they fit a message. */
+  static final int BYTES_MAX = 7_900;
+
+  /** Messages in one block. */
+  static final int CHANGES_MAX = 128;
+
+  private static final int WORD = 32;
+
+  private ContractCodec() {}
+
+  static Bytes encode(Change change) {
+    Bytes key = tail(change.keys().from().toBytes());
+    return Bytes.concatenate(
+        word(3 * WORD),
+        word(3 * WORD + key.size()),
+        word(change.kind() == Change.Kind.DELETE ? 1 : 0),
+        key,
+        tail(change.value()));
+  }
+
+  /** Empty if it is anything else, or too long. */
+  static Optional<Change> decode(Bytes payload, int share) {
+    try {
+      Key key = Key.of(tailAt(payload, number(payload, 0)));
+      Bytes value = tailAt(payload, number(payload, WORD));
+      Change.Kind kind = number(payload, 2 * WORD) == 0 ? Change.Kind.PUT : Change.Kind.DELETE;
+      boolean fits = key.size() <= Change.KEY_BYTES_MAX && key.size() + value.size() <= BYTES_MAX;
+      return fits
+          ? Optional.of(Change.of(kind, share, KeyRange.of(key), value, 0))
+          : Optional.empty();
+    } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  private static Bytes word(int number) {
+    return Bytes.wrap(ByteBuffer.allocate(WORD).putInt(WORD - Integer.BYTES, number).array());
+  }
+
+  private static Bytes tail(Bytes content) {
+    return Bytes.concatenate(
+        word(content.size()), content, Bytes.wrap(new byte[Math.floorMod(-content.size(), WORD)]));
+  }
+
+  private static int number(Bytes payload, int at) {
+    return payload.slice(at, WORD).toUnsignedBigInteger().shortValueExact();
+  }
+
+  private static Bytes tailAt(Bytes payload, int at) {
+    int length = number(payload, at);
+    return length == 0 ? Bytes.EMPTY : payload.slice(at + WORD, length);
+  }
+}

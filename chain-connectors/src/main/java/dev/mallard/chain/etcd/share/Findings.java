@@ -1,0 +1,94 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * What people must know of shared keys: one was refused, or both sides have changed it. A key has
+ * its newest finding, as text below {@code findings/}, until somebody dismisses it. One thread.
+ */
+final class Findings {
+  private static final int KEY_BYTES_MAX = 512;
+  private static final int VALUE_BYTES_SHOWN = 200;
+
+  /** Of one, with its key. */
+  static final int BYTES_MAX = 2_048;
+
+  /** In one transaction of their own. */
+  private static final int TOGETHER_MAX = 500;
+
+  private final Sharing sharing;
+  private final NavigableMap<Key, String> unwritten = new TreeMap<>();
+
+  Findings(Sharing sharing) {
+    this.sharing = sharing;
+  }
+
+  static Key prefix(Sharing sharing) {
+    return sharing.key("findings/");
+  }
+
+  void add(Key key, String what) {
+    unwritten.put(
+        prefix(sharing).plus(key.cut(KEY_BYTES_MAX)),
+        Instant.ofEpochSecond(sharing.desk().clock().instant().getEpochSecond()) + " " + what);
+  }
+
+  void addTooLong(Rules rules, Change change) {
+    String limit =
+        rules.kind() == Rules.Kind.CONTRACT
+            ? "with its value " + ContractCodec.BYTES_MAX
+            : "a value " + Change.VALUE_BYTES_MAX;
+    add(
+        rules.keysOf(change).from(),
+        "too long to cross in revision "
+            + change.revision()
+            + ": a key has at most "
+            + Change.KEY_BYTES_MAX
+            + " bytes, and "
+            + limit);
+  }
+
+  /** Both have changed a key, and this change of a chain has lost; empty for a deletion. */
+  void addConflict(Key key, RsmId loser, long revision, Optional<Bytes> lost) {
+    String what =
+        lost.map(value ->
+                '"'
+                    + Key.of(value).cut(VALUE_BYTES_SHOWN).toString()
+                    + (value.size() > VALUE_BYTES_SHOWN ? "\"..." : "\""))
+            .orElse("its deletion");
+    add(
+        key,
+        "both sides changed it; revision "
+            + revision
+            + " of chain "
+            + loser
+            + " has lost: "
+            + what);
+  }
+
+  void writeWith(Transaction writes) {
+    unwritten.forEach(writes::put);
+    unwritten.clear();
+  }
+
+  void commit() throws IOException {
+    while (!unwritten.isEmpty()) {
+      Transaction writes = new Transaction();
+      for (int i = 0; i < TOGETHER_MAX && !unwritten.isEmpty(); i++) {
+        Map.Entry<Key, String> finding = Objects.requireNonNull(unwritten.pollFirstEntry());
+        writes.put(finding.getKey(), finding.getValue());
+      }
+      sharing.etcd().commit(writes);
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.KeyValue;
+import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * How sharing with one other chain goes, as this cluster knows it.
+ *
+ * @param point what has arrived; perhaps under former rules
+ * @param sentRevision changes up to this revision have been handed to the bridge
+ * @param findings the first few, by their keys
+ * @param revision in which these were read
+ * @param trouble what somebody should look at
+ */
+public record SharingStatus(
+    RsmId other,
+    Rules rules,
+    RecoveryPoint point,
+    long sentRevision,
+    long findingsCount,
+    SortedMap<Key, String> findings,
+    long revision,
+    Optional<Trouble> trouble) {
+  /** Several heartbeats. */
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(90);
+
+  /** What is wrong, and what to do. */
+  public record Trouble(String what, String remedy) {}
+
+  /** Asks the cluster, for up to so many findings. */
+  public static SharingStatus of(Sharing sharing, int findingsMax) throws IOException {
+    Sharing.State state = sharing.state();
+    Key prefix = Findings.prefix(sharing);
+    EtcdClient.Reading read =
+        sharing.etcd().range(KeyRange.below(prefix), findingsMax, EtcdClient.NOW);
+    SortedMap<Key, String> findings = new TreeMap<>();
+    read.found().forEach((key, finding) -> findings.put(key.after(prefix), finding.text()));
+    Optional<Trouble> trouble =
+        standstill(sharing, state)
+            .or(() ->
+                Optional.of(read.count())
+                    .filter(count -> count > 0)
+                    .map(count ->
+                        new Trouble(
+                            "keys that were refused, or changed on both sides: " + count,
+                            "`mallard ledger status` names them; set them right, then give it --dismiss")));
+    return new SharingStatus(
+        sharing.other(),
+        state.rules(),
+        state.applied().point(),
+        Bookmark.read(sharing.desk().link(sharing.other()).bookmark()).revision(),
+        read.count(),
+        findings,
+        read.revision(),
+        trouble);
+  }
+
+  private static Optional<Trouble> standstill(Sharing sharing, Sharing.State state) {
+    Rules rules = state.rules();
+    String other = "chain " + sharing.other();
+    if (rules.shares().isEmpty() || rules.kind() == Rules.Kind.CONTRACT) {
+      return Optional.empty();
+    }
+    if (rules.isPrimary() && state.theirs().isPrimary()) {
+      return Optional.of(
+          new Trouble(
+              "there is no copy: " + other + " is a primary too, since one of the two was promoted",
+              "let clients use only the promoted one; `mallard mirror start` makes the other its copy, `mallard ledger unshare` gives it up"));
+    }
+    if (!rules.isAgreed(state.theirs())) {
+      return Optional.of(
+          new Trouble(
+              "nothing crosses: by what "
+                  + other
+                  + " has declared so far, the rules here would be "
+                  + (state.theirs().shares().isEmpty() ? "none" : state.theirs().mirrored()),
+              "declare the same on both sides, and see that their nodes run; a start takes some seconds"));
+    }
+    if (rules.isReceiving() && !state.isWhole()) {
+      return Optional.of(
+          new Trouble(
+              "a snapshot or a large transaction of " + other + " has not arrived whole yet",
+              "wait; if it stays so, look at the nodes there"));
+    }
+    Instant asOf = Instant.ofEpochMilli(state.applied().point().asOfMillis());
+    if (rules.isReceiving()
+        && asOf.isAfter(Instant.EPOCH)
+        && asOf.plus(SILENCE_MAX).isBefore(sharing.desk().clock().instant())) {
+      return Optional.of(
+          new Trouble(
+              "what " + other + " has written since " + asOf + " may be missing here",
+              "look at its members and nodes, and at the clocks"));
+    }
+    return Optional.empty();
+  }
+
+  /** Forgets the findings that this shows, and no newer ones. */
+  public void dismiss(Sharing sharing) throws IOException {
+    Transaction writes = new Transaction();
+    for (KeyValue finding :
+        sharing
+            .etcd()
+            .range(KeyRange.below(Findings.prefix(sharing)), Math.max(1, findings.size()), revision)
+            .found()
+            .values()) {
+      writes.nest(
+          new Transaction()
+              .ifUnchanged(finding.key(), finding.revision())
+              .delete(KeyRange.of(finding.key())));
+    }
+    sharing.etcd().commit(writes);
+  }
+}

@@ -1,0 +1,137 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.KeyValue;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * All shared keys at one revision, page by page: for a beginning, and where etcd has compacted what
+ * was not sent yet. Keys that the other side has are left out. What was deleted shows as the gaps
+ * between keys. One thread.
+ */
+final class Snapshot {
+  private static final int PAGE_KEYS_MIN = 4;
+  private static final int PAGE_KEYS_MAX = 1_024;
+
+  /** For a gap before a key, and one behind the last. */
+  private static final int GAPS_BYTES = 5 * Change.KEY_BYTES_MAX;
+
+  private final Sharing sharing;
+  private final Versions versions;
+  private int pageKeys = PAGE_KEYS_MIN;
+
+  /** Changes that fit a batch, and the bookmark behind them. */
+  record Page(List<Change> changes, Bookmark next) {}
+
+  Snapshot(Sharing sharing) {
+    this.sharing = sharing;
+    this.versions = new Versions(sharing);
+  }
+
+  /**
+   * The page at a bookmark.
+   *
+   * @throws EtcdException if etcd has compacted the snapshot's revision too
+   */
+  Page read(Rules rules, Bookmark at) throws IOException {
+    Optional<KeyRange> next =
+        sections(rules)
+            .filter(section -> at.snapshotFrom().isBefore(section.to()))
+            .min(Comparator.comparing(KeyRange::from));
+    if (next.isEmpty()) {
+      return page(List.of(), at, Key.END);
+    }
+    KeyRange rest =
+        next.get().from().isBefore(at.snapshotFrom())
+            ? new KeyRange(at.snapshotFrom(), next.get().to())
+            : next.get();
+    return rest.from().startsWith(sharing.ledger().prefix())
+        ? deletions(rules, at, rest)
+        : keys(rules, at, rest);
+  }
+
+  /** Where both sides write, a gap says nothing: there the versions tell what was deleted. */
+  private Stream<KeyRange> sections(Rules rules) {
+    return Stream.concat(
+        rules.shares().stream()
+            .filter(share -> share.way() != Share.Way.IN)
+            .flatMap(share -> sharing.shareable(share.keys()).stream()),
+        rules.shares().stream()
+            .filter(share -> share.way() == Share.Way.BOTH)
+            .map(share -> share.keys().within(versions.prefix())));
+  }
+
+  private Page deletions(Rules rules, Bookmark at, KeyRange rest) throws IOException {
+    EtcdClient.Reading read = sharing.etcd().range(rest, Versions.KEYS_MAX, at.snapshotAt());
+    List<Change> changes =
+        versions.deletedSince(at, read.found().values()).stream()
+            .map(gone -> Change.of(rules, gone))
+            .toList();
+    return page(changes, at, read.isAll() ? rest.to() : read.found().lastKey().next());
+  }
+
+  private Page keys(Rules rules, Bookmark at, KeyRange rest) throws IOException {
+    int keysMax = rules.kind() == Rules.Kind.CONTRACT ? ContractCodec.CHANGES_MAX : PAGE_KEYS_MAX;
+    EtcdClient.Reading read =
+        sharing.etcd().range(rest, Math.min(pageKeys, keysMax), at.snapshotAt());
+    long valueBytes = read.found().values().stream().mapToLong(pair -> pair.value().size()).sum();
+    pageKeys =
+        Math.clamp(
+            (long) Batch.BYTES_FULL * read.found().size() / (valueBytes + 1),
+            PAGE_KEYS_MIN,
+            Math.min(4 * pageKeys, PAGE_KEYS_MAX));
+    int place = rules.placeOf(rest.from());
+    int keyBytesMax = rules.shares().get(place).here().size() + Change.KEY_BYTES_MAX;
+    List<Change> changes = new ArrayList<>();
+    int bytes = GAPS_BYTES;
+    Key from = rest.from();
+    for (KeyValue pair : read.found().values()) {
+      Key key = pair.key().cut(keyBytesMax + 1);
+      List<Change> more = new ArrayList<>(gap(rules, place, new KeyRange(from, key)));
+      if (pair.revision() > at.revision()) {
+        more.add(Change.of(rules, pair));
+      }
+      bytes += more.stream().mapToInt(Change::bytes).sum();
+      if (bytes > Batch.BYTES_MAX && !changes.isEmpty()) {
+        return page(changes, at, from);
+      }
+      changes.addAll(more);
+      from = key.size() > keyBytesMax ? key.plus(Key.END) : key.next();
+    }
+    if (!read.isAll() || bytes > Batch.BYTES_MAX) {
+      return page(changes, at, from);
+    }
+    changes.addAll(gap(rules, place, new KeyRange(from, rest.to())));
+    return page(changes, at, rest.to());
+  }
+
+  private static List<Change> gap(Rules rules, int place, KeyRange none) {
+    Share share = rules.shares().get(place);
+    if (!none.from().isBefore(none.to())
+        || share.way() == Share.Way.BOTH
+        || rules.kind() == Rules.Kind.CONTRACT) {
+      return List.of();
+    }
+    return List.of(
+        Change.of(
+            Change.Kind.DELETE,
+            place,
+            new KeyRange(none.from().after(share.here()), none.to().after(share.here())),
+            Bytes.EMPTY,
+            0));
+  }
+
+  private static Page page(List<Change> changes, Bookmark at, Key next) {
+    return new Page(
+        changes,
+        next.equals(Key.END) ? at.at(at.snapshotAt(), 0) : at.inSnapshot(at.snapshotAt(), next));
+  }
+}

@@ -1,0 +1,118 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.Transaction;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Changes of the other side that one transaction applies. etcd takes a key only once in it, so a
+ * second change of a key begins the next step.
+ */
+final class Step {
+  /** etcd takes 1.5 MiB. */
+  private static final int BYTES_MAX = 1_560_000;
+
+  /** Conditions count as operations, and leave less depth for nesting. */
+  private static final int BESIDE_CONDITIONS_MAX = 800;
+
+  private final Sharing sharing;
+  private final Rules rules;
+  private final Key leases;
+  private final List<Change> changes = new ArrayList<>();
+  private final NavigableMap<Key, KeyRange> touched = new TreeMap<>();
+  private final Map<Key, Change> versioned = new HashMap<>();
+  private int bytes;
+
+  Step(Sharing sharing, Rules rules) {
+    this.sharing = sharing;
+    this.rules = rules;
+    this.leases = Leases.prefix(sharing);
+  }
+
+  /** Whether these can follow in the same transaction. An empty step takes any single change. */
+  boolean hasRoom(List<Change> more) {
+    long moreBytes = 0;
+    int moreVersioned = 0;
+    for (Change change : more) {
+      KeyRange keys = rules.keysOf(change);
+      Map.Entry<Key, KeyRange> near = touched.lowerEntry(keys.to());
+      if (near != null && near.getValue().overlaps(keys)) {
+        return false;
+      }
+      moreBytes += bytes(change, keys);
+      moreVersioned += Versions.isVersioned(rules, change) ? 1 : 0;
+    }
+    int allVersioned = versioned.size() + moreVersioned;
+    int changesMax = allVersioned == 0 ? Batch.CHANGES_MAX : BESIDE_CONDITIONS_MAX;
+    return changes.isEmpty()
+        || (bytes + moreBytes <= BYTES_MAX
+            && allVersioned <= Versions.KEYS_MAX
+            && changes.size() + more.size() <= changesMax);
+  }
+
+  void add(Change change) {
+    KeyRange keys = rules.keysOf(change);
+    changes.add(change);
+    touched.put(keys.from(), keys);
+    bytes += bytes(change, keys);
+    if (Versions.isVersioned(rules, change) && !isRefused(change, keys)) {
+      versioned.put(keys.from(), change);
+    }
+  }
+
+  /** With the lease, the stamp and the finding that may go along with it. */
+  private int bytes(Change change, KeyRange keys) {
+    int keyBytes =
+        keys.from().size() + (change.isSingle() ? 0 : keys.to().size() + leases.size()) + 24;
+    int noteBytes = keyBytes + leases.size() + 24;
+    if (Versions.isVersioned(rules, change) || isRefused(change, keys)) {
+      return keyBytes + change.value().size() + 2 * noteBytes + Findings.BYTES_MAX;
+    }
+    return keyBytes
+        + change.value().size()
+        + (change.kind() == Change.Kind.DELETE || change.lease() != 0 ? noteBytes : 0);
+  }
+
+  private boolean isRefused(Change change, KeyRange keys) {
+    boolean isOwn = keys.from().size() == 0 || keys.from().startsWith(sharing.ledger().prefix());
+    return change.kind() == Change.Kind.REFUSED
+        || (isOwn && (change.kind() == Change.Kind.PUT || Versions.isVersioned(rules, change)));
+  }
+
+  /** Adds them all to a transaction. */
+  void writeWith(Transaction writes, Findings findings) throws IOException {
+    Set<Key> losers = new Versions(sharing).resolve(versioned, writes, findings);
+    for (Change change : changes) {
+      KeyRange keys = rules.keysOf(change);
+      if (change.kind() == Change.Kind.REFUSED) {
+        findings.addTooLong(rules, change);
+      } else if (isRefused(change, keys)) {
+        findings.add(keys.from(), "not written: here that key is empty, or the bridge's own");
+      } else if (!losers.contains(keys.from())) {
+        write(change, keys, writes);
+      }
+    }
+  }
+
+  private void write(Change change, KeyRange keys, Transaction writes) {
+    if (change.kind() == Change.Kind.PUT) {
+      writes.put(keys.from(), change.value());
+      if (change.lease() != 0) {
+        writes.put(leases.plus(keys.from()), Leases.note(change));
+      }
+      return;
+    }
+    sharing.shareable(keys).forEach(writes::delete);
+    if (rules.isCopy()) {
+      writes.delete(keys.within(leases));
+    }
+  }
+}

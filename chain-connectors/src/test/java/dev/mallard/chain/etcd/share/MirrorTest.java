@@ -1,0 +1,272 @@
+package dev.mallard.chain.etcd.share;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.chain.ledger.LedgerConnector;
+import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.chain.ledger.LedgerPruner;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** One is the primary, and two its copy. */
+final class MirrorTest extends TwoClusters {
+  private void start(String here, String there) throws IOException {
+    Mirror.start(
+        one.sharing,
+        two.sharing,
+        List.of(new Share(Key.of(here), Key.of(there), Share.Way.OUT)),
+        true,
+        true);
+    settle();
+  }
+
+  private void putMany(String prefix, int keys) throws IOException {
+    Transaction writes = new Transaction();
+    IntStream.range(0, keys).forEach(i -> writes.put(Key.of(prefix + i), "v"));
+    one.etcd.commit(writes);
+  }
+
+  @Test
+  void everythingIsMirroredButTheBridgesOwnKeys() throws IOException {
+    Transaction edges = new Transaction();
+    Stream.of("00", "0000", "ff", "ffff")
+        .forEach(key -> edges.put(Key.of(Bytes.fromHexString(key)), key));
+    one.etcd.commit(edges);
+    one.put("mallard0", "just behind the bridge's");
+    two.put("stale", "x");
+    two.put("a", "x");
+    start("", "");
+    one.put("empty", "");
+    settle();
+    assertEquals(6, two.keys("").size());
+    assertEquals(one.keys(""), two.keys(""));
+    assertEquals(Optional.empty(), two.status().trouble());
+  }
+
+  @Test
+  void keysOfTheCopyAreNotLostUnasked() throws IOException {
+    two.put("a/precious", "x");
+    List<Share> shares = List.of(new Share(Key.of("a/"), Key.of("a/"), Share.Way.OUT));
+    assertTrue(
+        assertThrows(
+                IOException.class,
+                () -> Mirror.start(one.sharing, two.sharing, shares, false, true))
+            .getMessage()
+            .contains("--overwrite"));
+    assertTrue(
+        assertThrows(
+                IOException.class,
+                () -> Mirror.start(one.sharing, two.sharing, shares, true, false))
+            .getMessage()
+            .contains("--unfenced"));
+    assertEquals(Rules.NONE, two.sharing.rules());
+  }
+
+  @Test
+  void aCompactionThatOvertakesTheReaderIsSurvivedEvenWithinItsSnapshot() throws IOException {
+    putMany("a/", 100);
+    start("a/", "b/");
+    one.put("a/7", "changed");
+    one.delete("a/3");
+    one.compact();
+    for (int i = 0; i < 2; i++) {
+      one.capture.step();
+    }
+    assertTrue(one.carryTo(two));
+    assertFalse(two.status().point().isWhole());
+    assertTrue(
+        assertThrows(IOException.class, () -> Mirror.promote(two.sharing, false))
+            .getMessage()
+            .contains("snapshot"));
+    one.delete("a/0");
+    one.compact();
+    settle();
+    assertEquals(one.keys("a/"), two.keys("b/"));
+    assertTrue(two.status().point().isWhole());
+    assertEquals(1, two.get("b/50").version(), "what has not changed is not written again");
+  }
+
+  @Test
+  void theLongestValueCrossesAndALongerOneIsNamed() throws IOException {
+    String key = "k".repeat(Change.KEY_BYTES_MAX);
+    one.put("a/j" + key, "a key that is too long");
+    one.put("a/" + key, "x".repeat(Change.VALUE_BYTES_MAX));
+    start("a/", "b/");
+    one.etcd.commit(
+        new Transaction()
+            .put(
+                Key.of("a/" + key),
+                Bytes.wrap(new byte[Change.VALUE_BYTES_MAX]),
+                one.etcd.grant(0, 600)));
+    one.put("a/huge", "x".repeat(Change.VALUE_BYTES_MAX + 1));
+    one.put("a/next", "x");
+    settle();
+    assertEquals(Set.of(key, "next"), two.keys("b/").keySet());
+    assertEquals(2, two.get("b/" + key).version());
+    assertEquals(2, two.status().findingsCount());
+    assertTrue(one.status().findings().get(Key.of("a/huge")).contains("too long"));
+  }
+
+  @Test
+  void aTransactionStaysOneUnlessItIsTooLarge() throws IOException {
+    start("a/", "b/");
+    one.put("a/before", "x");
+    putMany("a/x", Batch.CHANGES_MAX);
+    settle();
+    assertEquals(two.get("b/x0").revision(), two.get("b/x9999").revision());
+    putMany("a/y", Batch.CHANGES_MAX + 1);
+    one.capture.step();
+    one.carryTo(two);
+    assertFalse(two.status().point().isWhole());
+    one.capture.close(); // another node goes on
+    settle();
+    assertEquals(one.keys("a/"), two.keys("b/"));
+    assertEquals(1, two.get("b/y9999").version());
+    one.delete("a/");
+    settle();
+    assertEquals(Map.of(), two.keys("b/"));
+  }
+
+  @Test
+  @Tag("DLV-3")
+  void racingNodesSendAndApplyEachWriteOnce() throws Exception {
+    start("a/", "b/");
+    for (int i = 0; i < 50; i++) {
+      one.put("a/hot", "v" + i);
+    }
+    Callable<Capture.Found> sending =
+        () -> {
+          try (Capture another = new Capture(one.sharing)) {
+            return another.step();
+          }
+        };
+    race(sending);
+    Delivery delivery = one.nextDelivery().orElseThrow();
+    assertEquals(
+        1,
+        race(() -> two.submit(delivery)).stream()
+            .filter(Submission.Sent.class::isInstance)
+            .count());
+    settle();
+    assertEquals(50, two.get("b/hot").version());
+    assertEquals("v49", two.get("b/hot").text());
+  }
+
+  private static <T> List<T> race(Callable<T> each) throws InterruptedException {
+    try (ExecutorService threads = Executors.newFixedThreadPool(5)) {
+      return threads.invokeAll(Collections.nCopies(5, each)).stream()
+          .map(done -> done.resultNow())
+          .toList();
+    }
+  }
+
+  @Test
+  void aPromotedCopyTakesNothingMoreAndTheFormerPrimaryIsTold() throws IOException {
+    start("a/", "b/");
+    long lease = one.etcd.grant(0, 600);
+    one.etcd.commit(
+        new Transaction()
+            .put(Key.of("a/lock"), Bytes.of(1), lease)
+            .put(Key.of("a/freed"), Bytes.of(1), lease));
+    one.put("a/freed", "for good");
+    settle();
+    assertEquals(0, two.get("b/lock").lease());
+    one.put("a/late", "x");
+    one.capture.step();
+    RecoveryPoint point = Mirror.promote(two.sharing, true);
+    settle();
+    assertEquals(Set.of("lock", "freed"), two.keys("b/").keySet());
+    assertEquals(lease, two.get("b/lock").lease());
+    assertEquals(0, two.get("b/freed").lease());
+    assertEquals(new Mirror.Lag(1, 1, true), Mirror.lag(one.sharing, point));
+    assertTrue(one.status().trouble().orElseThrow().what().contains("promoted"));
+  }
+
+  @Test
+  void aWriteToTheCopyIsReportedAndMendedByANewStart() throws IOException {
+    start("a/", "b/");
+    two.put("b/stray", "x");
+    settle();
+    assertEquals(Set.of(Key.of("b/stray")), two.status().findings().keySet());
+    two.status().dismiss(two.sharing);
+    start("a/", "b/");
+    assertEquals(Map.of(), two.keys("b/"));
+    assertEquals(Optional.empty(), two.status().trouble());
+  }
+
+  @Test
+  @Tag("G-4")
+  void theLedgerStaysSmallAndANewNodePassesOverWhatIsGone() throws IOException {
+    start("a/", "b/");
+    for (int i = 0; i < 150; i++) {
+      one.put("a/" + i, "x");
+      one.capture.step();
+    }
+    assertEquals(96, one.desk.link(two.desk.rsm()).unconfirmed(), "while the copy is away");
+    prune();
+    settle();
+    assertEquals(150, two.keys("b/").size());
+    prune();
+    assertTrue(
+        one.etcd.range(KeyRange.below(Key.of("mallard/blocks/")), 1, EtcdClient.NOW).count() < 20);
+    assertEquals(one.bundles, bundlesOfANewNode());
+    one.put("a/more", "x");
+    one.capture.step();
+    long sending = one.desk.ledger().newest();
+    one.desk.send(two.desk.rsm(), List.of());
+    one.desk.ledger().release(sending, sending);
+    assertTrue(
+        assertThrows(IOException.class, this::bundlesOfANewNode).getMessage().contains("by hand"));
+  }
+
+  private void prune() throws IOException {
+    LedgerPruner pruner = new LedgerPruner(one.desk);
+    pruner.prune();
+    one.now = one.now.plusSeconds(6);
+    pruner.prune();
+  }
+
+  private long bundlesOfANewNode() throws IOException {
+    LedgerConnector fresh =
+        new LedgerConnector(
+            LedgerDesk.of(one.desk.ledger(), one.desk.clock()),
+            Optional.empty(),
+            BridgeAddress.ZERO,
+            Duration.ofDays(1),
+            Duration.ofDays(1));
+    BlockHead head = fresh.heads().finalized();
+    long bundles = 0;
+    for (OutboxCursor at = fresh.start(one.outgoing); !at.block().equals(head.ref()); ) {
+      OutboxRead.Progress read = (OutboxRead.Progress) fresh.readOutbox(one.outgoing, at, head, 32);
+      bundles = Math.max(bundles, read.passedBundles()) + read.blocks().size();
+      at = read.next();
+    }
+    return bundles;
+  }
+}

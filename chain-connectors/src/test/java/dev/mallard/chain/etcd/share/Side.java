@@ -1,0 +1,142 @@
+package dev.mallard.chain.etcd.share;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.EtcdLedger;
+import dev.mallard.chain.etcd.EtcdMember;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.KeyValue;
+import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.chain.ledger.LedgerConnector;
+import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.chain.proto.ProtoWriter;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.tuweni.bytes.Bytes;
+
+/** An etcd cluster, and all that its nodes do, step by step. */
+final class Side implements AutoCloseable {
+  private static final Duration NO_BEAT = Duration.ofDays(1_000);
+
+  final Sharing sharing;
+  final EtcdClient etcd;
+  final LedgerDesk desk;
+  final LedgerConnector connector;
+  final Capture capture;
+  final StreamId outgoing;
+  Instant now = Instant.now();
+  OutboxCursor cursor;
+  long bundles;
+
+  /** Empties the cluster. */
+  Side(EtcdMember member, long id, long other) throws IOException {
+    EtcdLedger ledger = new EtcdLedger(member.url());
+    etcd = ledger.member();
+    etcd.commit(new Transaction().delete(KeyRange.below(Key.EMPTY)));
+    desk = new LedgerDesk(new RsmId(id), ledger, () -> now);
+    BridgeAddress node = new RsmId(1_000_000 + id).asAddress();
+    desk.name(Map.of(node, "host:1"));
+    sharing = new Sharing(ledger, desk, new RsmId(other));
+    connector =
+        new LedgerConnector(desk, Optional.of(new Applier(ledger, desk)), node, NO_BEAT, NO_BEAT);
+    capture = new Capture(sharing);
+    outgoing = new StreamId(desk.rsm(), sharing.other());
+    cursor = connector.start(outgoing);
+  }
+
+  /** Of the next block that sends anything. */
+  Optional<Delivery> nextDelivery() throws IOException {
+    while (cursor.count() < desk.link(sharing.other()).sent().count()) {
+      OutboxCursor before = cursor;
+      OutboxRead.Progress read =
+          (OutboxRead.Progress)
+              connector.readOutbox(outgoing, cursor, connector.heads().finalized(), 1);
+      cursor = read.next();
+      if (!read.blocks().isEmpty()) {
+        bundles++;
+        return Optional.of(
+            new Delivery(
+                outgoing,
+                bundles - 1,
+                before.acc(),
+                read.blocks().getFirst().entries(),
+                Epoch.FIRST,
+                bundles,
+                Hash32.ZERO,
+                Bytes.EMPTY,
+                Bytes.EMPTY));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether there was a block to carry. */
+  boolean carryTo(Side other) throws IOException {
+    Optional<Delivery> next = nextDelivery();
+    if (next.isPresent()) {
+      assertInstanceOf(Submission.Sent.class, other.submit(next.get()));
+    }
+    return next.isPresent();
+  }
+
+  Submission submit(Delivery delivery) throws IOException {
+    return connector.submitter(delivery.stream()).submit(delivery);
+  }
+
+  void put(String key, String value) throws IOException {
+    etcd.commit(new Transaction().put(Key.of(key), value));
+  }
+
+  void delete(String prefix) throws IOException {
+    etcd.commit(new Transaction().delete(KeyRange.below(Key.of(prefix))));
+  }
+
+  KeyValue get(String key) throws IOException {
+    return etcd.get(Key.of(key)).orElseThrow();
+  }
+
+  /** Without their prefix, and without the bridge's own. */
+  Map<String, String> keys(String prefix) throws IOException {
+    Map<String, String> keys = new TreeMap<>();
+    for (KeyRange range : sharing.shareable(KeyRange.below(Key.of(prefix)))) {
+      EtcdClient.Reading all = etcd.range(range, 100_000, EtcdClient.NOW);
+      assertTrue(all.isAll());
+      all.found()
+          .forEach((key, pair) -> keys.put(key.after(Key.of(prefix)).toString(), pair.text()));
+    }
+    return keys;
+  }
+
+  /** While no node watches. */
+  void compact() throws IOException {
+    capture.close();
+    long revision = etcd.commit(new Transaction().put(Key.of("mallard/tick"), "")).orElseThrow();
+    etcd.call("KV/Compact", new ProtoWriter().number(1, revision));
+  }
+
+  SharingStatus status() throws IOException {
+    return SharingStatus.of(sharing, 1_000);
+  }
+
+  @Override
+  public void close() {
+    capture.close();
+    connector.close();
+  }
+}

@@ -1,0 +1,57 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.EtcdMember;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two that are empty and connected before each test. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class TwoClusters {
+  @AutoClose private EtcdMember first;
+  @AutoClose private EtcdMember second;
+  Side one;
+  Side two;
+
+  @BeforeAll
+  void startMembers(@TempDir Path here, @TempDir Path there) throws Exception {
+    first = EtcdMember.start(here);
+    second = EtcdMember.start(there);
+  }
+
+  @BeforeEach
+  void connect() throws IOException {
+    one = new Side(first, 1, 2);
+    two = new Side(second, 2, 1);
+    one.desk.connect(two.desk.table(), false);
+    two.desk.connect(one.desk.table(), false);
+  }
+
+  @AfterEach
+  void closeSides() {
+    one.close();
+    two.close();
+  }
+
+  /** Until nothing is left to send or to carry. */
+  void settle() throws IOException {
+    for (int round = 0; round < 1_000; round++) {
+      List<Boolean> moved =
+          List.of(
+              one.capture.step() == Capture.Found.MORE,
+              two.capture.step() == Capture.Found.MORE,
+              one.carryTo(two),
+              two.carryTo(one));
+      if (!moved.contains(true)) {
+        return;
+      }
+    }
+    throw new AssertionError("messages go back and forth for ever");
+  }
+}

@@ -1,0 +1,125 @@
+package dev.mallard.chain.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.log.LogLedger;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.FaultModel;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.Stake;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.stake.Validator;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What a ledger sends back to a chain with contracts, byte for byte as {@code SystemPayload.sol}
+ * reads it.
+ */
+final class ReceiptsTest {
+  private static final RsmId OWN = new RsmId(1);
+  private static final RsmId CHAIN = new RsmId(2);
+  private static final BridgeAddress DAPP = BridgeAddress.fromHex("0x" + "aa".repeat(20));
+
+  private Instant now = Instant.ofEpochSecond(1_000);
+  private LedgerDesk desk;
+
+  @BeforeEach
+  void connect(@TempDir Path folder) throws IOException {
+    LogLedger.create(folder.resolve("log"));
+    desk = new LedgerDesk(OWN, new LogLedger(folder.resolve("log")), () -> now);
+    desk.connect(table(1), true);
+  }
+
+  private static NamedTable table(long epoch) {
+    Stake one = new Stake(BigInteger.ONE);
+    return new NamedTable(
+        new StakeTable(
+            CHAIN, new Epoch(epoch), List.of(new Validator(0, DAPP, one)), FaultModel.cft(one)),
+        2_000 * epoch);
+  }
+
+  private static OutboxEntry message(long index, int flags, long deadline) {
+    Bytes dapp = Bytes.wrap(DAPP.toBytes());
+    return new OutboxEntry(
+        index, dapp, dapp, 0, flags, deadline, BigInteger.TWO.pow(70), Bytes.of(0xcc));
+  }
+
+  private Submission deliver(OutboxEntry... entries) throws IOException {
+    return new LedgerSubmitter(desk, Optional.empty(), DAPP, () -> {})
+        .submit(
+            new Delivery(
+                new StreamId(CHAIN, OWN),
+                0,
+                Hash32.ZERO,
+                List.of(entries),
+                Epoch.FIRST,
+                1,
+                Hash32.ZERO,
+                Bytes.EMPTY,
+                Bytes.EMPTY));
+  }
+
+  @Test
+  @Tag("DLV-4")
+  void refundsFeesAndConfirmationsGoBack() throws IOException {
+    deliver(
+        message(1, OutboxEntry.REFUND, 0),
+        message(2, OutboxEntry.REFUND, 999),
+        NextBlock.systemEntry(CHAIN, table(2).toUpdate()).at(3, 0));
+    assertEquals(
+        List.of(
+            "0x02" + "0000000000000002" + "03" + "aa".repeat(20) + "0000" + "cc",
+            "0x04" + "0000000000000002",
+            "0x01" + "0000000000000001" + "00000000000000800000000000000000" + "010301"),
+        desk.blocks().newest().sentTo(CHAIN).entries().stream()
+            .map(entry -> entry.payload().toHexString())
+            .toList());
+    assertFalse(desk.connect(table(1), true), "an old file brings no former validators back");
+  }
+
+  @Test
+  @Tag("EPOCH-5")
+  void theFirstValidatorsAreNotBelievedForEver() throws IOException {
+    now = Instant.ofEpochSecond(2_001);
+    assertInstanceOf(Submission.Refused.class, deliver(message(1, 0, 0)));
+  }
+
+  @Test
+  @Tag("EPOCH-5")
+  void theSameMembersAreNamedAgainBeforeTheirTimeEnds() throws IOException {
+    assertTrue(desk.name(Map.of(DAPP, "host:1")));
+    assertFalse(desk.name(Map.of(DAPP, "host:1")));
+    now = now.plus(Duration.ofDays(184));
+    assertTrue(desk.name(Map.of(DAPP, "host:1")));
+  }
+
+  @Test
+  void whatNoTransactionCouldCarryIsNotSent() {
+    LedgerMessage tooLong =
+        new LedgerMessage(
+            DAPP, DAPP, 0, Bytes.wrap(new byte[LedgerMessage.CONTRACT_BYTES_MAX + 1]));
+    assertThrows(IllegalArgumentException.class, () -> desk.send(CHAIN, List.of(tooLong)));
+  }
+}

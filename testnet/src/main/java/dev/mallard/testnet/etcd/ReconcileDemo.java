@@ -1,0 +1,148 @@
+package dev.mallard.testnet.etcd;
+
+import dev.mallard.certify.Protection;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.StartFailedException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * Two organisations share keys: some have an owner, and some both write. Neither has access to the
+ * other's cluster.
+ */
+public final class ReconcileDemo {
+  /** As in Picsou's evaluation. */
+  private static final List<Integer> RECORD_BYTES = List.of(245, 1_000, 4_000, 14_000);
+
+  private static final Duration EACH = Duration.ofSeconds(2);
+
+  private final EtcdNetwork network;
+  private final EtcdCluster one;
+  private final EtcdCluster two;
+  private final EtcdReport report = new EtcdReport();
+
+  /** Starts two clusters and their nodes. */
+  public ReconcileDemo(EtcdNetwork network) throws IOException, StartFailedException {
+    this.network = network;
+    this.one = new EtcdCluster(network, 1);
+    this.two = new EtcdCluster(network, 2);
+    one.startNodes(two.contacts(), Protection.SIGNED);
+    two.startNodes(one.contacts(), Protection.SIGNED);
+  }
+
+  /** Plays it. */
+  public EtcdReport run() throws IOException, StartFailedException {
+    network.say("both have key both/price already, with different values");
+    one.put("both/price", "10");
+    two.put("both/price", "12");
+    declare(one, two);
+    declare(two, one);
+    flush();
+    String status = status(one) + status(two);
+    report.check(
+        "a conflict is decided and reported",
+        two.get("both/price").equals("10") && status.contains("of chain 2 has lost: \"12\""),
+        "both/price");
+    one.put("private/secret", "ours");
+    long oneFrom = one.revision();
+    long twoFrom = two.revision();
+    exchange();
+    contend();
+    report.checkSame(
+        "1 to 2", History.of(one, "1/", oneFrom).writes(), History.of(two, "1/", twoFrom).writes());
+    report.checkSame(
+        "2 to 1", History.of(two, "2/", twoFrom).writes(), History.of(one, "2/", oneFrom).writes());
+    report.check("other keys stay at home", two.get("private/secret").isEmpty(), "private/secret");
+    network.say("2 writes a key that belongs to 1");
+    two.put("1/forged", "theirs");
+    flush();
+    report.check(
+        "a write against the rules is reported, and not sent",
+        status(two).contains("1/forged") && one.get("1/forged").isEmpty(),
+        "1/forged");
+    return report;
+  }
+
+  private void declare(EtcdCluster here, EtcdCluster there) throws IOException {
+    EtcdNetwork.mallard("ledger", "connect", here.ledger(), there.describe());
+    String ours = "--ours=" + here.id() + "/";
+    String theirs = "--theirs=" + there.id() + "/";
+    network.show(
+        "reconcile start " + here.id() + " " + ours + " " + theirs + " --both=both/",
+        EtcdNetwork.mallard("reconcile", "start", here.ledger(), ours, theirs, "--both=both/"));
+  }
+
+  private void exchange() throws IOException {
+    try (Traffic out = new Traffic(one, "1/records/", two, "1/records/");
+        Traffic back = new Traffic(two, "2/records/", one, "2/records/")) {
+      List<Traffic> both = List.of(out, back);
+      for (int bytes : RECORD_BYTES) {
+        network.say("records of " + bytes + " bytes, both ways, as many as arrive");
+        both.forEach(Traffic::measured);
+        both.forEach(
+            traffic -> traffic.write(1, Math.min(100, 100_000 / bytes), bytes, Traffic.FLAT_OUT));
+        Await.until(EACH, () -> false);
+        both.forEach(Traffic::stop);
+        await(both, 0);
+        report.figure(
+            "records of " + bytes + " bytes, both ways together",
+            out.measured().recordsASecond() + back.measured().recordsASecond(),
+            "records/s");
+      }
+      both.forEach(traffic -> traffic.write(1, 10, 1_000, 200));
+      report.lag("at 200 records/s each way", out.measure(EACH).lag());
+      for (EtcdCluster cluster : List.of(one, two)) {
+        network.say("kill -9: member and node " + cluster.machines().getLast().name());
+        cluster.machines().getLast().kill();
+      }
+      await(both, 200);
+      report.figure("longest lag while machines died", (double) out.measured().lag().max(), "ms");
+    }
+  }
+
+  private void await(List<Traffic> both, int more) throws IOException {
+    for (Traffic traffic : both) {
+      network.await("records", traffic.caughtUp(more));
+    }
+  }
+
+  private void contend() throws IOException {
+    network.say("both write and delete the same keys at the same time");
+    SplittableRandom random = new SplittableRandom(1);
+    for (int i = 0; i < 200; i++) {
+      Key key = Key.of("both/stock-" + random.nextInt(3));
+      (random.nextBoolean() ? one : two)
+          .client()
+          .commit(
+              random.nextInt(5) == 0
+                  ? new Transaction().delete(KeyRange.of(key))
+                  : new Transaction().put(key, Integer.toString(i)));
+    }
+    flush();
+    List<History.Write> keys = History.keys(one, "both/");
+    report.check(
+        "what both write ends the same",
+        keys.equals(History.keys(two, "both/")),
+        keys.size() + " keys");
+  }
+
+  /** Twice: the first mark may come in the middle of a snapshot. */
+  private void flush() throws IOException {
+    for (int i = 0; i < 2; i++) {
+      one.flush("1/", two, "1/");
+      two.flush("2/", one, "2/");
+    }
+  }
+
+  private String status(EtcdCluster cluster) {
+    String said =
+        EtcdNetwork.attempt("reconcile", "status", cluster.ledger(), "--dismiss").output();
+    network.show("reconcile status " + cluster.id() + " --dismiss", said);
+    return said;
+  }
+}

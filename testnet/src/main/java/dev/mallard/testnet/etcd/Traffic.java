@@ -1,0 +1,179 @@
+package dev.mallard.testnet.etcd;
+
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.EtcdWatch;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.KeyValue;
+import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.testnet.demo.Latencies;
+import dev.mallard.testnet.localnet.Await;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.LongStream;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Clients that write records below a prefix of one cluster, and one that watches them arrive in
+ * another. Each record has a key of its own, and says when it was written.
+ */
+final class Traffic implements AutoCloseable {
+  /** As a rate: as many as arrive. */
+  static final int FLAT_OUT = Integer.MAX_VALUE;
+
+  private static final Duration PAUSE = Duration.ofMillis(5);
+
+  /** Flat out, so many records may be under way, or so many bytes. */
+  private static final int AHEAD_MAX = 6_000;
+
+  private static final int AHEAD_BYTES_MAX = 6 << 20;
+
+  private final EtcdClient from;
+  private final String prefix;
+  private final AtomicLong keys = new AtomicLong();
+  private final AtomicLong written = new AtomicLong();
+  private final Thread watcher;
+  private final List<Thread> writers = new ArrayList<>();
+  private volatile boolean isWriting;
+  private volatile boolean isClosed;
+  private long arrived;
+  private long arrivedBefore;
+  private long sinceNanos = System.nanoTime();
+  private LongStream.Builder lags = LongStream.builder();
+
+  /** What has arrived in a time. */
+  record Measured(double recordsASecond, Latencies lag) {}
+
+  /** Watches from now on; nobody writes yet. */
+  Traffic(EtcdCluster from, String prefix, EtcdCluster to, String there) throws IOException {
+    this.from = from.client();
+    this.prefix = prefix;
+    EtcdClient watched = to.client();
+    long revision = to.revision();
+    this.watcher =
+        Thread.ofPlatform()
+            .daemon()
+            .unstarted(() -> watch(watched, KeyRange.below(Key.of(there)), revision));
+    watcher.start();
+  }
+
+  /** Lets so many clients write transactions of so many records, in the place of those before. */
+  void write(int clients, int records, int valueBytes, int recordsASecond) {
+    stop();
+    isWriting = true;
+    long pauseNanos = TimeUnit.SECONDS.toNanos(1) * clients * records / recordsASecond;
+    long aheadMax =
+        recordsASecond == FLAT_OUT
+            ? Math.min(AHEAD_MAX, AHEAD_BYTES_MAX / valueBytes)
+            : Long.MAX_VALUE;
+    for (int client = 0; client < clients; client++) {
+      writers.add(
+          Thread.ofPlatform()
+              .daemon()
+              .start(() -> {
+                for (long due = System.nanoTime(); isWriting; due += pauseNanos) {
+                  LockSupport.parkNanos(due - System.nanoTime());
+                  if (written.get() - arrived() >= aheadMax || !tryWrite(records, valueBytes)) {
+                    due = System.nanoTime() + PAUSE.toNanos();
+                  }
+                }
+              }));
+    }
+  }
+
+  /** What fails may be written or not: the cluster's history tells. */
+  private boolean tryWrite(int records, int valueBytes) {
+    long first = keys.getAndAdd(records);
+    SplittableRandom random = new SplittableRandom(first);
+    Transaction writes = new Transaction();
+    for (int i = 0; i < records; i++) {
+      byte[] value = new byte[valueBytes];
+      random.nextBytes(value);
+      ByteBuffer.wrap(value).putLong(System.nanoTime());
+      writes.put(Key.of(prefix + HexFormat.of().toHexDigits(first + i)), Bytes.wrap(value));
+    }
+    try {
+      from.commit(writes);
+      written.addAndGet(records);
+      return true;
+    } catch (IOException away) {
+      return false;
+    }
+  }
+
+  private void watch(EtcdClient cluster, KeyRange records, long after) {
+    for (long seen = after; !isClosed; ) {
+      try (EtcdWatch watch = cluster.watch(records, seen + 1)) {
+        while (!isClosed) {
+          KeyValue record = watch.take();
+          seen = record.revision();
+          if (!record.isDeleted()) {
+            onArrived(record.value().getLong(0));
+          }
+        }
+      } catch (IOException away) {
+        LockSupport.parkNanos(PAUSE.toNanos());
+      }
+    }
+  }
+
+  private synchronized void onArrived(long writtenNanos) {
+    arrived++;
+    lags.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - writtenNanos));
+  }
+
+  long written() {
+    return written.get();
+  }
+
+  synchronized long arrived() {
+    return arrived;
+  }
+
+  /** Since the last time. */
+  synchronized Measured measured() {
+    Measured measured =
+        new Measured(
+            (arrived - arrivedBefore) * 1e9 / (System.nanoTime() - sinceNanos),
+            Latencies.of(lags.build()));
+    arrivedBefore = arrived;
+    sinceNanos = System.nanoTime();
+    lags = LongStream.builder();
+    return measured;
+  }
+
+  /** Of the time that begins now. */
+  Measured measure(Duration time) {
+    measured();
+    Await.until(time, () -> isClosed);
+    return measured();
+  }
+
+  /** Holds when all has arrived that is written by now, and so many records more. */
+  EtcdNetwork.Condition caughtUp(int more) {
+    long wanted = written() + more;
+    return () -> arrived() >= wanted;
+  }
+
+  /** Returns when nobody writes any more. */
+  void stop() {
+    isWriting = false;
+    Await.until(Duration.ofMinutes(1), PAUSE, () -> writers.stream().noneMatch(Thread::isAlive));
+    writers.clear();
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    stop();
+    watcher.interrupt();
+  }
+}
