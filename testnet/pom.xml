@@ -107,5 +107,23 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <!-- The connector kit runs against the ABCI chain here. A quick build doesn't make the kit. -->
+      <id>kit</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.mallard</groupId>
+          <artifactId>chain-connectors</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

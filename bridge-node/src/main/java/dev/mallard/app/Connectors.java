@@ -7,6 +7,8 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.ValidatorList;
+import dev.mallard.chain.cometbft.AbciAccount;
+import dev.mallard.chain.cometbft.AbciConnector;
 import dev.mallard.chain.cometbft.LightClient;
 import dev.mallard.chain.evm.EvmConnector;
 import dev.mallard.chain.evm.EvmOptions;
@@ -23,6 +25,7 @@ import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /** What a configuration says of chains, as the connector of their family provides it. */
@@ -34,6 +37,7 @@ final class Connectors {
   /** The local chain; never fails because it is away. */
   static ChainConnector open(NodeConfig config, BridgeSigner key) {
     return switch (config.chain().place()) {
+      case NodeConfig.Abci abci -> abci(config, abci, Optional.of(new KeySigner(key)));
       case NodeConfig.Contracts contracts -> evm(config, contracts, key);
       case NodeConfig.Ledger ledger -> ledger(config, ledger, key.address());
     };
@@ -81,6 +85,7 @@ final class Connectors {
   /** The validators of the chain that the node runs beside. */
   static ValidatorList localValidators(NodeConfig config) {
     return switch (config.chain().place()) {
+      case NodeConfig.Abci abci -> abci(config, abci, Optional.empty());
       case NodeConfig.Contracts chain ->
           new RegistryReader(config.chain().id(), chain.registry(), chain.rpcUrls());
       case NodeConfig.Ledger place -> ledger(config, place, BridgeAddress.ZERO).validators();
@@ -93,6 +98,16 @@ final class Connectors {
     return new RegistryReader(chain, registry.address(), registry.rpcUrls()).read();
   }
 
+  private static AbciConnector abci(
+      NodeConfig config, NodeConfig.Abci place, Optional<AbciAccount> account) {
+    return new AbciConnector(
+        config.chain().id(),
+        place.proofs(),
+        config.dataFolder().resolve(PROVEN_BLOCK),
+        account,
+        InstantSource.system());
+  }
+
   private static FinalityProof finality(NodeConfig config, NodeConfig.Contracts chain) {
     return chain
         .proofs()
@@ -103,7 +118,7 @@ final class Connectors {
   }
 
   /** Transactions are paid and signed with the bridge key's account. */
-  private record KeySigner(BridgeSigner key) implements TransactionSigner {
+  private record KeySigner(BridgeSigner key) implements TransactionSigner, AbciAccount {
     @Override
     public BridgeAddress address() {
       return key.address();

@@ -41,7 +41,8 @@ final class Upkeep {
     this.config = config;
     this.chain = chain;
     this.key = key;
-    this.registry = Connectors.localValidators(config);
+    // A second light client would be asked so seldom that its trust ran out.
+    this.registry = chain instanceof ValidatorList own ? own : Connectors.localValidators(config);
     this.duties = chain.duties();
     this.reports =
         new LieReports(

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads which chain a node runs beside, and where its contracts or its ledger are. */
 final class ChainReader {
@@ -54,7 +55,9 @@ final class ChainReader {
               + " ms: else the node is unhealthy between two polls");
     }
     Optional<? extends NodeConfig.Place> place =
-        fields.has(ConfigKey.CHAIN_LEDGER) ? id.flatMap(this::ledger) : contracts();
+        fields.has(ConfigKey.CHAIN_ABCI_URLS)
+            ? id.flatMap(this::abci)
+            : fields.has(ConfigKey.CHAIN_LEDGER) ? id.flatMap(this::ledger) : contracts();
     return id.isPresent() && place.isPresent()
         ? Optional.of(new NodeConfig.Chain(id.get(), place.get(), pollMillis, headAgeSecondsMax))
         : Optional.empty();
@@ -102,6 +105,16 @@ final class ChainReader {
                 bridge,
                 deploymentBlock.get(),
                 proofs));
+  }
+
+  private Optional<NodeConfig.Abci> abci(RsmId id) {
+    Stream.concat(OF_CONTRACTS.stream(), Stream.of(ConfigKey.CHAIN_LEDGER))
+        .filter(key -> key != ConfigKey.CHAIN_TRUSTED_BLOCK && key != ConfigKey.CHAIN_TRUSTING_DAYS)
+        .filter(fields::has)
+        .forEach(key -> fields.note(key, "remove it: it does not go with chain.abci-urls"));
+    return new ProofsReader(fields)
+        .readAbci()
+        .map(proofs -> new NodeConfig.Abci(proofs, SigningDomain.ofLedger(id).inbox()));
   }
 
   private void noteRepeat(

@@ -29,6 +29,7 @@ enum ConfigKey {
   CHAIN_HEAD_AGE_SECONDS_MAX("chain.head-age-seconds-max"),
   CHAIN_FINALITY("chain.finality"),
   CHAIN_COMET_URLS("chain.comet-urls", Echo.WITHOUT_CREDENTIALS),
+  CHAIN_ABCI_URLS("chain.abci-urls", Echo.WITHOUT_CREDENTIALS),
   CHAIN_TRUSTED_BLOCK("chain.trusted-block"),
   CHAIN_TRUSTING_DAYS("chain.trusting-days"),
 

@@ -87,9 +87,8 @@ public record NodeConfig(
      */
     public Contracts requireContracts() throws IOException {
       return contracts()
-          .orElseThrow(() ->
-              new IOException(
-                  "chain " + id + " has a ledger and no contracts: there this can't be done"));
+          .orElseThrow(
+              () -> new IOException("chain " + id + " has no contracts: there this can't be done"));
     }
   }
 
@@ -98,6 +97,9 @@ public record NodeConfig(
     /** What certificates for this chain are bound to. */
     BridgeAddress inbox();
   }
+
+  /** In the state of a CometBFT application, which proves all that is read of it. */
+  public record Abci(LightClientOptions proofs, BridgeAddress inbox) implements Place {}
 
   /**
    * In contracts.

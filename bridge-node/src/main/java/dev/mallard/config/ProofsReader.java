@@ -24,18 +24,28 @@ final class ProofsReader {
 
   /** Empty if the chain's own node is trusted, or after a mistake. */
   Optional<LightClientOptions> read() {
-    int trustingDays =
-        fields.integer(ConfigKey.CHAIN_TRUSTING_DAYS, 1, TRUSTING_DAYS_MAX, TRUSTING_DAYS);
+    int trustingDays = trustingDays();
     Optional<String> finality = finality();
     if (finality.equals(Optional.of(NODE))) {
       noteUseless(ConfigKey.CHAIN_COMET_URLS);
       noteUseless(ConfigKey.CHAIN_TRUSTED_BLOCK);
     }
-    return finality.equals(Optional.of(VERIFIED)) ? proofs(trustingDays) : Optional.empty();
+    return finality.equals(Optional.of(VERIFIED))
+        ? proofs(ConfigKey.CHAIN_COMET_URLS, trustingDays)
+        : Optional.empty();
   }
 
-  private Optional<LightClientOptions> proofs(int trustingDays) {
-    Optional<List<URI>> urls = fields.urls(ConfigKey.CHAIN_COMET_URLS, Set.of("http", "https"));
+  /** Of a chain where everything is proven; empty after a mistake. */
+  Optional<LightClientOptions> readAbci() {
+    return proofs(ConfigKey.CHAIN_ABCI_URLS, trustingDays());
+  }
+
+  private int trustingDays() {
+    return fields.integer(ConfigKey.CHAIN_TRUSTING_DAYS, 1, TRUSTING_DAYS_MAX, TRUSTING_DAYS);
+  }
+
+  private Optional<LightClientOptions> proofs(ConfigKey urlsKey, int trustingDays) {
+    Optional<List<URI>> urls = fields.urls(urlsKey, Set.of("http", "https"));
     Optional<TrustedBlock> trusted =
         fields.text(
             ConfigKey.CHAIN_TRUSTED_BLOCK,

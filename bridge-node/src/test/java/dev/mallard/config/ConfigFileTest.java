@@ -112,6 +112,15 @@ final class ConfigFileTest {
   }
 
   @Test
+  void anAbciChainNeedsATrustedBlockAndNoContracts() throws IOException {
+    example.with("# abci-urls", "abci-urls = [\"http://127.0.0.1:26657\"]");
+    List<String> found = mistakes(example.read());
+    assertEquals(6, found.size(), found::toString);
+    assertTrue(has(found, "chain.outbox", "chain.abci-urls"), found::toString);
+    assertTrue(has(found, "chain.trusted-block", "height:hash"), found::toString);
+  }
+
+  @Test
   void everyMistakeIsReportedAtOnce() throws IOException {
     example
         .with("port = 7001", "port = 70010")

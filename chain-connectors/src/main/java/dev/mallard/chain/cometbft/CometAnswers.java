@@ -1,6 +1,7 @@
 package dev.mallard.chain.cometbft;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ final class CometAnswers {
   /** Some of a height's validators, and how many there are. */
   record Page(List<CometValidator> validators, int total) {}
 
+  /** What a mempool says to a transaction; the code is 0 if it takes it. */
+  record Admission(int code, String log) {}
+
   /** Reads one part of an answer; throws whatever JSON, numbers and dates throw. */
   private interface Reading<T> {
     T from(JsonNode result) throws IOException;
@@ -58,6 +62,32 @@ final class CometAnswers {
           }
           return new Page(validators, Math.toIntExact(number(result, "total")));
         });
+  }
+
+  long height(byte[] answer) throws IOException {
+    return read(answer, result -> number(result.required("sync_info"), "latest_block_height"));
+  }
+
+  StateProof proof(byte[] answer) throws IOException {
+    return read(
+        answer,
+        result -> {
+          List<Bytes> nodes = new ArrayList<>();
+          for (JsonNode step : result.required("response").path("proofOps").path("ops")) {
+            nodes.add(base64(step.required("data")));
+          }
+          return new StateProof(nodes);
+        });
+  }
+
+  Admission admission(byte[] answer) throws IOException {
+    // An error, by CometBFT's word: the node has it from a peer already.
+    if (new String(answer, StandardCharsets.UTF_8).contains("tx already exists in cache")) {
+      return new Admission(0, "");
+    }
+    return read(
+        answer,
+        result -> new Admission(result.required("code").intValue(), cut(text(result, "log"))));
   }
 
   private <T> T read(byte[] answer, Reading<T> reading) throws IOException {
@@ -163,11 +193,18 @@ final class CometAnswers {
   }
 
   private static Bytes base64(JsonNode text) {
-    return Bytes.wrap(Base64.getDecoder().decode(text.stringValue()));
+    return Bytes.wrap(Base64.getDecoder().decode(text(text)));
   }
 
   private static String text(JsonNode object, String field) {
-    return object.required(field).stringValue();
+    return text(object.required(field));
+  }
+
+  private static String text(JsonNode value) {
+    if (value.isNull()) {
+      throw new IllegalArgumentException("null instead of a text");
+    }
+    return value.stringValue();
   }
 
   private static String cut(String text) {

@@ -3,9 +3,11 @@ package dev.mallard.chain.cometbft;
 import dev.mallard.chain.http.HttpEndpoint;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
 
 /** CometBFT's own RPC (port 26657 by default). Time and size of an answer are bounded ([G-4]). */
 final class CometRpc implements BlockSource {
@@ -49,6 +51,24 @@ final class CometRpc implements BlockSource {
         throw new IOException("tells of " + next.total() + " validators and doesn't name them");
       }
     }
+  }
+
+  /** The newest block that it claims to have. */
+  long height() throws IOException {
+    return answers.height(http.get("/status"));
+  }
+
+  StateProof proof(Bytes appHash, String key) throws IOException {
+    return answers.proof(
+        http.get("/abci_query?prove=true&path=%22" + key + "%22&data=" + appHash.toHexString()));
+  }
+
+  CometAnswers.Admission broadcast(Bytes transaction) throws IOException {
+    String call =
+        "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"broadcast_tx_sync\",\"params\":[\""
+            + transaction.toBase64String()
+            + "\"]}";
+    return answers.admission(http.post(call.getBytes(StandardCharsets.US_ASCII)));
   }
 
   /** Without credentials. */

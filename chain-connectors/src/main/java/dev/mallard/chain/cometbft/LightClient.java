@@ -85,6 +85,11 @@ public final class LightClient implements FinalityProof {
                 + signed.ref());
   }
 
+  /** The block of a height, proven with what this source says. */
+  synchronized VerifiedBlock verified(BlockSource source, long height) throws IOException {
+    return prove(source, height);
+  }
+
   private BlockHead signed(long height) throws ChainUnavailableException {
     List<String> failures = new ArrayList<>();
     for (BlockSource source : List.copyOf(sources)) {

@@ -43,7 +43,7 @@ public final class FreePorts {
    * @return the first
    * @throws IOException when none is found
    */
-  static int range(int count) throws IOException {
+  public static int range(int count) throws IOException {
     SecureRandom random = new SecureRandom();
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       int first = random.nextInt(RANGES_FROM, RANGES_TO - count);

@@ -1,0 +1,98 @@
+package dev.mallard.chain.cometbft;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.stake.RsmId;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Hands deliveries to every RPC. What these answer is a hint: only the proven state says that a
+ * delivery has run, or never will.
+ */
+final class AbciSubmitter implements DeliverySubmitter {
+  private static final Bytes PREFIX =
+      Bytes.wrap("Mallard transaction\n".getBytes(StandardCharsets.US_ASCII));
+
+  /** A transaction runs within so many blocks, or never. */
+  private static final int LIFE_BLOCKS = 30;
+
+  private static final int REMEMBERED_MAX = 256;
+  private static final int CODE_TAKEN = 0;
+  private static final int CODE_DELIVERED = 2;
+
+  private final RsmId source;
+  private final ProvenChain chain;
+  private final CometNodes nodes;
+  private final AbciAccount account;
+  private final AtomicLong submissions = new AtomicLong();
+
+  /** By the number of the submission. */
+  private final Map<Long, Attempt> attempts = new ConcurrentHashMap<>();
+
+  private record Attempt(long lastIndex, long untilBlock) {}
+
+  AbciSubmitter(RsmId source, ProvenChain chain, CometNodes nodes, AbciAccount account) {
+    this.source = source;
+    this.chain = chain;
+    this.nodes = nodes;
+    this.account = account;
+  }
+
+  @Override
+  public Submission submit(Delivery delivery) throws ChainUnavailableException {
+    ProvenChain.Tip tip = chain.advance();
+    if (accepted(tip) >= delivery.lastIndex()) {
+      return new Submission.AlreadyDelivered();
+    }
+    long number = submissions.incrementAndGet();
+    Attempt attempt = new Attempt(delivery.lastIndex(), tip.height() + LIFE_BLOCKS);
+    attempts.put(number, attempt);
+    attempts.remove(number - REMEMBERED_MAX);
+    Bytes body = AbciJson.transaction(delivery, attempt.untilBlock(), number);
+    Bytes signed =
+        Bytes.concatenate(account.sign(Bytes.concatenate(PREFIX, body).toArrayUnsafe()), body);
+    List<CometAnswers.Admission> answers = nodes.all(rpc -> rpc.broadcast(signed));
+    if (answers.stream().anyMatch(answer -> answer.code() == CODE_TAKEN)) {
+      Bytes named = Bytes.concatenate(Bytes.wrap(account.address().toBytes()), body);
+      return new Submission.Sent(KeccakAccumulator.keccak(named.toArrayUnsafe()), number);
+    }
+    return answers.stream()
+        .filter(answer -> answer.code() != CODE_DELIVERED)
+        .findFirst()
+        .<Submission>map(answer -> new Submission.Refused(answer.log()))
+        .orElseGet(() -> new Submission.NotYet("another delivery of it is said to be under way"));
+  }
+
+  @Override
+  public SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException {
+    ProvenChain.Tip tip = chain.advance();
+    Optional<BlockHead> ran =
+        tip.state().find("tx/" + sent.transaction().toHex()).map(AbciJson::head);
+    if (ran.isPresent()) {
+      return new SubmissionStatus.Mined(sent.transaction(), ran.get().ref(), true, 0);
+    }
+    Attempt attempt = attempts.get(sent.nonce());
+    if (attempt != null && accepted(tip) >= attempt.lastIndex()) {
+      // Another node was faster. What fails leaves no trace in the state, so this block stands in.
+      return new SubmissionStatus.Mined(sent.transaction(), tip.head().ref(), false, 0);
+    }
+    return attempt == null || tip.height() >= attempt.untilBlock()
+        ? new SubmissionStatus.Dropped()
+        : new SubmissionStatus.Pending(sent);
+  }
+
+  private long accepted(ProvenChain.Tip tip) throws ChainUnavailableException {
+    return AbciJson.number(tip.state().link(source), "accepted");
+  }
+}

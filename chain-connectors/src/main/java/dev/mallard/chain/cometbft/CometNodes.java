@@ -1,0 +1,112 @@
+package dev.mallard.chain.cometbft;
+
+import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.ChainUnavailableException;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+
+/** The RPCs of a chain. One honest one among them is enough. Thread-safe. */
+final class CometNodes {
+  private static final Duration SLOW = Duration.ofSeconds(1);
+
+  /** Who was slow is passed over for so many times as long, while others answer. */
+  private static final int REST_TIMES = 10;
+
+  private final List<Node> nodes;
+  private final InstantSource clock;
+
+  /** Asks one RPC, and throws if the answer is not good. */
+  interface Question<T> {
+    T ask(CometRpc rpc) throws IOException;
+  }
+
+  private static final class Node {
+    final CometRpc rpc;
+    final AtomicLong failures = new AtomicLong();
+    volatile String lastError = "";
+    volatile Instant restsUntil = Instant.MIN;
+
+    Node(URI url) {
+      rpc = new CometRpc(url);
+    }
+  }
+
+  CometNodes(List<URI> urls, InstantSource clock) {
+    this.nodes = urls.stream().map(Node::new).toList();
+    this.clock = clock;
+  }
+
+  /** The first good answer: for what can be proven. */
+  <T> T any(Question<T> question) throws ChainUnavailableException {
+    return ask(question, 1).getFirst();
+  }
+
+  /** All good answers, at least one: for what a liar could keep back. */
+  <T> List<T> all(Question<T> question) throws ChainUnavailableException {
+    return ask(question, nodes.size());
+  }
+
+  private <T> List<T> ask(Question<T> question, int answersMax) throws ChainUnavailableException {
+    List<T> answers = new ArrayList<>();
+    List<Node> resting = new ArrayList<>();
+    for (Node node : nodes) {
+      if (clock.instant().isBefore(node.restsUntil)) {
+        resting.add(node);
+      } else if (answers.size() < answersMax) {
+        ask(node, question).ifPresent(answers::add);
+      }
+    }
+    for (Node node : resting) {
+      if (answers.isEmpty()) {
+        ask(node, question).ifPresent(answers::add);
+      }
+    }
+    if (answers.isEmpty()) {
+      throw new ChainUnavailableException(
+          "no good answer from chain.abci-urls: "
+              + nodes.stream()
+                  .map(node -> node.rpc + ": " + node.lastError)
+                  .collect(Collectors.joining("; ")));
+    }
+    return answers;
+  }
+
+  private <T> Optional<T> ask(Node node, Question<T> question) {
+    Instant begin = clock.instant();
+    try {
+      T answer = question.ask(node.rpc);
+      node.lastError = "";
+      return Optional.of(answer);
+    } catch (IOException e) {
+      node.failures.incrementAndGet();
+      node.lastError = String.valueOf(e.getMessage());
+      return Optional.empty();
+    } finally {
+      Duration took = Duration.between(begin, clock.instant());
+      if (took.compareTo(SLOW) > 0) {
+        node.restsUntil = begin.plus(took.multipliedBy(REST_TIMES));
+      }
+    }
+  }
+
+  ChainHealth health() {
+    return new ChainHealth(
+        nodes.stream()
+            .map(node ->
+                new ChainHealth.Endpoint(
+                    node.rpc.toString(),
+                    node.lastError.isEmpty(),
+                    node.failures.get(),
+                    node.lastError))
+            .toList(),
+        0);
+  }
+}

@@ -1,0 +1,106 @@
+package dev.mallard.chain.cometbft;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leads from the light client to the application's states. A header holds the app hash of the block
+ * before it, so the tip is one block behind the chain. Its state names all former blocks and app
+ * hashes: the light client never goes back. Thread-safe.
+ */
+final class ProvenChain {
+  private final RsmId id;
+  private final CometNodes nodes;
+  private final LightClient lightClient;
+  private volatile @Nullable Tip tip;
+
+  /**
+   * The newest block whose state is proven.
+   *
+   * @param validators of the next block, from {@code /validators}
+   */
+  record Tip(BlockHead head, ProvenState state, ValidatorSet validators) {
+    long height() {
+      return head.ref().number();
+    }
+  }
+
+  ProvenChain(RsmId id, CometNodes nodes, LightClient lightClient) {
+    this.id = id;
+    this.nodes = nodes;
+    this.lightClient = lightClient;
+  }
+
+  /** Asks every RPC for news. Never goes back. */
+  synchronized Tip advance() throws ChainUnavailableException {
+    Tip known = tip;
+    long heightMin = known == null ? 1 : known.height() + 1;
+    VerifiedBlock newest =
+        Collections.max(
+            nodes.all(rpc -> newest(rpc, heightMin)),
+            Comparator.comparingLong(block -> block.header().height()));
+    long height = newest.header().height() - 1;
+    if (known != null && known.height() == height) {
+      return known;
+    }
+    ProvenState state = new ProvenState(nodes, newest.header().appHash());
+    if (known == null && state.get("id").longValue() != id.value()) {
+      throw new ChainUnavailableException(
+          "chain.trusted-block is of chain " + state.get("id") + ", but chain.id is " + id);
+    }
+    Tip next = new Tip(AbciJson.head(state.get("block/" + height)), state, newest.validators());
+    tip = next;
+    return next;
+  }
+
+  /**
+   * Of its newest block a node shows just enough votes. One validator could spoil that every time,
+   * with a signature that only CometBFT takes. The block before has the later votes too.
+   */
+  private VerifiedBlock newest(CometRpc rpc, long heightMin) throws IOException {
+    long height = Math.max(heightMin, rpc.height());
+    try {
+      return lightClient.verified(rpc, height);
+    } catch (IOException unproven) {
+      if (height == heightMin) {
+        throw unproven;
+      }
+      return lightClient.verified(rpc, height - 1);
+    }
+  }
+
+  /** This chain's block of a height. */
+  BlockRef block(long height) throws ChainUnavailableException {
+    Tip known = reach(height);
+    return (known.height() == height
+            ? known.head()
+            : AbciJson.head(known.state().get("block/" + height)))
+        .ref();
+  }
+
+  ProvenState after(long height) throws ChainUnavailableException {
+    Tip known = reach(height);
+    return known.height() == height
+        ? known.state()
+        : new ProvenState(
+            nodes, AbciJson.bytes(known.state().get("block/" + (height + 1)), "before"));
+  }
+
+  ProvenState after(BlockRef block) throws ChainUnavailableException {
+    if (!block(block.number()).equals(block)) {
+      throw new ChainUnavailableException("block " + block + " is not of chain " + id);
+    }
+    return after(block.number());
+  }
+
+  private Tip reach(long height) throws ChainUnavailableException {
+    Tip known = tip;
+    return known != null && known.height() >= height ? known : advance();
+  }
+}

@@ -1,0 +1,53 @@
+package dev.mallard.chain.cometbft;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.TableUpdate;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import java.math.BigInteger;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The application's state after one block. Every value is proven against its app hash. */
+record ProvenState(CometNodes nodes, Bytes appHash) {
+  /** Empty if it is proven that the key has no value. */
+  Optional<JsonNode> find(String key) throws ChainUnavailableException {
+    return nodes
+        .any(rpc -> rpc.proof(appHash, key).verify(appHash, key))
+        .map(value -> JsonMapper.shared().readTree(value.toArrayUnsafe()));
+  }
+
+  JsonNode get(String key) throws ChainUnavailableException {
+    return find(key).orElseThrow(() -> new ChainUnavailableException("the chain has no " + key));
+  }
+
+  /** How far the streams with another chain have come; empty if it is not connected. */
+  Optional<JsonNode> findLink(RsmId other) throws ChainUnavailableException {
+    return find("link/" + other.value());
+  }
+
+  JsonNode link(RsmId other) throws ChainUnavailableException {
+    return findLink(other)
+        .orElseThrow(() ->
+            new ChainUnavailableException(
+                "chain " + other + " is not connected: this chain's validators must vote for it"));
+  }
+
+  /** The entry that named validators, of this chain or another one. */
+  OutboxEntry tableUpdate(RsmId chain, Epoch epoch) throws ChainUnavailableException {
+    Bytes payload =
+        Bytes.fromHexString(get("table/" + chain.value() + "/" + epoch.number()).stringValue());
+    return new OutboxEntry(
+        1, Bytes.EMPTY, Bytes.EMPTY, 0, OutboxEntry.SYSTEM, 0, BigInteger.ZERO, payload);
+  }
+
+  StakeTable table(RsmId chain, Epoch epoch) throws ChainUnavailableException {
+    return TableUpdate.read(chain, tableUpdate(chain, epoch))
+        .orElseThrow(() ->
+            new ChainUnavailableException("table " + epoch + " of chain " + chain + " is unsound"));
+  }
+}

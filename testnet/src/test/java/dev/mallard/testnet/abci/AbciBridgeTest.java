@@ -1,0 +1,133 @@
+package dev.mallard.testnet.abci;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.app.MallardNode;
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigReading;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.testnet.localnet.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Two ABCI chains, with a real bridge node in this process for each validator. */
+final class AbciBridgeTest {
+  private final Map<Path, MallardNode> nodes = new HashMap<>();
+
+  @Test
+  void messagesGoBothWaysWhileAValidatorDiesAndPowersChange(@TempDir Path folder) throws Exception {
+    try (AbciChain one = new AbciChain(2_001, "40,35,25", "300ms", folder);
+        AbciChain other = new AbciChain(2_002, "70,30", "300ms", folder)) {
+      one.start(0, 1, 2);
+      other.start(0, 1);
+      vote(one, "connect", other.run(0, "table"), "--chain=2002");
+      other.run(0, "connect", one.run(0, "table"), "--chain=2001");
+      startNodes(one, other, 0, 1, 2);
+      startNodes(other, one, 0, 1);
+      exchange(one, other, "all are up");
+
+      one.kill(2);
+      nodes.remove(one.home(2)).close();
+      vote(one, "power", one.home(0).resolve("member.json").toString(), "45");
+      exchange(one, other, "one is down");
+
+      // It comes back, and gets so much that nothing is certified without it.
+      one.start(2);
+      startNodes(one, other, 2);
+      vote(one, "power", one.home(2).resolve("member.json").toString(), "100");
+      exchange(one, other, "it is needed");
+      await(one, other, link -> link.required("confirmed").longValue() == 3);
+      StakeTable present = one.connector(one.url(2)).read().table();
+      assertEquals(180, present.total().units().intValue());
+      assertEquals(present, other.connector(other.url(0)).remoteStakeTable(one.id(), new Epoch(3)));
+    } finally {
+      nodes.values().forEach(MallardNode::close);
+    }
+  }
+
+  private static void vote(AbciChain chain, String... words) {
+    chain.run(1, words);
+    chain.run(0, words);
+  }
+
+  /** Sends both ways, and waits for the receipts and for both hash chains to be equal. */
+  private static void exchange(AbciChain one, AbciChain other, String text) {
+    List<String> texts = IntStream.range(0, 70).mapToObj(i -> text + " " + i).toList();
+    one.send(other.id(), texts);
+    other.send(one.id(), texts);
+    awaitArrived(one, other);
+    awaitArrived(other, one);
+  }
+
+  private static void awaitArrived(AbciChain from, AbciChain to) {
+    await(
+        from,
+        to,
+        link ->
+            link.required("reported").equals(link.required("messages"))
+                && link.required("sentAcc")
+                    .equals(to.get("link/" + from.id().value()).required("acceptedAcc")));
+  }
+
+  private static void await(AbciChain from, AbciChain to, Predicate<JsonNode> condition) {
+    String key = "link/" + to.id().value();
+    assertTrue(
+        Await.until(
+            AbciChain.PATIENCE, Duration.ofMillis(400), () -> condition.test(from.get(key))),
+        () -> from.get(key).toString());
+  }
+
+  private void startNodes(AbciChain chain, AbciChain other, int... which) throws IOException {
+    for (int node : which) {
+      String text =
+          String.format(
+              Locale.ROOT,
+              """
+              data-folder = "bridge"
+              [identity]
+              keystore = "bridge-key.json"
+              password-file = "bridge-key.password"
+              [chain]
+              id = %d
+              abci-urls = ["%s"]
+              trusted-block = "%s"
+              poll-millis = 200
+              [[remote]]
+              id = %d
+              inbox = "none"
+              contacts = ["127.0.0.1:%d"]
+              [net]
+              listen-host = "127.0.0.1"
+              port = %d
+              [api]
+              port = %d
+              """,
+              chain.id().value(),
+              chain.url(node),
+              chain.run(node, "head"),
+              other.id().value(),
+              other.port(0) + 2,
+              chain.port(node) + 2,
+              chain.port(node) + 3);
+      Path file = Files.writeString(chain.home(node).resolve("node.toml"), text);
+      switch (ConfigFile.read(file, Map.of(), Map.of())) {
+        case ConfigReading.Sound(var config) ->
+            nodes.put(chain.home(node), MallardNode.start(config));
+        case ConfigReading.Unsound(var mistakes) -> throw new AssertionError(mistakes);
+      }
+    }
+  }
+}

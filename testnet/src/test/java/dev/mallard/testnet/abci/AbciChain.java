@@ -1,0 +1,170 @@
+package dev.mallard.testnet.abci;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.chain.cometbft.AbciAccount;
+import dev.mallard.chain.cometbft.AbciConnector;
+import dev.mallard.chain.cometbft.LightClientOptions;
+import dev.mallard.chain.cometbft.TrustedBlock;
+import dev.mallard.chain.kit.Eventually;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.ChildProcess;
+import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.FreePorts;
+import dev.mallard.testnet.localnet.GoProgram;
+import dev.mallard.testnet.localnet.ValidatorKeys;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A chain of the real program, a process for each validator, used by the commands of
+ * docs/COMETBFT.md.
+ */
+final class AbciChain implements AutoCloseable {
+  static final GoProgram.Recipe PROGRAM =
+      new GoProgram.Recipe("abci", "the ABCI chain", "up to 4 minutes");
+  static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final int PORTS_PER_NODE = 10;
+
+  private final RsmId id;
+  private final Path folder;
+  private final String program;
+  private final int basePort;
+  private final Map<Integer, ChildProcess> processes = new HashMap<>();
+
+  /** Writes its files; nothing runs yet. Skips the test where there is no Go. */
+  AbciChain(long id, String powers, String pause, Path parent) throws Exception {
+    assumeTrue(GoProgram.canBuild(), "no Go, so no ABCI chain");
+    this.id = new RsmId(id);
+    this.folder = parent.resolve("chain-" + id);
+    this.program =
+        GoProgram.ofCheckout(PROGRAM).ready(System.out::println, process -> {}).toString();
+    this.basePort = FreePorts.range(PORTS_PER_NODE * powers.split(",", -1).length);
+    run(
+        0,
+        "init",
+        folder.toString(),
+        "--chain=" + id,
+        "--powers=" + powers,
+        "--base-port=" + basePort,
+        "--pause=" + pause);
+  }
+
+  RsmId id() {
+    return id;
+  }
+
+  Path home(int node) {
+    return folder.resolve("node" + node);
+  }
+
+  /** Of its RPC; then come those of its peers, its bridge node's peers, and REST. */
+  int port(int node) {
+    return basePort + PORTS_PER_NODE * node;
+  }
+
+  URI url(int node) {
+    return URI.create("http://127.0.0.1:" + port(node));
+  }
+
+  /** Returns when they follow the chain. */
+  void start(int... nodes) throws Exception {
+    for (int node : nodes) {
+      processes.put(
+          node,
+          ChildProcess.start(
+              "validator " + node,
+              List.of(program, "start", "."),
+              home(node),
+              home(node).resolve("log")));
+    }
+    for (int node : nodes) {
+      ChildProcess process = processes.get(node);
+      assertTrue(
+          Await.until(PATIENCE, Duration.ofMillis(300), () -> attempt(node, "head").isDone()),
+          process::logTail);
+    }
+  }
+
+  /** As {@code kill -9}. */
+  void kill(int node) {
+    processes.remove(node).killNow();
+  }
+
+  /** A command with a validator's key, by way of its node. */
+  String run(int node, String... words) {
+    Errand errand = attempt(node, words);
+    assertTrue(errand.isDone(), errand::output);
+    return errand.output();
+  }
+
+  private Errand attempt(int node, String... words) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                program, "--rpc=" + url(node), "--key=" + home(node).resolve("bridge-key.hex")));
+    command.addAll(List.of(words));
+    return Errand.run(command);
+  }
+
+  JsonNode get(String key) {
+    return JsonMapper.shared().readTree(run(0, "get", key));
+  }
+
+  void send(RsmId to, List<String> texts) {
+    // The largest deadline, which Java holds as a negative number.
+    Stream<String> words =
+        Stream.of("send", "--chain=" + to.value(), "--deadline=" + Long.toUnsignedString(-1));
+    run(0, Stream.concat(words, texts.stream()).toArray(String[]::new));
+  }
+
+  /** Returns when a header proves all that has run so far. */
+  void awaitProven() throws Exception {
+    long height = get("height").longValue();
+    Eventually.is("the next block", PATIENCE, () -> get("height").longValue() > height);
+  }
+
+  AbciConnector connector(URI... urls) {
+    TrustedBlock first =
+        TrustedBlock.parse("1:" + get("block/1").required("hash").stringValue()).orElseThrow();
+    return new AbciConnector(
+        id,
+        new LightClientOptions(List.of(urls), first, Duration.ofDays(1)),
+        folder.resolve("proven-block"),
+        Optional.of(new Account(ValidatorKeys.generate(new SecureRandom()).bridge())),
+        InstantSource.system());
+  }
+
+  @Override
+  public void close() {
+    processes.values().forEach(ChildProcess::killNow);
+  }
+
+  private record Account(BridgeKey key) implements AbciAccount {
+    @Override
+    public BridgeAddress address() {
+      return key.address();
+    }
+
+    @Override
+    public Bytes sign(byte[] text) {
+      return key.sign(text).compact();
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package dev.mallard.testnet.abci;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.cometbft.AbciConnector;
+import dev.mallard.chain.kit.ChainUnderTest;
+import dev.mallard.chain.kit.ConnectorKit;
+import dev.mallard.chain.kit.Eventually;
+import dev.mallard.chain.kit.Submissions;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.Checkout;
+import dev.mallard.testnet.localnet.Errand;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The connector on the real program with one validator: the kit, and an RPC that lies. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class AbciKitTest extends ConnectorKit {
+  private static final Pattern NODE = Pattern.compile("(?<=\"data\":\")[^\"]+");
+
+  private AbciChain running;
+  private AbciUnderTest link;
+  private long otherId = 100;
+
+  @BeforeAll
+  void startChain(@TempDir Path folder) throws Exception {
+    running = new AbciChain(7, "1", "100ms", folder);
+    running.start(0);
+  }
+
+  @AfterAll
+  void stopChain() {
+    if (running != null) {
+      running.close();
+    }
+  }
+
+  @Override
+  protected ChainUnderTest open(Path folder) throws IOException {
+    link = new AbciUnderTest(running, new RsmId(otherId++));
+    return link;
+  }
+
+  @Test
+  void theRulesHoldInTheirOwnTests() {
+    String sources =
+        Checkout.find("testnet/src/main/" + AbciChain.PROGRAM.folder()).orElseThrow().toString();
+    Errand tests = Errand.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
+    assertTrue(tests.isDone(), tests::output);
+  }
+
+  @Test
+  void aLargeBlockSurvivesAKillAndIsReadInParts() throws Exception {
+    link.send(300);
+    running.kill(0);
+    running.start(0);
+    link.makeFinal();
+    AbciConnector reader = running.connector(running.url(0));
+    OutboxRead.Progress first = read(reader, reader.start(link.outgoing()));
+    assertTrue(first.isLastOpen());
+    assertEquals(300, read(reader, first.next()).next().count());
+  }
+
+  @Test
+  void noLieIsBelievedAndOneHonestRpcIsEnough() throws Exception {
+    link.send(2);
+    OutboxCursor start = link.connect().start(link.outgoing());
+    List<BlockEntries> sent = read(link.connect(), start).blocks();
+    String oldState = running.get("block/1").required("before").stringValue().substring(2);
+    Map<String, LyingRpc.Lie> lies =
+        Map.of(
+            "another payload",
+                (path, truth) -> inProofs(truth.at(path), "68656c6c6f", "6576696c21"),
+            "nothing was sent",
+                (path, truth) -> inProofs(truth.at(path), "\"sent\":2", "\"sent\":0"),
+            "another key's proof",
+                (path, truth) -> truth.at(path.replaceAll("(out/\\d+)/2", "$1/1")),
+            "an old state",
+                (path, truth) -> truth.at(path.replaceAll("data=.*", "data=0x" + oldState)),
+            "no proof", (path, truth) -> truth.at(path.replace("prove=true", "prove=false")),
+            "null for a node",
+                (path, truth) -> truth.at(path).replaceAll("\"data\":\"[^\"]+\"", "\"data\":null"),
+            "null for a height",
+                (path, truth) -> truth.at(path).replaceAll("height\":\"\\d+\"", "height\":null"),
+            "null for a hash",
+                (path, truth) ->
+                    truth.at(path).replaceAll("app_hash\":\"\\w+\"", "app_hash\":null"),
+            "another app hash",
+                (path, truth) -> truth.at(path).replaceAll("(?<=app_hash\":\")\\w+", oldState),
+            "more power",
+                (path, truth) -> truth.at(path).replace("voting_power\":\"", "voting_power\":\"9"));
+    for (var lie : lies.entrySet()) {
+      link.rpc().tell(lie.getValue());
+      assertThrows(
+          ChainUnavailableException.class,
+          () -> read(running.connector(link.rpc().url()), start),
+          lie.getKey());
+      assertEquals(sent, read(withHonestRpc(), start).blocks(), lie.getKey());
+    }
+  }
+
+  @Test
+  void anRpcThatSwallowsDeliveriesAndHidesBlocksStopsNobody() throws Exception {
+    DeliverySubmitter deceived = link.connect().submitter(link.outgoing().reverse());
+    LyingRpc.Lie swallow =
+        (path, truth) ->
+            path.equals("/") ? "{\"result\":{\"code\":0,\"log\":\"\"}}" : truth.at(path);
+    link.rpc().tell(swallow);
+    Submission.Sent lost = new Submissions(deceived).sent(link.delivery(1, 1));
+    Eventually.is(
+        "dropped",
+        AbciChain.PATIENCE,
+        () -> deceived.check(lost) instanceof SubmissionStatus.Dropped);
+
+    link.rpc()
+        .tell((path, truth) ->
+            swallow.answer(path, truth).replaceAll("(?<=latest_block_height\":\")\\d+", "1"));
+    assertTrue(
+        new Submissions(withHonestRpc().submitter(link.outgoing().reverse()))
+            .mined(link.delivery(1, 1))
+            .success());
+  }
+
+  /** A validator can sign so that CometBFT counts its vote and the light client does not. */
+  @Test
+  void tooFewVotesForTheNewestBlockStopNobody() throws Exception {
+    AbciConnector reader = link.connect();
+    long height = running.get("height").longValue();
+    link.rpc()
+        .tell((path, truth) ->
+            path.equals("/commit?height=" + height)
+                ? truth.at(path).replace("block_id_flag\":2", "block_id_flag\":1")
+                : truth
+                    .at(path)
+                    .replaceAll("(?<=latest_block_height\":\")\\d+", String.valueOf(height)));
+    assertEquals(height - 2, reader.heads().finalized().ref().number());
+  }
+
+  @Test
+  void aTableMayNameTheLastOfAllTimes() throws Exception {
+    AbciConnector reader = link.connect();
+    InboxState inbox = reader.inbox(link.outgoing().reverse(), reader.heads().latest().ref());
+    assertTrue(
+        reader.believed(link.outgoing().destination(), inbox).untilMillis().orElseThrow()
+            > System.currentTimeMillis());
+  }
+
+  private AbciConnector withHonestRpc() {
+    return running.connector(link.rpc().url(), running.url(0));
+  }
+
+  private OutboxRead.Progress read(AbciConnector reader, OutboxCursor from) throws IOException {
+    return (OutboxRead.Progress)
+        reader.readOutbox(link.outgoing(), from, reader.heads().finalized(), 1);
+  }
+
+  private static String inProofs(String answer, String truth, String lie) {
+    return NODE.matcher(answer)
+        .replaceAll(found -> {
+          String node =
+              new String(Base64.getDecoder().decode(found.group()), StandardCharsets.ISO_8859_1);
+          return Base64.getEncoder()
+              .encodeToString(node.replace(truth, lie).getBytes(StandardCharsets.ISO_8859_1));
+        });
+  }
+}
