@@ -7,6 +7,8 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.ValidatorList;
+import dev.mallard.chain.cometbft.AbciAccount;
+import dev.mallard.chain.cometbft.AbciConnector;
 import dev.mallard.chain.cometbft.LightClient;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.share.Applier;
@@ -39,6 +41,7 @@ final class Connectors {
   /** The local chain; never fails because it is away. */
   static ChainConnector open(NodeConfig config, BridgeSigner key) throws IOException {
     return switch (config.chain().place()) {
+      case NodeConfig.Abci abci -> abci(config, abci, Optional.of(new KeySigner(key)));
       case NodeConfig.Contracts contracts -> evm(config, contracts, key);
       case NodeConfig.Ledger ledger -> ledger(config, ledger, key.address());
     };
@@ -97,6 +100,7 @@ final class Connectors {
   /** The validators of the chain that the node runs beside. */
   static ValidatorList localValidators(NodeConfig config) throws IOException {
     return switch (config.chain().place()) {
+      case NodeConfig.Abci abci -> abci(config, abci, Optional.empty());
       case NodeConfig.Contracts chain ->
           new RegistryReader(config.chain().id(), chain.registry(), chain.rpcUrls());
       case NodeConfig.Ledger place -> ledger(config, place, BridgeAddress.ZERO).desk().validators();
@@ -109,6 +113,16 @@ final class Connectors {
     return new RegistryReader(chain, registry.address(), registry.rpcUrls()).read();
   }
 
+  private static AbciConnector abci(
+      NodeConfig config, NodeConfig.Abci place, Optional<AbciAccount> account) {
+    return new AbciConnector(
+        config.chain().id(),
+        place.proofs(),
+        config.dataFolder().resolve(PROVEN_BLOCK),
+        account,
+        InstantSource.system());
+  }
+
   private static FinalityProof finality(NodeConfig config, NodeConfig.Contracts chain) {
     return chain
         .proofs()
@@ -119,7 +133,7 @@ final class Connectors {
   }
 
   /** Transactions are paid and signed with the bridge key's account. */
-  private record KeySigner(BridgeSigner key) implements TransactionSigner {
+  private record KeySigner(BridgeSigner key) implements TransactionSigner, AbciAccount {
     @Override
     public BridgeAddress address() {
       return key.address();
