@@ -44,6 +44,7 @@ public final class MallardNode implements AutoCloseable {
   private static final long BLOCKED_CHECK_MILLIS = 15_000;
   private static final int RETRY_MILLIS_MIN = 500;
   private static final int RETRY_MILLIS_MAX = 15_000;
+  private static final int RETRY_POLLS_MAX = 15;
   private static final int HEALTH_MILLIS = 5_000;
 
   /** Between two looks whether peers are missing that can be looked up. */
@@ -184,7 +185,9 @@ public final class MallardNode implements AutoCloseable {
       } catch (InterruptedException stopped) {
         return;
       }
-      pause = Math.min(2 * pause, RETRY_MILLIS_MAX);
+      pause =
+          Math.min(
+              2 * pause, Math.min(RETRY_MILLIS_MAX, RETRY_POLLS_MAX * config.chain().pollMillis()));
     }
   }
 

@@ -10,6 +10,8 @@
  *   <li>Extend {@link dev.mallard.chain.kit.ConnectorKit} and return it from {@code open}.
  * </ol>
  *
+ * <p>For a ledger, extending {@link dev.mallard.chain.kit.LedgerKit} does the last two steps.
+ *
  * <p>{@code AnvilKitTest} and {@code BftKitTest} in {@code chain.evm} are examples. The kit tests
  * what the bridge relies on; what is peculiar to a family of chains needs tests beside it.
  */

@@ -37,7 +37,7 @@ record History(List<Write> writes, Set<Integer> ends) {
   /** Behind a revision, and until now. */
   static History of(EtcdCluster cluster, String below, long after) throws IOException {
     Key prefix = Key.of(below);
-    History history = new History(new ArrayList<>(), new HashSet<>());
+    History history = new History(new ArrayList<>(), new HashSet<>(Set.of(0)));
     long until = cluster.revision();
     try (EtcdWatch watch = cluster.client().watch(KeyRange.below(Key.EMPTY), after + 1)) {
       for (long done = after; done < until; ) {
