@@ -13,7 +13,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.rocksdb.NativeLibraryLoader;
@@ -217,18 +216,6 @@ final class StoreFolder {
     }
     if (!owner.key().equals(identity.key())) {
       throw foreign("the replica with key " + owner.key(), "the one with key " + identity.key());
-    }
-    Optional<StreamId> gone =
-        owner.streams().stream().filter(stream -> !identity.streams().contains(stream)).findFirst();
-    if (gone.isPresent()) {
-      throw new StoreException(
-          String.format(
-                  Locale.ROOT,
-                  "store %s keeps stream %s, but this node is set up for %s only. Point the node to its own folder, or configure the stream",
-                  folder,
-                  gone.get(),
-                  identity.streams())
-              + " again; nothing was changed");
     }
   }
 

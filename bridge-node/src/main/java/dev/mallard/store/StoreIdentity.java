@@ -11,7 +11,8 @@ import java.util.List;
  *
  * @param rsm the chain this node stands beside
  * @param key the replica's bridge key
- * @param streams every stream it keeps records of; streams may be added later, not taken away
+ * @param streams those that it writes records of. Of one that is left out later the records stay,
+ *     for when it comes back
  */
 public record StoreIdentity(RsmId rsm, BridgeAddress key, List<StreamId> streams) {
   /** Streams of one node at most. */

@@ -68,6 +68,20 @@ class BundleIntakeTest {
     assertEquals(blocks, intake.lastSequence());
   }
 
+  @Test
+  @Tag("OUT-3")
+  void whoPassesOverExecutedEntriesBuildsTheSameBundlesBehindThem() {
+    OutboxRead.Progress all = reading(5, 10);
+    intake.onHandedOver();
+    assertEquals(
+        List.of(),
+        intake.build(new OutboxRead.Progress(List.of(), reading(3, 10).next(), 3)).bundles());
+    intake.onHandedOver();
+    assertEquals(
+        Blocks.builder(BundleLimits.V1).build(0, Hash32.ZERO, all.blocks()).subList(3, 5),
+        intake.build(new OutboxRead.Progress(all.blocks().subList(3, 5), all.next())).bundles());
+  }
+
   /** A block of 200 entries between two small ones, as readings of at most so many entries. */
   private static List<OutboxRead.Progress> readings(int entriesMax) {
     List<BlockEntries> chain = new ArrayList<>();

@@ -93,14 +93,16 @@ class StoreFolderTest {
   }
 
   @Test
-  void aStoreWithAStreamThatIsNotConfiguredIsRefusedAndNewStreamsAreAdded() throws Exception {
+  void whatWasSignedForAStreamOutlastsATimeWithoutIt() throws Exception {
     fill();
-    StreamId more = StreamId.parse("1-9");
-    StoreIdentity wider =
-        new StoreIdentity(new RsmId(1), StoreFixtures.address(7), List.of(OUT, IN, more));
-    open(folder(), wider).close();
-    assertRefused(folder(), StoreFixtures.identity(), "1-9", "configure");
-    open(folder(), wider).close();
+    open(
+            folder(),
+            new StoreIdentity(
+                new RsmId(1), StoreFixtures.address(7), List.of(StreamId.parse("1-9"))))
+        .close();
+    try (BridgeStore store = open(folder(), StoreFixtures.identity())) {
+      assertTrue(store.loadSource(OUT).highWater().isPresent());
+    }
   }
 
   @Test

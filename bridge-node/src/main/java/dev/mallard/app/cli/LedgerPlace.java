@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,11 +67,17 @@ final class LedgerPlace {
     throw new IOException(desk.ledger().name() + " has no keys to share: this command is for etcd");
   }
 
-  /** With the chain that is named, or with the only one that is connected. */
+  /** With the chain that is named, or with the only one that is connected and was not given up. */
   static Sharing sharing(LedgerDesk desk, @Nullable Long with) throws IOException {
     List<Sharing> all = Sharing.all(etcd(desk), desk);
-    List<Sharing> meant =
-        all.stream().filter(each -> with == null || each.other().value() == with).toList();
+    List<Sharing> meant = new ArrayList<>();
+    for (Sharing each : all) {
+      if (with == null
+          ? all.size() == 1 || !each.rules().isEnded()
+          : each.other().value() == with) {
+        meant.add(each);
+      }
+    }
     if (meant.size() != 1) {
       throw new IOException(
           "chain "

@@ -227,8 +227,8 @@ final class BlockCodec {
   private static List<OutboxEntry> entries(JsonNode rows, ByteBuffer payloads) {
     List<OutboxEntry> entries = new ArrayList<>(rows.size());
     for (JsonNode row : rows) {
-      int from = payloads.position();
-      payloads.position(from + row.required("bytes").intValue());
+      int from = payloads.arrayOffset() + payloads.position();
+      payloads.position(payloads.position() + row.required("bytes").intValue());
       entries.add(
           new OutboxEntry(
               row.required("index").longValue(),
@@ -238,7 +238,9 @@ final class BlockCodec {
               row.required("flags").intValue(),
               Long.parseUnsignedLong(text(row, "deadline")),
               new BigInteger(text(row, "fee")),
-              Bytes.wrap(Arrays.copyOfRange(payloads.array(), from, payloads.position()))));
+              Bytes.wrap(
+                  Arrays.copyOfRange(
+                      payloads.array(), from, payloads.arrayOffset() + payloads.position()))));
     }
     return entries;
   }

@@ -69,10 +69,18 @@ public final class BridgeDesk implements Teller, ChainTruth, AutoCloseable {
 
   /** A desk for a running network. */
   public static BridgeDesk open(NetworkState state) throws IOException {
+    return open(state, /* knowsPast= */ true);
+  }
+
+  /** Without the past it reads no blocks before the newest: an old network has many. */
+  static BridgeDesk open(NetworkState state, boolean knowsPast) throws IOException {
     List<Counter> counters = new ArrayList<>();
     for (NetworkState.Side side : state.sides()) {
       ChainClient chain = ChainClient.open(side.chainId(), rpcUrl(side));
-      ContractLogs logs = new ContractLogs(chain, side.contracts().orElseThrow());
+      NetworkState.Contracts contracts = side.contracts().orElseThrow();
+      ContractLogs logs =
+          new ContractLogs(
+              chain, contracts, knowsPast ? contracts.deploymentBlock() : chain.latestBlock());
       counters.add(new Counter(side, chain, Wallet.open(chain, NetworkPlan.USER), logs));
     }
     return new BridgeDesk(counters, SupplyBooks.open(counters));

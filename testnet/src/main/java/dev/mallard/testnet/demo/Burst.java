@@ -106,7 +106,7 @@ public final class Burst {
    */
   public static Result run(LocalNetwork network, int transfers, Shape shape, Progress progress)
       throws IOException, StartFailedException {
-    try (BridgeDesk desk = BridgeDesk.open(network.state())) {
+    try (BridgeDesk desk = BridgeDesk.open(network.state(), /* knowsPast= */ false)) {
       return new Burst(network, desk, shape, progress).run(transfers, shape == Shape.PENT_UP);
     }
   }

@@ -35,8 +35,10 @@ final class ContractLogs {
 
   private final ChainClient chain;
   private final NetworkState.Contracts contracts;
+  private final long firstBlock;
 
-  ContractLogs(ChainClient chain, NetworkState.Contracts contracts) {
+  ContractLogs(ChainClient chain, NetworkState.Contracts contracts, long firstBlock) {
+    this.firstBlock = firstBlock;
     this.chain = chain;
     this.contracts = contracts;
   }
@@ -44,7 +46,7 @@ final class ContractLogs {
   /** Entries that left for a chain. */
   List<Long> sent(long destination) throws IOException {
     List<Long> indexes = new ArrayList<>();
-    for (Log log : chain.logs(contracts.outbox(), SENT, contracts.deploymentBlock())) {
+    for (Log log : chain.logs(contracts.outbox(), SENT, firstBlock)) {
       if (topic(log, 1) == destination) {
         indexes.add(topic(log, 2));
       }
@@ -66,7 +68,7 @@ final class ContractLogs {
   /** Entries that came from a chain. */
   List<Execution> executions(long source) throws IOException {
     List<Execution> executions = new ArrayList<>();
-    for (Log log : chain.logs(contracts.inbox(), DELIVERED, contracts.deploymentBlock())) {
+    for (Log log : chain.logs(contracts.inbox(), DELIVERED, firstBlock)) {
       if (topic(log, 1) == source) {
         AbiWords data = AbiWords.of(log.getData());
         long index = data.number(0);
@@ -81,7 +83,7 @@ final class ContractLogs {
   /** Entries sent to a chain that were not executed there and whose sender took note of it. */
   Set<Long> refunded(long destination) throws IOException {
     Set<Long> indexes = new HashSet<>();
-    for (Log log : chain.logs(contracts.inbox(), ANSWER_RECEIVED, contracts.deploymentBlock())) {
+    for (Log log : chain.logs(contracts.inbox(), ANSWER_RECEIVED, firstBlock)) {
       if (topic(log, 1) == destination && AbiWords.of(log.getData()).number(2) == 1) {
         indexes.add(topic(log, 2));
       }
@@ -93,7 +95,7 @@ final class ContractLogs {
   List<DeliveryTransaction> deliveries(long source) throws IOException {
     List<DeliveryTransaction> deliveries = new ArrayList<>();
     long newest = chain.latestBlock();
-    for (long number = contracts.deploymentBlock(); number <= newest; number++) {
+    for (long number = firstBlock; number <= newest; number++) {
       EthBlock.Block block = chain.block(number);
       for (EthBlock.TransactionResult<?> result : block.getTransactions()) {
         if (result.get() instanceof EthBlock.TransactionObject transaction

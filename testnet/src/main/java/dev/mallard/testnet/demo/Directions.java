@@ -15,16 +15,23 @@ final class Directions {
    * One way.
    *
    * @param sentBefore entries that there were already
+   * @param lastBefore the last one that was executed already
    */
-  private record Direction(StreamId stream, long sentBefore, long executedBefore) {}
+  private record Direction(
+      StreamId stream, long sentBefore, long executedBefore, long lastBefore) {}
 
   /** From now on. */
   Directions(BridgeDesk desk, List<Route> routes) throws IOException {
     this.desk = desk;
     for (Route route : routes) {
       StreamId stream = desk.stream(route);
+      List<StreamEvidence.Execution> executed = desk.executions(stream);
       directions.add(
-          new Direction(stream, desk.sent(stream).size(), desk.executions(stream).size()));
+          new Direction(
+              stream,
+              desk.sent(stream).size(),
+              executed.size(),
+              executed.isEmpty() ? 0 : executed.getLast().index()));
     }
   }
 
@@ -61,7 +68,7 @@ final class Directions {
     for (Direction direction : directions) {
       deliveries.add(
           desk.deliveries(direction.stream()).stream()
-              .filter(delivery -> delivery.lastIndex() > direction.sentBefore())
+              .filter(delivery -> delivery.lastIndex() > direction.lastBefore())
               .toList());
     }
     return Executions.of(deliveries);

@@ -56,8 +56,10 @@ final class Capture implements AutoCloseable {
     MORE,
     /** All is sent: {@link #awaitChange} tells when there is more. */
     ALL_SENT,
-    /** The other side has to catch up, or to agree. */
-    HELD_UP
+    /** The other side has to catch up. */
+    HELD_UP,
+    /** Nothing is shared, or the other side has other rules. */
+    NOT_AGREED
   }
 
   Capture(Sharing sharing) {
@@ -94,7 +96,7 @@ final class Capture implements AutoCloseable {
     }
     if (rules.shares().isEmpty() || (rules.isSending() && !rules.isAgreed(state.theirs()))) {
       close();
-      return Found.HELD_UP;
+      return Found.NOT_AGREED;
     }
     if (rules.isSending()
         && link.unconfirmed()

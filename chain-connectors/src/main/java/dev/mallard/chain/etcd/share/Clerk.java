@@ -166,6 +166,7 @@ public final class Clerk implements AutoCloseable {
     return switch (capture.step()) {
       case MORE -> Duration.ZERO;
       case HELD_UP -> HELD_UP;
+      case NOT_AGREED -> ROUND;
       case ALL_SENT -> {
         failures.remove(Thread.currentThread());
         capture.awaitChange();

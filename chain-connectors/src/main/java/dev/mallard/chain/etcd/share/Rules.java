@@ -87,6 +87,11 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
     return new SecureRandom().nextLong(1, Long.MAX_VALUE);
   }
 
+  /** Whether somebody has declared that nothing is shared any more. */
+  public boolean isEnded() {
+    return kind == Kind.NOTHING && term != 0;
+  }
+
   /** Whether any changes leave. */
   public boolean isSending() {
     return shares.stream().anyMatch(share -> share.way() != Share.Way.IN);
