@@ -1,17 +1,20 @@
 // Compiles the contracts to target/solidity/NAME.abi and NAME.bin; any warning in our own sources is an error.
+// With --shanghai FOLDER it compiles them to FOLDER/solidity, for the older rules of the local Ethereum network.
 import { createRequire } from 'node:module';
 import fs from 'node:fs';
 import path from 'node:path';
+import { parseArgs } from 'node:util';
 
 const home = import.meta.dirname;
 const solc = createRequire(import.meta.url)('solc');
 const sourceDirectory = path.join(home, 'src/main/solidity');
-const target = path.join(home, 'target/solidity');
+const { shanghai } = parseArgs({ options: { shanghai: { type: 'string' } } }).values;
+const target = path.join(shanghai ?? path.join(home, 'target'), 'solidity');
 
 /** What solc is told, here and in foundry.toml alike. */
 const settings = {
   viaIR: true,
-  evmVersion: 'prague',
+  evmVersion: shanghai ? 'shanghai' : 'prague',
   optimizer: { enabled: true, runs: 10_000 },
   metadata: { bytecodeHash: 'none', appendCBOR: false },
   outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object', 'evm.deployedBytecode.object'] } },
@@ -22,9 +25,13 @@ const deployedBytesMax = 24_576;
 
 function readSources() {
   const files = fs.readdirSync(sourceDirectory, { recursive: true }).filter((name) => name.endsWith('.sol'));
-  return Object.fromEntries(
-    files.sort().map((name) => [name, { content: fs.readFileSync(path.join(sourceDirectory, name), 'utf8') }]),
-  );
+  return Object.fromEntries(files.sort().map((name) => [name, { content: readSource(name) }]));
+}
+
+/** Shanghai has no transient storage. The TokenBridge clears its guard itself, so plain storage does the same, for more gas. */
+function readSource(name) {
+  const source = fs.readFileSync(path.join(sourceDirectory, name), 'utf8');
+  return shanghai ? source.replace('private transient sending;', 'private sending;') : source;
 }
 
 function readImport(name) {

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -70,14 +71,20 @@ public final class ChainClient implements AutoCloseable {
 
   private final long chainId;
   private final Web3j web3j;
+  private final Map<String, String> substitutes;
   private volatile @Nullable Price price;
 
   /** What gas costs: the tip, and the base fee twice over. */
   private record Price(BigInteger tip, BigInteger feePerGas, long readAtNanos) {}
 
   private ChainClient(long chainId, Web3j web3j) {
+    this(chainId, web3j, Map.of());
+  }
+
+  private ChainClient(long chainId, Web3j web3j, Map<String, String> substitutes) {
     this.chainId = chainId;
     this.web3j = web3j;
+    this.substitutes = Map.copyOf(substitutes);
   }
 
   /**
@@ -105,6 +112,15 @@ public final class ChainClient implements AutoCloseable {
   static ChainClient openForStrangers(long chainId, URI rpc) {
     return new ChainClient(
         chainId, new EvmNode(rpc, STRANGERS_PATIENCE, STRANGERS_BYTES_MAX).web3jForMany());
+  }
+
+  /**
+   * The same connection, for a chain with older rules than the contracts are compiled for.
+   *
+   * @param code what {@link #deploy} sends, by the code that it is given
+   */
+  public ChainClient deployingInstead(Map<String, String> code) {
+    return new ChainClient(chainId, web3j, code);
   }
 
   /** For generated wrappers. */
@@ -153,7 +169,8 @@ public final class ChainClient implements AutoCloseable {
   /** Deploys a contract and waits until it is there; its address. */
   @SuppressWarnings("rawtypes") // web3j's encoder takes raw types
   public String deploy(Wallet from, String binary, List<Type> arguments) throws IOException {
-    String code = binary + FunctionEncoder.encodeConstructor(arguments);
+    String code =
+        substitutes.getOrDefault(binary, binary) + FunctionEncoder.encodeConstructor(arguments);
     return transact(from, "", BigInteger.ZERO, code).getContractAddress();
   }
 

@@ -34,6 +34,16 @@ class ChainBoardTest {
   }
 
   @Test
+  void blocksWithoutFinalityAreNamedUntilItIsBack() {
+    see(5, 0);
+    board.onHeads(new ChainHeads(head(300), head(5)), 600_000);
+    assertTrue(board.health(600_000).ok());
+    assertTrue(requireBad(601_000).detail().startsWith("no block became final for 601 s"));
+    see(299, 602_000);
+    assertTrue(board.health(602_000).ok());
+  }
+
+  @Test
   void aChainIsHealthyFromItsFirstBlockOn() {
     requireBad(0);
     see(5, 0);

@@ -21,7 +21,8 @@ final class StartOptions {
         "Kind of each chain, as in evm,evm,evm or bft,evm; one word for two of a kind (default:"
             + " ${DEFAULT-VALUE}). Each is connected to every other one.",
         "evm: anvil, one process. bft: proof of stake with CometBFT and an EVM, a chain node for"
-            + " each validator; built from Go sources on first use."
+            + " each validator; built from Go sources on first use.",
+        "eth: Ethereum's proof of stake with geth and Lodestar; built and installed on first use."
       })
   private String chains = ChainFamily.DEFAULT;
 

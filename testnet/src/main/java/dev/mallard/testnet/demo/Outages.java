@@ -64,7 +64,7 @@ final class Outages {
   private boolean hasOwnChainNode(Victim victim) {
     NetworkState.Side side = network.state().sides().get(victim.side());
     return victim.index() < side.chainNodes().size()
-        && !side.chainNodeOf(victim.index()).command().isEmpty();
+        && side.chainNodeOf(victim.index()).home().isPresent();
   }
 
   /** Starts again what was killed. */

@@ -150,7 +150,7 @@ final class BftChain implements LocalChain {
     }
   }
 
-  private static StartFailedException failure(NetworkState.Running node, String what) {
+  static StartFailedException failure(NetworkState.Running node, String what) {
     return new StartFailedException(
         String.format(
             Locale.ROOT,
@@ -161,20 +161,18 @@ final class BftChain implements LocalChain {
             ChildProcess.tail(Path.of(node.log()))));
   }
 
-  private Optional<NetworkState.Running> ended() {
-    return nodes.stream()
-        .map(NetworkState.ChainNode::process)
-        .filter(process -> process.attach().isEmpty())
-        .findFirst();
-  }
-
   private static boolean isUp(NetworkState.ChainNode node) {
     return node.blockNumber().orElse(0) > 0;
   }
 
   @Override
   public void fund(List<String> accounts) throws IOException {
-    try (ChainClient chain = ChainClient.open(id.value(), rpcUrl().toString())) {
+    fund(this, accounts);
+  }
+
+  /** By plain transfers, on any chain whose test accounts own coins. */
+  static void fund(LocalChain local, List<String> accounts) throws IOException {
+    try (ChainClient chain = local.client()) {
       Wallet payer = Wallet.open(chain, FUNDER);
       List<String> transactions = new ArrayList<>();
       for (String account : accounts) {

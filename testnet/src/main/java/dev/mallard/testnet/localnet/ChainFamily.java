@@ -13,7 +13,10 @@ public enum ChainFamily {
   EVM(31_337),
 
   /** BFT consensus with stake, and an EVM: a chain node for each validator. */
-  BFT(71_001);
+  BFT(71_001),
+
+  /** Ethereum's proof of stake, by geth and Lodestar: a block is final after 16 s or more. */
+  ETH(81_001);
 
   /** What a network has unless told otherwise. */
   public static final String DEFAULT = "evm";
@@ -52,9 +55,14 @@ public enum ChainFamily {
   }
 
   private static String choice() {
-    return "write evm or bft for two of a kind, or a word for each of 2 to "
+    return "write eth, evm or bft for two of a kind, or a word for each of 2 to "
         + NetworkPlan.CHAINS_MAX
         + " chains, as in bft,bft,evm";
+  }
+
+  /** Whether a chain of a local network is of this kind. */
+  boolean has(long chainId) {
+    return chainId >= firstId && chainId < firstId + NetworkPlan.CHAINS_MAX;
   }
 
   private String word() {

@@ -33,6 +33,10 @@ final class ChainStarter {
       program =
           Optional.of(GoProgram.ofCheckout(BftChain.PROGRAM).ready(progress, network::onStarted));
     }
+    Optional<EthPrograms> ethereum = Optional.empty();
+    if (plan.chains().contains(ChainFamily.ETH)) {
+      ethereum = Optional.of(EthPrograms.ready(progress, network::onStarted));
+    }
     progress.onStep(
         "starting chains "
             + IntStream.range(0, plan.chains().size())
@@ -43,6 +47,9 @@ final class ChainStarter {
       LocalChain chain =
           switch (plan.chains().get(side)) {
             case EVM -> launchAnvil(plan.id(side));
+            case ETH ->
+                EthChain.launch(
+                    ethereum.orElseThrow(), plan.id(side), plan.folder(), network::onStarted);
             case BFT ->
                 BftChain.launch(
                     program.orElseThrow(),

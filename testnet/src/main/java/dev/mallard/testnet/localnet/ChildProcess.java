@@ -25,7 +25,7 @@ public final class ChildProcess implements AutoCloseable {
   private final Path log;
   private final ProcessHandle handle;
 
-  private ChildProcess(String name, Path log, ProcessHandle handle) {
+  ChildProcess(String name, Path log, ProcessHandle handle) {
     this.name = name;
     this.log = log;
     this.handle = handle;
@@ -38,6 +38,12 @@ public final class ChildProcess implements AutoCloseable {
    */
   public static ChildProcess start(String name, List<String> command, Path folder, Path log)
       throws StartFailedException {
+    return new ChildProcess(name, log, launch(name, command, folder, log).toHandle());
+  }
+
+  /** The same for who needs its exit code. */
+  static Process launch(String name, List<String> command, Path folder, Path log)
+      throws StartFailedException {
     try {
       Process process =
           new ProcessBuilder(command)
@@ -46,7 +52,7 @@ public final class ChildProcess implements AutoCloseable {
               .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
               .start();
       process.getOutputStream().close();
-      return new ChildProcess(name, log, process.toHandle());
+      return process;
     } catch (IOException e) {
       throw new StartFailedException(
           name + " could not be started (" + command.getFirst() + "): " + e.getMessage(), e);

@@ -33,8 +33,14 @@ public final class GoProgram {
    * @param folder of its Go module, in {@code testnet/src/main}
    * @param title for people: "the BFT chain"
    * @param takes how long its first build takes: "1 to 8 minutes"
+   * @param main the package that is the program
    */
-  public record Recipe(String folder, String title, String takes) {
+  public record Recipe(String folder, String title, String takes, String main) {
+    /** Of a module that is the program itself. */
+    public Recipe(String folder, String title, String takes) {
+      this(folder, title, takes, ".");
+    }
+
     String sources() {
       return "testnet/src/main/" + folder;
     }
@@ -161,7 +167,7 @@ public final class GoProgram {
             "-s -w",
             "-o",
             draft.toString(),
-            ".");
+            recipe.main());
     long begin = System.nanoTime();
     try (ChildProcess go =
         ChildProcess.start("the build of " + recipe.title(), command, sources, log)) {
@@ -207,11 +213,14 @@ public final class GoProgram {
 
   /** Of all that the program is made from. */
   private String hash() throws IOException {
-    MessageDigest digest = sha256();
-    List<Path> files;
     try (Stream<Path> all = Files.list(sources)) {
-      files = all.filter(GoProgram::isSource).sorted().toList();
+      return hash(all.filter(GoProgram::isSource).sorted().toList());
     }
+  }
+
+  /** Of their names and contents; short enough for a folder's name. */
+  static String hash(List<Path> files) throws IOException {
+    MessageDigest digest = sha256();
     for (Path file : files) {
       byte[] content = Files.readAllBytes(file);
       String head = file.getFileName() + " " + content.length + "\n";

@@ -3,7 +3,6 @@ package dev.mallard.testnet.localnet;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.SecretFile;
 import dev.mallard.setup.Wallet;
@@ -134,7 +133,7 @@ public final class NetworkStarter {
             validators.get(side).stream().map(validator -> validator.keys().address()).toList());
         places.add(
             new Deployment.Place(
-                ChainClient.open(chain.id().value(), chain.rpcUrl().toString()),
+                chain.client(),
                 chain.rpcUrl(),
                 chain::makeFinal,
                 validators.get(side),

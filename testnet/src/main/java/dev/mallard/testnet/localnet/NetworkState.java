@@ -90,7 +90,9 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
      * Folder of a validator's own node, with its operator's key; empty for a process of them all.
      */
     public Optional<Path> home() {
-      return command.isEmpty() ? Optional.empty() : Optional.of(Path.of(command.getLast()));
+      return command.contains("--home")
+          ? Optional.of(Path.of(command.getLast()))
+          : Optional.empty();
     }
 
     /** Number of its newest block; empty if it does not answer. */

@@ -72,6 +72,9 @@ public final class NodeConfigText {
             peerPort,
             restPort)
         + (chainFiles.isEmpty() ? "" : ofDapps(chainFiles))
+        + (ChainFamily.ETH.has(local.chainId())
+            ? "\n[delivery]\nwait-seconds-max = " + EthChain.WAIT_SECONDS_MAX + "\n"
+            : "")
         + remotes.stream().map(NodeConfigText::of).collect(Collectors.joining());
   }
 

@@ -68,7 +68,7 @@ final class BftNetworkTest {
     }
   }
 
-  private static void send(BridgeDesk desk, int side, int transfers) throws IOException {
+  static void send(BridgeDesk desk, int side, int transfers) throws IOException {
     String last = "";
     for (int i = 0; i < transfers; i++) {
       last =
@@ -84,7 +84,7 @@ final class BftNetworkTest {
     desk.awaitIndex(side, last);
   }
 
-  private static void awaitArrival(BridgeDesk desk) {
+  static void awaitArrival(BridgeDesk desk) {
     for (StreamId stream : desk.streams()) {
       assertTrue(
           Await.until(PATIENCE, () -> executed(desk, stream).equals(sent(desk, stream))),

@@ -1,0 +1,97 @@
+package dev.mallard.testnet.localnet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.client.NodeApi;
+import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.demo.BridgeDesk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** geth and Lodestar, connected with an EVM chain. */
+@EnabledIfSystemProperty(
+    named = "mallard.eth",
+    matches = "true",
+    disabledReason = "takes minutes: -Dmallard.eth=true")
+final class EthNetworkTest {
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration LOOK_PAUSE = Duration.ofMillis(500);
+  private static final StreamId OUT = new StreamId(ChainFamily.ETH.id(0), ChainFamily.EVM.id(1));
+
+  @TempDir private Path temp = Path.of("");
+
+  @Test
+  void withoutFinalityTheBridgeWaitsSaysSoAndGoesOn() throws IOException, StartFailedException {
+    NetworkPlan plan =
+        new NetworkPlan(
+            new NetworkFolder(temp.resolve("net")),
+            StakeSpec.parse("1/1", 2),
+            ChainFamily.parse("eth,evm"));
+    try (LocalNetwork network = NetworkStarter.start(plan, BftChainTest::tell, begun -> {});
+        BridgeDesk desk = BridgeDesk.open(network.state())) {
+      NetworkState.Side side = network.state().sides().getFirst();
+      EvmNode geth = new EvmNode(URI.create(side.rpcUrl()));
+      NodeApi node = network.api(side.nodes().getFirst());
+      NetworkParts.Part half = new NetworkParts(network).find("chain-81001-validators-1");
+      BftNetworkTest.send(desk, 0, 1);
+      BftNetworkTest.send(desk, 1, 1);
+      await("transfers and their receipts have crossed", () -> executed(desk) == 2);
+      await("finality is 16 to 48 s behind", () -> isUsual(lagSeconds(geth)));
+
+      half.kill().run();
+      BftNetworkTest.send(desk, 0, 1);
+      long sentBlock = geth.blockNumber();
+      await(
+          "the node says that finality has stopped",
+          () -> node.unready().contains("no block became final"));
+      assertTrue(node.statusText().orElseThrow().contains("ask its other validators"), "a remedy");
+      assertTrue(geth.blockNumber() > sentBlock, "blocks go on");
+      assertTrue(lagSeconds(geth) > 48);
+      assertEquals(3, desk.sent(OUT).size());
+      assertEquals(2, executed(desk), "what is not final waits");
+
+      half.restart().run();
+      await("finality is back", () -> isUsual(lagSeconds(geth)));
+      await("what waited has arrived", () -> executed(desk) == 3);
+      await("the node is ready", node::isReady);
+      BftNetworkTest.awaitArrival(desk);
+    }
+  }
+
+  private static boolean isUsual(long lagSeconds) {
+    return lagSeconds >= 16 && lagSeconds <= 48;
+  }
+
+  private static long lagSeconds(EvmNode geth) {
+    try {
+      long finalized = geth.block("finalized").orElseThrow().timestampSeconds();
+      return geth.block("latest").orElseThrow().timestampSeconds() - finalized;
+    } catch (IOException away) {
+      throw new UncheckedIOException(away);
+    }
+  }
+
+  private static int executed(BridgeDesk desk) {
+    try {
+      return desk.executions(OUT).size();
+    } catch (IOException away) {
+      throw new UncheckedIOException(away);
+    }
+  }
+
+  private static void await(String what, BooleanSupplier condition) {
+    long begin = System.nanoTime();
+    assertTrue(Await.until(PATIENCE, LOOK_PAUSE, condition), what);
+    BftChainTest.tell(
+        what + " (" + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s)");
+  }
+}
