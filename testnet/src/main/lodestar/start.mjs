@@ -24,4 +24,8 @@ setActivePreset('minimal', { SLOTS_PER_EPOCH: 4 });
 const { BeaconSync, SyncState } = await load('@lodestar/beacon-node/lib/sync/index.js');
 Object.defineProperty(BeaconSync.prototype, 'state', { value: SyncState.Synced });
 
+// The sync committee serves light clients only. It is most of the work, and makes votes late on a busy machine.
+const { SyncCommitteeDutiesService } = await load('@lodestar/validator/lib/services/syncCommitteeDuties.js');
+SyncCommitteeDutiesService.prototype.getDutiesAtSlot = async () => [];
+
 await load('@chainsafe/lodestar/lib/index.js');

@@ -86,14 +86,18 @@ final class EthChain implements LocalChain {
         "hash",
         genesis.toString());
     // An archive: bridge nodes read the state of the final block, however old that gets.
-String arguments = String.format(Locale.ROOT,
-"""
-      --datadir . --state.scheme hash --gcmode archive --syncmode full --cache 64 --verbosity 2
-      --config geth.toml --nodiscover --maxpeers 0 --nat none --ipcdisable
-      --http --http.port %1$d --http.corsdomain * --ws --ws.port %1$d
-      --authrpc.addr 127.0.0.1 --authrpc.port %2$d --authrpc.jwtsecret jwt.hex
-      """, rpcPort, enginePort);
-add(start("geth", command(List.of(program), arguments)), List.of());
+    String arguments =
+        String.format(
+            Locale.ROOT,
+            """
+            --datadir . --state.scheme hash --gcmode archive --syncmode full --cache 64 --verbosity 2
+            --config geth.toml --nodiscover --maxpeers 0 --nat none --ipcdisable
+            --http --http.port %1$d --http.corsdomain * --ws --ws.port %1$d
+            --authrpc.addr 127.0.0.1 --authrpc.port %2$d --authrpc.jwtsecret jwt.hex
+            """,
+            rpcPort,
+            enginePort);
+    add(start("geth", command(List.of(program), arguments)), List.of());
     await("does not answer", () -> number("latest") >= 0);
   }
 
@@ -101,18 +105,26 @@ add(start("geth", command(List.of(program), arguments)), List.of());
       throws StartFailedException, IOException {
     String first = geth.block("latest").orElseThrow().ref().hash().toHex();
     String beacon =
-        String.format(Locale.ROOT,
-"""
-      dev --dataDir beacon --genesisValidators 8 --genesisEth1Hash %s
-      --execution.urls %s --jwt-secret jwt.hex --rest.port %d
-      --listenAddress 127.0.0.1 --port %d --discv5 false --chain.blsVerifyAllMainThread
-      """, first, LOOPBACK + enginePort, restPort, peerPort);
+        String.format(
+            Locale.ROOT,
+            """
+            dev --dataDir beacon --genesisValidators 8 --genesisEth1Hash %s
+            --execution.urls %s --jwt-secret jwt.hex --rest.port %d
+            --listenAddress 127.0.0.1 --port %d --discv5 false --chain.blsVerifyAllMainThread
+            """,
+            first,
+            LOOPBACK + enginePort,
+            restPort,
+            peerPort);
     add(start("beacon", command(programs.lodestar(), beacon + LODESTAR)), List.of());
     for (int half = 0; half < HALVES.size(); half++) {
       String part = "validators-" + half;
       String validators =
-          String.format(Locale.ROOT,
-"validator --interopIndexes %s --beaconNodes %s ", HALVES.get(half), LOOPBACK + restPort);
+          String.format(
+              Locale.ROOT,
+              "validator --interopIndexes %s --beaconNodes %s ",
+              HALVES.get(half),
+              LOOPBACK + restPort);
       List<String> command = command(programs.lodestar(), validators + LODESTAR);
       command.addAll(List.of("--dataDir", home.resolve(part).toString()));
       add(start(part, command), command);
