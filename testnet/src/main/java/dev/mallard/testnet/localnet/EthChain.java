@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
  * their newest blocks again.
  */
 final class EthChain implements LocalChain {
-  /** After so long without a new final block, its bridge nodes say so. One comes every 8 s. */
+  /** After so long without a new final block, its bridge nodes say so. Usual are 8 to 16 s. */
   static final int WAIT_SECONDS_MAX = 60;
 
   private static final List<String> HALVES = List.of("0..3", "4..7");
