@@ -98,10 +98,12 @@ final class ConfigFileTest {
     example.with("# ledger", "ledger = \"http://127.0.0.1:2379/mallard/\"");
     List<String> found = mistakes(example.read());
     assertEquals(6, found.size(), found::toString);
-assertTrue(has(found, "chain.outbox", "has no contracts"), found::toString);
-assertTrue(has(found, "net.endpoint", "beside a ledger"), found::toString);
-example.with("# endpoint", "endpoint = \"a:7001\"").with("# protection", "protection = \"plain\"");
-assertTrue(has(mistakes(example.read()), "net.protection", "only among each other"));
+    assertTrue(has(found, "chain.outbox", "has no contracts"), found::toString);
+    assertTrue(has(found, "net.endpoint", "beside a ledger"), found::toString);
+    example
+        .with("# endpoint", "endpoint = \"a:7001\"")
+        .with("# protection", "protection = \"plain\"");
+    assertTrue(has(mistakes(example.read()), "net.protection", "only among each other"));
     for (String key : List.of("rpc-urls", "outbox", "inbox", "registry", "deployment-block")) {
       example.with(key, "");
     }
