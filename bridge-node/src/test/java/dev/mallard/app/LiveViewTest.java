@@ -15,6 +15,7 @@ import dev.mallard.store.StoreLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class LiveViewTest {
             KEY,
             new FakeChain(Blocks.STREAM.source()),
             new ChainBoard(30, 600),
-            new NodeHealth(new ChainBoard(30, 600)),
+            new NodeHealth(new ChainBoard(30, 600), new ClerkView(Optional.empty())),
             store,
             "test",
             7);

@@ -238,7 +238,7 @@ public final class LedgerCommand implements Runnable {
 
   @Command(
       name = "send",
-      description = "Sends a message to a chain that is connected.",
+      description = "Sends a message to a file that is connected; etcd takes only shared keys.",
       mixinStandardHelpOptions = true,
       sortOptions = false)
   int send(

@@ -6,6 +6,7 @@ import dev.mallard.chain.etcd.share.RecoveryPoint;
 import dev.mallard.chain.etcd.share.Rules;
 import dev.mallard.chain.etcd.share.Share;
 import dev.mallard.chain.etcd.share.Sharing;
+import dev.mallard.chain.etcd.share.SharingStatus;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -154,12 +155,19 @@ public final class MirrorCommand implements Runnable {
         LedgerPlace.done(spec, "Waiting until nothing more arrives ...");
       }
       RecoveryPoint point = Mirror.promote(copy, isForced);
+      long findings = SharingStatus.of(copy, 1).findingsCount();
       return before.isPrimary()
           ? LedgerPlace.done(spec, "Chain " + desk.rsm() + " is a primary already.")
           : LedgerPlace.done(
               spec,
               "Chain " + desk.rsm() + " is the primary now, and takes writes.",
-              "It has of chain " + copy.other() + ": " + LedgerStatusCommand.text(point) + ".",
+              "It has of chain "
+                  + copy.other()
+                  + ": "
+                  + LedgerStatusCommand.text(point)
+                  + (findings == 0
+                      ? "."
+                      : "; but " + findings + " keys may differ: `mirror status` names them."),
               "When that one is back, `mirror status` with both counts what was lost, and",
               "`mirror start --overwrite` makes it the copy.");
     });

@@ -141,10 +141,13 @@ public final class EtcdClient implements AutoCloseable {
     return answer.flag(2) ? OptionalLong.of(answer.message(1).number(3)) : OptionalLong.empty();
   }
 
-  /** All changes of some keys, from a revision on. */
+  /**
+   * All changes of some keys, from a revision on. It asks for no fragments: etcd takes minutes to
+   * cut those of a large deletion.
+   */
   public EtcdWatch watch(KeyRange keys, long revision) throws IOException {
     get(Key.EMPTY.next()); // logs in, if that is due
-    ProtoWriter create = keys.toRequest().number(3, revision).flag(8, true);
+    ProtoWriter create = keys.toRequest().number(3, revision);
     return new EtcdWatch(
         channel.call("Watch/Watch", new ProtoWriter().message(1, create), token, Duration.ZERO));
   }

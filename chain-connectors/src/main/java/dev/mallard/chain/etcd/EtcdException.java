@@ -8,7 +8,7 @@ public final class EtcdException extends IOException {
   private static final long serialVersionUID = 1L;
 
   private static final String COMPACTED = "required revision has been compacted";
-  static final String TOO_LONG = "its answer is too long";
+  static final String TOO_LONG = "a value in it has more than 6 MiB";
 
   private static final Map<String, String> REMEDIES =
       Map.of(

@@ -13,9 +13,6 @@ public final class EtcdWatch implements AutoCloseable {
   private final GrpcChannel.Answers answers;
   private final Deque<KeyValue> changes = new ArrayDeque<>();
 
-  /** The last answer was a part of a longer one, and may end within a revision. */
-  private boolean isCut;
-
   EtcdWatch(GrpcChannel.Answers answers) {
     this.answers = answers;
   }
@@ -27,13 +24,13 @@ public final class EtcdWatch implements AutoCloseable {
    */
   public KeyValue peek() throws IOException {
     while (changes.isEmpty()) {
-      ProtoMessage answer = answers.next();
+      ProtoMessage answer = answers.nextPart();
       if (answer.flag(4)) {
         throw answer.number(5) > 0
             ? EtcdException.compacted()
             : new EtcdException("it has ended a watch: " + answer.text(6));
       }
-      isCut = answer.flag(7);
+
       answer
           .messages(11, EtcdClient.REPEATED_MAX)
           .forEach(event -> changes.add(KeyValue.read(event.message(2))));
@@ -49,7 +46,7 @@ public final class EtcdWatch implements AutoCloseable {
 
   /** Whether the revision of the change that was taken last has another one. */
   public boolean hasMoreOf(long revision) throws IOException {
-    return (isCut || !changes.isEmpty()) && peek().revision() == revision;
+    return (answers.isWithin() || !changes.isEmpty()) && peek().revision() == revision;
   }
 
   @Override

@@ -21,6 +21,7 @@ import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
+import okio.Buffer;
 import okio.BufferedSource;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -36,6 +37,7 @@ final class GrpcChannel implements AutoCloseable {
   /** Of an answer ([G-4]). */
   private static final int ANSWER_BYTES_MAX = 6 << 20;
 
+  private static final int PART_BYTES = 64 << 10;
   private static final int HEAD_BYTES = 5;
   private static final MediaType GRPC = MediaType.get("application/grpc");
 
@@ -116,14 +118,17 @@ final class GrpcChannel implements AutoCloseable {
     private final Response response;
     private final BufferedSource body;
 
+    /** Of the answer that is being read. */
+    private long bytesLeft;
+
     private Answers(Call call, Response response) {
       this.call = call;
       this.response = response;
       this.body = Objects.requireNonNull(response.body()).source();
     }
 
-    /** Waits for the next one; throws why there is none. */
-    ProtoMessage next() throws IOException {
+    /** Waits for the next one, and returns its length; throws why there is none. */
+    private long begin() throws IOException {
       if (!String.valueOf(response.header("content-type")).startsWith(GRPC.toString())) {
         throw new IOException("what answers there is not etcd's client port");
       }
@@ -134,16 +139,55 @@ final class GrpcChannel implements AutoCloseable {
             Objects.requireNonNullElse(end.get("grpc-message"), "it has hung up"));
       }
       body.skip(1);
-      long length = Integer.toUnsignedLong(body.readInt());
-      if (length > ANSWER_BYTES_MAX) {
+      return Integer.toUnsignedLong(body.readInt());
+    }
+
+    /**
+     * The next fields of an answer, which may be far too long to hold. They must be varints or have
+     * a length.
+     */
+    ProtoMessage nextPart() throws IOException {
+      if (bytesLeft == 0) {
+        bytesLeft = begin();
+      }
+      Buffer part = new Buffer();
+      while (part.size() < Math.min(bytesLeft, PART_BYTES)) {
+        boolean hasLength = (copyVarint(part) & 7) != 0;
+        long value = copyVarint(part);
+        if (hasLength) {
+          body.readFully(part, bounded(value));
+        }
+      }
+      bytesLeft -= part.size();
+      return new ProtoMessage(Bytes.wrap(part.readByteArray()));
+    }
+
+    /** Whether more parts of the same answer follow. */
+    boolean isWithin() {
+      return bytesLeft > 0;
+    }
+
+    private long copyVarint(Buffer to) throws IOException {
+      long number = 0;
+      byte next = -1;
+      for (int shift = 0; next < 0 && shift < Long.SIZE; shift += 7) {
+        next = body.readByte();
+        to.writeByte(next);
+        number |= (next & 0x7FL) << shift;
+      }
+      return number;
+    }
+
+    private static long bounded(long length) throws EtcdException {
+      if (length < 0 || length > ANSWER_BYTES_MAX) {
         throw new EtcdException(EtcdException.TOO_LONG);
       }
-      return new ProtoMessage(Bytes.wrap(body.readByteArray(length)));
+      return length;
     }
 
     /** The only one. Read to its end, the call needs no cancelling. */
     ProtoMessage only() throws IOException {
-      ProtoMessage answer = next();
+      ProtoMessage answer = new ProtoMessage(Bytes.wrap(body.readByteArray(bounded(begin()))));
       boolean _ = body.exhausted();
       return answer;
     }

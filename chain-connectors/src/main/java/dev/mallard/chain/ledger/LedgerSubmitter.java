@@ -12,6 +12,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,14 +45,12 @@ final class LedgerSubmitter implements DeliverySubmitter {
 
   @Override
   public Submission submit(Delivery delivery) throws ChainUnavailableException {
-    Optional<Submission> objection = desk.blocks().next().objection(delivery);
+    NextBlock present = desk.blocks().next();
+    Optional<Submission> objection = present.objection(delivery);
     if (objection.isPresent()) {
       return objection.get();
     }
-    List<OutboxEntry> kept =
-        delivery.entries().stream()
-            .filter(entry -> recipient.isEmpty() || Receipts.reportIn(entry).isPresent())
-            .toList();
+    List<OutboxEntry> kept = kept(delivery.entries(), present.link(delivery.stream().source()));
     LedgerBlock.Arrival arrival =
         new LedgerBlock.Arrival(
             delivery.stream().source(), key, delivery.firstIndex(), execute(delivery), kept);
@@ -66,6 +65,24 @@ final class LedgerSubmitter implements DeliverySubmitter {
         })
         .<Submission>map(block -> new Submission.Sent(block.ref().hash(), block.number()))
         .orElseGet(Submission.AlreadyDelivered::new);
+  }
+
+  /** Of receipts only those that tell news of what was sent: a liar's would fill the ledger. */
+  private List<OutboxEntry> kept(List<OutboxEntry> entries, LinkState link) {
+    List<OutboxEntry> kept = new ArrayList<>();
+    long confirmed = link.confirmed();
+    for (OutboxEntry entry : entries) {
+      Optional<Receipts.Report> report = Receipts.reportIn(entry);
+      if (report.isPresent()
+          && report.get().firstIndex() > confirmed
+          && report.get().lastIndex() <= link.sent().count()) {
+        confirmed = report.get().lastIndex();
+        kept.add(entry);
+      } else if (report.isEmpty() && recipient.isEmpty()) {
+        kept.add(entry);
+      }
+    }
+    return kept;
   }
 
   private List<Outcome> execute(Delivery delivery) throws ChainUnavailableException {

@@ -187,7 +187,7 @@ final class NextBlock {
         destination, messages.stream().map(message -> message.entry(link.hasContracts())).toList());
   }
 
-  private LinkState link(RsmId other) {
+  LinkState link(RsmId other) {
     LinkState link = links.get(other);
     if (link == null) {
       throw new IllegalArgumentException(
@@ -284,7 +284,9 @@ final class NextBlock {
     boolean isAsked =
         entries.stream()
             .anyMatch(entry -> entry.has(OutboxEntry.RECEIPT) || entry.fee().signum() > 0);
-    if (isAsked && (link.hasContracts() || link.unconfirmed() < UNCONFIRMED_RECEIPTS_MAX)) {
+    // A receipt keeps its block until it is confirmed. A ledger does as well with the next one.
+    boolean isCheap = connected.isEmpty() && link.unconfirmed() < UNCONFIRMED_RECEIPTS_MAX;
+    if (isAsked && (link.hasContracts() || isCheap)) {
       back.add(Receipts.report(entries, outcomes));
     }
     return back.stream().map(payload -> systemEntry(own, payload)).toList();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.log.LogLedger;
 import dev.mallard.stake.BridgeAddress;
@@ -113,6 +114,21 @@ final class ReceiptsTest {
     assertFalse(desk.name(Map.of(DAPP, "host:1")));
     now = now.plus(Duration.ofDays(184));
     assertTrue(desk.name(Map.of(DAPP, "host:1")));
+  }
+
+  @Test
+  @Tag("G-4")
+  void receiptsThatAreRepeatedOrOfNothingAreNotKept() throws IOException {
+    desk.send(CHAIN, List.of(new LedgerMessage(DAPP, DAPP, 0, Bytes.EMPTY)));
+    deliver(receipt(1, 1), receipt(2, 1), receipt(3, 2));
+    assertEquals(1, desk.blocks().newest().arrival().orElseThrow().kept().size());
+    assertEquals(1, desk.link(CHAIN).confirmed());
+  }
+
+  private static OutboxEntry receipt(long index, long of) {
+    return NextBlock.systemEntry(
+            CHAIN, Receipts.report(List.of(message(of, 0, 0)), List.of(Outcome.EXECUTED)))
+        .at(index, 0);
   }
 
   @Test

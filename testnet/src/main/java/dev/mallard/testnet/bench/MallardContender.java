@@ -194,8 +194,8 @@ enum MallardContender implements Contender {
                   new EpochTables(local), new EpochTables(remote), replica.key().address()),
               parameters(scene.phiBits()),
               new DeliveryLimits(256, 64, 12),
-              protection().inbox(),
-              protection().inbox(),
+              Clusters.STREAM.destination().asAddress(),
+              Clusters.STREAM.destination().asAddress(),
               RETENTION_BATCHES);
       this.streams =
           new BridgeReplica(

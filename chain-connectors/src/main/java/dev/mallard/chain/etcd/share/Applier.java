@@ -15,7 +15,6 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,9 +22,8 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Carries out what arrives at an etcd cluster. Changes of shared keys are applied as far as the
- * {@link Rules} here allow. Any other message of a ledger becomes a key below {@code inbox/}. Of a
- * chain with contracts, where anybody can send, only the contract is heard that the rules name.
- * Thread-safe.
+ * {@link Rules} here allow. Of a chain with contracts, where anybody can send, only the contract is
+ * heard that the rules name. Every other message fails. Thread-safe.
  */
 public final class Applier implements Recipient {
   private static final int RACES_MAX = 1_000;
@@ -113,11 +111,7 @@ public final class Applier implements Recipient {
       } else if (isFrom(sharing.other().asAddress(), entry)) {
         onShared(entry);
       } else {
-        putAlone(
-            ledger
-                .prefix()
-                .plus(String.format(Locale.ROOT, "inbox/%s/%020d", sharing.other(), entry.index())),
-            entry.payload());
+        applied = applied.done(Outcome.FAILED);
       }
     }
 
@@ -159,7 +153,9 @@ public final class Applier implements Recipient {
       if (theirs.equals(Rules.NONE)) {
         apply(batch);
       } else {
-        putAlone(sharing.theirRulesKey(), theirs.write().toBytes());
+        commit(Map.of());
+        applied = applied.done(Outcome.EXECUTED);
+        commit(Map.of(sharing.theirRulesKey(), theirs.write().toBytes()));
       }
     }
 
@@ -181,12 +177,6 @@ public final class Applier implements Recipient {
         applied = applied.within(at + 1, batch.after(at + 1, applied.point()));
       }
       applied = applied.within(0, batch.reached().since(applied.point())).done(Outcome.EXECUTED);
-    }
-
-    private void putAlone(Key key, Bytes value) throws IOException {
-      commit(Map.of());
-      applied = applied.done(Outcome.EXECUTED);
-      commit(Map.of(key, value));
     }
 
     /**

@@ -31,6 +31,9 @@ final class Capture implements AutoCloseable {
   /** Without changes the bookmark moves this often, so that no compaction overtakes it. */
   private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
+  /** Another owner gets a snapshot with each declaration, after a pause that doubles up to this. */
+  private static final Duration SNAPSHOT_PAUSE_MAX = Duration.ofHours(1);
+
   private static final int LEASES_KNOWN_MAX = 10_000;
 
   private final Sharing sharing;
@@ -45,6 +48,8 @@ final class Capture implements AutoCloseable {
   private Bytes saved = Bytes.EMPTY;
 
   private long savedMillis;
+  private long snapshotMillis;
+  private long snapshotPauseMillis;
 
   // When this revision is sent, so is all that was written before that time.
   private long awaitedRevision;
@@ -105,6 +110,15 @@ final class Capture implements AutoCloseable {
     }
     if (at.equals(Bookmark.first(rules.term(), 0))
         || (rules.isSending() && at.theirTerm() != state.theirs().term())) {
+      if (rules.kind() == Rules.Kind.RECONCILE && at.theirTerm() != 0) {
+        if (now - snapshotMillis < snapshotPauseMillis) {
+          return Found.NOT_AGREED;
+        }
+        snapshotMillis = now;
+        snapshotPauseMillis =
+            Math.clamp(
+                2 * snapshotPauseMillis, HEARTBEAT.toMillis(), SNAPSHOT_PAUSE_MAX.toMillis());
+      }
       return beginSnapshot(
           Bookmark.first(rules.term(), state.theirs().term()),
           rules.isSending() ? state.revision() : state.rulesAt());

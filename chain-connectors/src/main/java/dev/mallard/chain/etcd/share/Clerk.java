@@ -116,13 +116,18 @@ public final class Clerk implements AutoCloseable {
     return all.stream().filter(status -> !status.rules().equals(Rules.NONE)).toList();
   }
 
+  /** The key that says which node works now. */
+  static Key office(EtcdLedger ledger) {
+    return ledger.prefix().plus("clerk");
+  }
+
   /** Renews it, or takes it if nobody has it; whether this node is the clerk. */
   private boolean holdLease() throws IOException {
     EtcdClient etcd = ledger.member();
     if (lease != 0 && !etcd.keepAlive(lease)) {
       resign();
     }
-    Key office = ledger.prefix().plus("clerk");
+    Key office = office(ledger);
     if (lease == 0 && etcd.get(office).isEmpty()) {
       long granted = etcd.grant(0, LEASE_SECONDS);
       if (etcd.commit(

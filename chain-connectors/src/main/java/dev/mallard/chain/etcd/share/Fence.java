@@ -9,9 +9,10 @@ import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.proto.ProtoMessage;
 import dev.mallard.chain.proto.ProtoWriter;
 import java.io.IOException;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -33,10 +34,14 @@ final class Fence {
       return new Grant(role, permission.number(1), permission.bytes(2), permission.bytes(3));
     }
 
-    ProtoWriter toRequest(long withType) {
+    Grant readOnly() {
+      return new Grant(role, READ, key, end);
+    }
+
+    ProtoWriter toRequest() {
       return new ProtoWriter()
           .text(1, role)
-          .message(2, new ProtoWriter().number(1, withType).bytes(2, key).bytes(3, end));
+          .message(2, new ProtoWriter().number(1, type).bytes(2, key).bytes(3, end));
     }
   }
 
@@ -52,39 +57,60 @@ final class Fence {
 
   /** Returns the roles that may not write any more. */
   List<String> raise(List<Share> shares) throws IOException {
-    Set<Grant> taken = new LinkedHashSet<>(taken());
-    for (ProtoMessage name :
-        etcd.call("Auth/RoleList", new ProtoWriter()).messages(2, EtcdClient.REPEATED_MAX)) {
-      String role = name.toText();
-      etcd
-          .call("Auth/RoleGet", new ProtoWriter().text(1, role))
-          .messages(2, EtcdClient.REPEATED_MAX)
-          .stream()
-          .map(permission -> Grant.read(role, permission))
-          .filter(grant -> grant.type() != READ && !EXEMPT.contains(role))
-          .filter(grant ->
-              shares.stream()
-                  .anyMatch(
-                      share -> share.keys().overlaps(KeyRange.read(grant.key(), grant.end()))))
-          .forEach(taken::add);
-    }
+    List<Grant> writing =
+        granted().stream()
+            .filter(grant -> grant.type() != READ && !EXEMPT.contains(grant.role()))
+            .filter(grant ->
+                shares.stream()
+                    .anyMatch(
+                        share -> share.keys().overlaps(KeyRange.read(grant.key(), grant.end()))))
+            .toList();
+    List<Grant> taken = Stream.concat(taken().stream(), writing.stream()).distinct().toList();
     ProtoWriter written = new ProtoWriter();
-    taken.forEach(grant -> written.message(1, grant.toRequest(grant.type())));
+    taken.forEach(grant -> written.message(1, grant.toRequest()));
     etcd.commit(new Transaction().put(takenKey, written.toBytes()));
-    for (Grant grant : taken) {
-      revoke(grant);
-      if (grant.type() == READ_WRITE) {
-        change("Auth/RoleGrantPermission", grant.toRequest(READ));
+    for (Grant grant : writing) {
+      leaveReading(grant);
+    }
+    for (Grant grant : granted()) {
+      if (writing.contains(grant)) { // etcd does not always replace it
+        revoke(grant);
+        leaveReading(grant);
       }
     }
     return taken.stream().map(Grant::role).distinct().toList();
   }
 
-  void lift() throws IOException {
-    for (Grant grant : taken()) {
-      change("Auth/RoleGrantPermission", grant.toRequest(grant.type()));
+  private void leaveReading(Grant grant) throws IOException {
+    if (grant.type() == READ_WRITE) {
+      change("Auth/RoleGrantPermission", grant.readOnly().toRequest());
+    }
+  }
+
+  /**
+   * What an administrator has revoked meanwhile stays so. Returns whether anything had been taken.
+   */
+  boolean lift() throws IOException {
+    List<Grant> taken = taken();
+    List<Grant> left = taken.isEmpty() ? List.of() : granted();
+    for (Grant grant : taken) {
+      if (grant.type() != READ_WRITE || left.contains(grant.readOnly())) {
+        change("Auth/RoleGrantPermission", grant.toRequest());
+      }
     }
     etcd.commit(new Transaction().delete(KeyRange.of(takenKey)));
+    return !taken.isEmpty();
+  }
+
+  private List<Grant> granted() throws IOException {
+    List<Grant> all = new ArrayList<>();
+    for (ProtoMessage role :
+        etcd.call("Auth/RoleList", new ProtoWriter()).messages(2, EtcdClient.REPEATED_MAX)) {
+      etcd.call("Auth/RoleGet", new ProtoWriter().text(1, role.toText()))
+          .messages(2, EtcdClient.REPEATED_MAX)
+          .forEach(permission -> all.add(Grant.read(role.toText(), permission)));
+    }
+    return all;
   }
 
   /** Throws unless this user could {@link #lift} it. */

@@ -20,7 +20,7 @@ import org.apache.tuweni.bytes.Bytes;
  * clients who switch over go on renewing them.
  */
 final class Leases {
-  private static final int PAGE_KEYS = 128;
+  private static final int PAGE_KEYS = 64;
 
   /** etcd grants no longer ones. */
   private static final long SECONDS_MAX = 9_000_000_000L;

@@ -1,5 +1,6 @@
 package dev.mallard.chain.etcd.share;
 
+import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdException;
 import dev.mallard.chain.etcd.Transaction;
 import java.io.IOException;
@@ -84,13 +85,9 @@ public final class Mirror {
    * @return what it has of the former primary
    */
   public static RecoveryPoint promote(Sharing copy, boolean isForced) throws IOException {
-    Fence fence = new Fence(copy);
-    fence.checkUser();
-    if (!isForced && copy.rules().isCopy() && !awaitQuiet(copy)) {
-      throw new IOException(
-          "changes of chain "
-              + copy.other()
-              + " still arrive: stop its writers and try again, or give --force and lose what is on its way");
+    new Fence(copy).checkUser();
+    if (!isForced && copy.rules().isCopy()) {
+      awaitQuiet(copy);
     }
     Sharing.State state = copy.state();
     if (state.rules().isCopy()) {
@@ -104,32 +101,47 @@ public final class Mirror {
           new Transaction()
               .ifUnchanged(copy.rulesKey(), state.rulesAt())
               .put(copy.rulesKey(), primary.write().toBytes());
+      boolean isStale = state.applied().point().term() != state.rules().term();
+      if (isStale) { // it speaks of other prefixes
+        turn.put(
+            copy.appliedKey(),
+            state.applied().within(0, new RecoveryPoint(0, 0, /* isWhole= */ false, 0)).toBytes());
+      }
       if (copy.etcd()
-          .commit(isForced ? turn : turn.ifUnchanged(copy.appliedKey(), state.appliedAt()))
+          .commit(
+              isForced && !isStale ? turn : turn.ifUnchanged(copy.appliedKey(), state.appliedAt()))
           .isEmpty()) {
         throw new IOException("the copy has changed just now: try again");
       }
     }
-    Leases.grant(copy);
-    fence.lift();
+    copy.setFree();
     return copy.state().applied().point();
   }
 
-  private static boolean awaitQuiet(Sharing copy) throws IOException {
+  /** Where a third chain writes blocks too, only what is applied tells. */
+  private static void awaitQuiet(Sharing copy) throws IOException {
+    boolean isOnly = copy.desk().links().size() == 1;
+    boolean hasNodes = false;
     long begin = System.nanoTime();
     long since = begin;
-    long newest = 0;
+    long last = 0;
     while (System.nanoTime() - begin < QUIET_WITHIN.toNanos()) {
-      long now = copy.ledger().newest();
-      if (now != newest) {
-        newest = now;
+      EtcdClient.Reading read = copy.etcd().read(copy.appliedKey(), Clerk.office(copy.ledger()));
+      hasNodes = read.get(Clerk.office(copy.ledger())).isPresent();
+      long now = read.revisionOf(copy.appliedKey()) + (isOnly ? copy.ledger().newest() : 0);
+      if (now != last || !hasNodes) {
+        last = now;
         since = System.nanoTime();
       } else if (System.nanoTime() - since >= QUIET.toNanos()) {
-        return true;
+        return;
       }
       LockSupport.parkNanos(LOOK.toNanos());
     }
-    return false;
+    throw new IOException(
+        (hasNodes
+                ? "changes of chain " + copy.other() + " still arrive: stop its writers"
+                : "no node of the copy runs, and they may hold changes: start them")
+            + " and try again, or give --force and lose what is on its way");
   }
 
   /**

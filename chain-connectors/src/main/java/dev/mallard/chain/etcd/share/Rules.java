@@ -112,6 +112,16 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
     return kind == Kind.MIRROR && isSending();
   }
 
+  /**
+   * In the place of others. Where only the gas changes the term goes on, so that a contract gets no
+   * key twice.
+   */
+  Rules after(Rules before) {
+    boolean isSame =
+        kind == Kind.CONTRACT && contract.equals(before.contract) && shares.equals(before.shares);
+    return isSame ? new Rules(before.term, kind, shares, contract, gas) : this;
+  }
+
   /** A contract is not asked. */
   boolean isAgreed(Rules theirs) {
     return kind == Kind.CONTRACT || (kind == theirs.kind && mirrored().equals(theirs.shares));

@@ -60,9 +60,22 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
               + " is of another kind: `mallard ledger publish` is for chains with contracts, mirror and reconcile for etcd");
     }
     check(rules);
-    etcd().commit(new Transaction().put(rulesKey(), rules.write().toBytes()));
+    etcd().commit(new Transaction().put(rulesKey(), rules.after(rules()).write().toBytes()));
     if (!rules.isCopy()) {
-      new Fence(this).lift();
+      setFree();
+    }
+  }
+
+  /** It is a copy no more: its leases run, and clients may write what no other mirror covers. */
+  void setFree() throws IOException {
+    Leases.grant(this);
+    if (new Fence(this).lift()) {
+      for (Sharing third : all(ledger, desk)) {
+        Rules rules = third.rules();
+        if (rules.isCopy()) {
+          new Fence(third).raise(rules.shares());
+        }
+      }
     }
   }
 

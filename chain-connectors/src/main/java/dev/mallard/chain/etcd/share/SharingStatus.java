@@ -86,16 +86,15 @@ public record SharingStatus(
                   + (state.theirs().shares().isEmpty() ? "none" : state.theirs().mirrored()),
               "declare the same on both sides, and see that their nodes run; a start takes some seconds"));
     }
-    if (rules.isReceiving() && !state.isWhole()) {
+    if (rules.isReceiving() && (!state.isWhole() || state.applied().point().asOfMillis() == 0)) {
       return Optional.of(
           new Trouble(
-              "a snapshot or a large transaction of " + other + " has not arrived whole yet",
+              "a snapshot or a large transaction of " + other + " is still being caught up with",
               "wait; if it stays so, look at the nodes there"));
     }
     Instant asOf = Instant.ofEpochMilli(state.applied().point().asOfMillis());
-    if (rules.isReceiving()
-        && asOf.isAfter(Instant.EPOCH)
-        && asOf.plus(SILENCE_MAX).isBefore(sharing.desk().clock().instant())) {
+    if (rules.isReceiving() && asOf.plus(SILENCE_MAX).isBefore(sharing.desk().clock().instant())) {
+
       return Optional.of(
           new Trouble(
               "what " + other + " has written since " + asOf + " may be missing here",

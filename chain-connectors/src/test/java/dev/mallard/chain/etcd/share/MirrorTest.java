@@ -3,6 +3,7 @@ package dev.mallard.chain.etcd.share;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.BlockHead;
@@ -17,7 +18,11 @@ import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.ledger.LedgerConnector;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LedgerPruner;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.chain.proto.ProtoWriter;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -99,6 +104,7 @@ final class MirrorTest extends TwoClusters {
       one.capture.step();
     }
     assertTrue(one.carryTo(two));
+    two.put("mallard/clerk", "a node");
     assertFalse(two.status().point().isWhole());
     assertTrue(
         assertThrows(IOException.class, () -> Mirror.promote(two.sharing, false))
@@ -243,6 +249,79 @@ final class MirrorTest extends TwoClusters {
     one.desk.ledger().release(sending, sending);
     assertTrue(
         assertThrows(IOException.class, this::bundlesOfANewNode).getMessage().contains("by hand"));
+  }
+
+  @Test
+  void aLargeDeletionElsewhereHoldsNothingUp() throws IOException {
+    start("a/", "b/");
+    for (int i = 0; i < 4; i++) {
+      putMany("other/" + i + "/", 25_000);
+    }
+    one.delete("other/");
+    one.put("a/next", "x");
+    assertTimeoutPreemptively(Duration.ofMinutes(1), this::settle);
+    assertEquals("x", two.get("b/next").text());
+  }
+
+  @Test
+  void aForcedPromotionClaimsNothingOfFormerRules() throws IOException {
+    start("a/", "a/");
+    Mirror.start(
+        one.sharing,
+        two.sharing,
+        List.of(new Share(Key.EMPTY, Key.EMPTY, Share.Way.OUT)),
+        true,
+        true);
+    assertEquals(new RecoveryPoint(0, 0, false, 0), Mirror.promote(two.sharing, true));
+  }
+
+  @Test
+  void aCopyThatIsSetFreeGrantsLeasesOfTheLongestKeysToo() throws IOException {
+    String name = "k".repeat(Change.KEY_BYTES_MAX - 3);
+    long lease = one.etcd.grant(0, 600);
+    Transaction writes = new Transaction();
+    IntStream.range(100, 230).forEach(i -> writes.put(Key.of("a/" + name + i), Bytes.of(1), lease));
+    one.etcd.commit(writes);
+    start("a/", "b/");
+    two.sharing.declare(Rules.of(Rules.Kind.NOTHING, List.of()));
+    assertEquals(lease, two.get("b/" + name + 229).lease());
+  }
+
+  @Test
+  void aFenceGivesBackNeitherWhatWasRevokedNorWhatAnotherMirrorCovers() throws IOException {
+    start("a/", "b/");
+    StakeTable table = one.desk.table().table();
+    two.desk.connect(
+        new NamedTable(
+            new StakeTable(new RsmId(3), table.epoch(), table.validators(), table.faultModel()), 0),
+        false);
+    new Sharing(two.sharing.ledger(), two.desk, new RsmId(3))
+        .declare(
+            Rules.of(
+                Rules.Kind.MIRROR, List.of(new Share(Key.of("c/"), Key.of("c/"), Share.Way.IN))));
+    ProtoWriter role = new ProtoWriter().text(1, "app");
+    two.etcd.call("Auth/RoleAdd", role);
+    for (String end : List.of("b/kept", "b/revoked", "d")) {
+      two.etcd.call(
+          "Auth/RoleGrantPermission",
+          new ProtoWriter()
+              .text(1, "app")
+              .message(2, new ProtoWriter().number(1, 2).text(2, "b/").text(3, end)));
+    }
+    new Fence(two.sharing).raise(two.sharing.rules().shares());
+    assertEquals(List.of(), writableUpTo(role));
+    two.etcd.call(
+        "Auth/RoleRevokePermission",
+        new ProtoWriter().text(1, "app").text(2, "b/").text(3, "b/revoked"));
+    Mirror.promote(two.sharing, true);
+    assertEquals(List.of("b/kept"), writableUpTo(role));
+  }
+
+  private List<String> writableUpTo(ProtoWriter role) throws IOException {
+    return two.etcd.call("Auth/RoleGet", role).messages(2, 100).stream()
+        .filter(permission -> permission.number(1) != 0)
+        .map(permission -> permission.text(3))
+        .toList();
   }
 
   private void prune() throws IOException {

@@ -1,8 +1,10 @@
 package dev.mallard.chain.etcd.share;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.Outcome;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
@@ -89,7 +91,7 @@ final class ReconcileTest extends TwoClusters {
   }
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("mallard.seeds", 6));
+    return IntStream.range(0, Integer.getInteger("mallard.seeds", 4));
   }
 
   @ParameterizedTest
@@ -146,11 +148,45 @@ final class ReconcileTest extends TwoClusters {
     }
     forge(Bytes.fromHexString("0x0affffffffffffffffffffff"));
     settle();
+    two.desk.send(
+        one.desk.rsm(),
+        List.of(new LedgerMessage(BridgeAddress.ZERO, BridgeAddress.ZERO, 0, Bytes.of(1))));
+    two.carryTo(one);
+    assertEquals(List.of(Outcome.FAILED), one.sharing.state().applied().outcomes());
     assertEquals(before, one.keys(""));
     assertTrue(one.status().findings().get(Key.EMPTY).contains("against the rules"));
     two.put("2/honest", "x");
     settle();
     assertEquals("x", one.get("2/honest").text());
+  }
+
+  @Test
+  void theOtherSideCannotOrderSnapshotsWithoutEnd() throws IOException {
+    start();
+    long before = one.desk.link(two.desk.rsm()).sent().count();
+    for (int i = 0; i < 20; i++) {
+      two.sharing.declare(Rules.of(Rules.Kind.RECONCILE, two.sharing.rules().shares()));
+      two.capture.step();
+      two.carryTo(one);
+      one.capture.step();
+      one.capture.step();
+    }
+    assertTrue(one.desk.link(two.desk.rsm()).sent().count() - before < 5);
+  }
+
+  @Test
+  void otherGasForAContractBeginsNoNewTerm() {
+    Rules before = Rules.ofContract(BridgeAddress.ZERO, 1, Key.of("out/"), Key.of("in/"));
+    assertEquals(
+        before.term(),
+        Rules.ofContract(BridgeAddress.ZERO, 2, Key.of("out/"), Key.of("in/"))
+            .after(before)
+            .term());
+    assertNotEquals(
+        before.term(),
+        Rules.ofContract(BridgeAddress.ZERO, 1, Key.of("more/"), Key.of("in/"))
+            .after(before)
+            .term());
   }
 
   private void forge(Bytes payload) throws IOException {

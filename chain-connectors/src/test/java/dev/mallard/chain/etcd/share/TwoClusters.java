@@ -3,6 +3,7 @@ package dev.mallard.chain.etcd.share;
 import dev.mallard.chain.etcd.EtcdMember;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -41,6 +42,8 @@ abstract class TwoClusters {
 
   /** Until nothing is left to send or to carry. */
   void settle() throws IOException {
+    one.now = one.now.plus(Duration.ofHours(1));
+    two.now = one.now;
     for (int round = 0; round < 1_000; round++) {
       List<Boolean> moved =
           List.of(
