@@ -42,8 +42,14 @@ abstract class TwoClusters {
 
   /** Until nothing is left to send or to carry. */
   void settle() throws IOException {
-    one.now = one.now.plus(Duration.ofHours(1));
-    two.now = one.now;
+    for (int i = 0; i < 2; i++) { // a snapshot that is asked for meanwhile has to wait
+      one.now = one.now.plus(Duration.ofHours(1));
+      two.now = one.now;
+      exchange();
+    }
+  }
+
+  private void exchange() throws IOException {
     for (int round = 0; round < 1_000; round++) {
       List<Boolean> moved =
           List.of(
