@@ -152,7 +152,7 @@ final class ChainBoard {
     if (!unavailable.isEmpty()) {
       return bad(
           unavailable,
-          "start the chain node or correct chain.rpc-urls; the bridge node goes on by itself");
+          "start the chain node or correct its address, chain.rpc-urls or chain.ledger; the bridge node goes on by itself");
     }
     ChainHeads now = heads;
     if (now == null) {

@@ -22,6 +22,7 @@ import io.netty.channel.Channel;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +89,13 @@ public final class MallardNode implements AutoCloseable {
             StoreLimits.defaults(),
             journalDisk,
             config.tokenBridges());
-    this.chain = Connectors.open(config, key);
+    try {
+      keepProtection(config);
+      this.chain = Connectors.open(config, key);
+    } catch (IOException e) {
+      store.close();
+      throw e;
+    }
     this.clerk = Connectors.clerk(config, chain, key.address());
     ClerkView sharing = new ClerkView(clerk);
     this.upkeep = new Upkeep(config, chain, key.address(), store);
@@ -125,6 +132,26 @@ public final class MallardNode implements AutoCloseable {
     this.api = new ApiServer(config.api(), view, metrics::scrape, guide);
     HealthLog healthLog = new HealthLog();
     long _ = vertx.setPeriodic(HEALTH_MILLIS, timer -> log(healthLog));
+  }
+
+  /** Certificates in the store would be refused for ever by peers that go by the other kind. */
+  private static void keepProtection(NodeConfig config) throws IOException {
+    if (!(config.chain().place() instanceof NodeConfig.Ledger)) {
+      return;
+    }
+    boolean isSigned = config.net().protection().isSigned();
+    String other = isSigned ? "unsigned" : "signed";
+    if (Files.exists(config.dataFolder().resolve(other))) {
+      throw new IOException(
+          "net.protection is \""
+              + config.net().protection().word()
+              + "\", but what "
+              + config.dataFolder()
+              + " holds is "
+              + other
+              + ": write it as before. To change it, first stop all nodes that are to change, then delete their data folders; the ledger has all they need");
+    }
+    Files.writeString(config.dataFolder().resolve(isSigned ? "signed" : "unsigned"), "");
   }
 
   /**

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * Whether this node signs for the other chain's real Inbox. It can't ask that chain, so it listens
@@ -53,18 +54,16 @@ final class RemoteInbox {
 
   private static NodeStatus.Health problem(
       SigningDomain configured, BridgeAddress other, RsmId believed) {
+    SigningDomain ledger = SigningDomain.ofLedger(configured.chain());
+    boolean isLedger =
+        Stream.of(Protection.values()).anyMatch(own -> own.named(ledger).equals(configured));
     for (Protection theirs : Protection.values()) {
-      if (theirs.named(SigningDomain.ofLedger(configured.chain())).inbox().equals(other)) {
+      if (isLedger && theirs.named(ledger).inbox().equals(other)) {
         return new NodeStatus.Health(
             "net.protection",
             false,
-            "validators of chain "
-                + believed
-                + " have \""
-                + theirs.word()
-                + "\", and no Inbox for chain "
-                + configured.chain(),
-            "write the same net.protection at all nodes, and inbox = \"none\" below that [[remote]]; then restart");
+            "validators of chain " + believed + " have \"" + theirs.word() + "\"",
+            "write the same net.protection at all nodes, then restart");
       }
     }
     return new NodeStatus.Health(

@@ -69,7 +69,7 @@ record Greeting(
               + said.signsFor()
               + ", this node for "
               + signsFor
-              + ": one of them has a wrong chain.inbox or remote.inbox");
+              + ": one of them has a wrong chain.inbox or remote.inbox, or another net.protection");
     }
     return Optional.empty();
   }

@@ -67,9 +67,11 @@ final class InboxChecks {
           CheckRow.fail(
               part,
               String.valueOf(unknown.getMessage()),
-              "see the rpc rows above; if they are ok, the Inbox does not know chain "
-                  + source
-                  + ": correct chain.inbox or the id of its [[remote]], or wait until the administrators have run `mallard connect`"));
+              config.chain().contracts().isEmpty()
+                  ? "mend what it names, or the id of its [[remote]]"
+                  : "see the rpc rows above; if they are ok, the Inbox does not know chain "
+                      + source
+                      + ": correct chain.inbox or the id of its [[remote]], or wait until the administrators have run `mallard connect`"));
     }
     return rows;
   }

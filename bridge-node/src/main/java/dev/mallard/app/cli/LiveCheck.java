@@ -85,7 +85,10 @@ final class LiveCheck {
               "registry",
               String.valueOf(unreadable.getMessage()),
               remedy(
-                  unreadable, "see the rpc rows above; if they are ok, correct chain.registry")));
+                  unreadable,
+                  config.chain().contracts().isEmpty()
+                      ? "mend what it names, or the address below [chain]"
+                      : "see the rpc rows above; if they are ok, correct chain.registry")));
       return Optional.empty();
     }
   }

@@ -13,12 +13,17 @@ public final class EtcdException extends IOException {
   private static final Map<String, String> REMEDIES =
       Map.of(
           "user name is empty",
-              "write a user into the address: http://USER@host:2379/mallard/?password-file=FILE",
+          "write a user into the address: http://USER@host:2379/mallard/?password-file=FILE",
+          "authentication failed",
+          "correct the user or its password-file in the address",
           "permission denied",
-              "the user must be allowed to read and write all keys; commands that change roles need root",
-          "database space exceeded", "compact and defragment it, then `etcdctl alarm disarm`",
-          "too many operations", "its --max-txn-ops must be 128 or more",
-          "request is too large", "its --max-request-bytes must be 1572864 or more");
+          "the user must be allowed to read and write all keys; on a copy, mirror start, promote and unshare need role root",
+          "database space exceeded",
+          "compact and defragment it, then `etcdctl alarm disarm`",
+          "too many operations",
+          "its --max-txn-ops must be 128 or more",
+          "request is too large",
+          "its --max-request-bytes must be 1572864 or more");
 
   EtcdException(String reason) {
     super(

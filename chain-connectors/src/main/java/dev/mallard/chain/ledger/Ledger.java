@@ -5,8 +5,8 @@ import java.util.NavigableMap;
 
 /**
  * A list of blocks that only grows and is the same for all who read it: what an RSM must provide to
- * be bridged by {@link LedgerConnector}. Blocks are any bytes, are numbered 1, 2, 3 … and never
- * change. Calls block, and may come from several threads.
+ * be bridged by {@link LedgerConnector}. Blocks are any bytes, up to 1.5 MiB, are numbered 1, 2, 3
+ * … and never change. Calls block, and may come from several threads.
  */
 public interface Ledger extends AutoCloseable {
   /** For people: where it is, without credentials. */
@@ -24,14 +24,14 @@ public interface Ledger extends AutoCloseable {
    * Blocks by their numbers, the first ones that there are from a number on.
    *
    * @param from not beyond the newest
-   * @param blocksMax to return at the most; fewer if they are long or there are no more, but one
+   * @param blocksMax to return at the most; fewer will do, but not none
    */
   NavigableMap<Long, byte[]> read(long from, int blocksMax) throws IOException;
 
   /**
    * Appends a block, durably, if its number is the next one.
    *
-   * @return false if another block has that number
+   * @return false if it is not: another block has it, or it would leave a gap
    * @throws IOException if that is not known: the block may be there or not
    */
   boolean append(long number, byte[] block) throws IOException;

@@ -108,7 +108,7 @@ record LedgerBlock(
                     + chain
                     + " is not connected to chain "
                     + other
-                    + ": see `mallard ledger --help`"));
+                    + ": `mallard mirror start` or `mallard ledger connect` does that"));
   }
 
   /** Where the stream to an RSM stands behind this block. */

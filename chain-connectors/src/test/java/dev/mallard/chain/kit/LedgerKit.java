@@ -9,6 +9,7 @@ import dev.mallard.chain.ledger.Ledger;
 import dev.mallard.chain.ledger.LedgerMessage;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -67,7 +68,7 @@ public abstract class LedgerKit extends ConnectorKit {
         won += each.get();
       }
     }
-    assertEquals(BLOCKS, won);
+    assertEquals(BLOCKS, won, "appends that succeeded");
   }
 
   @Test
@@ -76,8 +77,9 @@ public abstract class LedgerKit extends ConnectorKit {
       for (byte number = 1; number <= 4; number++) {
         assertTrue(ledger.append(number, new byte[] {number}));
       }
+      assertEquals(Set.of(2L), ledger.read(2, 1).keySet(), "no more blocks than were asked for");
       ledger.release(2, 3);
-      assertEquals(4, ledger.newest());
+      assertEquals(4, ledger.newest(), "the newest block, which was not released");
       assertFalse(ledger.append(2, new byte[1]), "a number that was released");
       assertFalse(ledger.read(2, 1).isEmpty(), "the next block that there is");
       assertArrayEquals(new byte[] {1}, ledger.read(1, 1).get(1L));

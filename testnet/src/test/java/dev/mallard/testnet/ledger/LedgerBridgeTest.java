@@ -1,6 +1,7 @@
 package dev.mallard.testnet.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.InboxEvent;
@@ -52,6 +53,10 @@ final class LedgerBridgeTest {
       awaitArrived(one, other);
       awaitArrived(other, one);
       one.stopFirst();
+      assertTrue(
+          assertThrows(IOException.class, () -> one.startSigned(0))
+              .getMessage()
+              .contains("unsigned"));
       other.stopFirst();
       send(one, other);
       awaitArrived(one, other);

@@ -102,6 +102,16 @@ final class LedgerSide implements AutoCloseable {
     nodes.removeFirst().close();
   }
 
+  /** Starts it with another protection than before. */
+  void startSigned(int member) throws IOException {
+    Path file = folder.resolve("node-" + member).resolve("node.toml");
+    nodes.add(
+        MallardNode.start(
+            ((ConfigReading.Sound)
+                    ConfigFile.read(file, Map.of(), Map.of("net.protection", "signed")))
+                .config()));
+  }
+
   private String config(int member, LedgerSide other) throws IOException {
     return NodeFolder.configOf(
         id,

@@ -77,14 +77,20 @@ public record SharingStatus(
               "there is no copy: " + other + " is a primary too, since one of the two was promoted",
               "let clients use only the promoted one; `mallard mirror start` makes the other its copy, `mallard ledger unshare` gives it up"));
     }
+    if (state.theirs().shares().isEmpty()) {
+      return Optional.of(
+          new Trouble(
+              "nothing crosses: no rules have come from " + other,
+              "wait some seconds after a start; else declare them there, and see that its nodes run"));
+    }
     if (!rules.isAgreed(state.theirs())) {
       return Optional.of(
           new Trouble(
               "nothing crosses: by what "
                   + other
                   + " has declared so far, the rules here would be "
-                  + (state.theirs().shares().isEmpty() ? "none" : state.theirs().mirrored()),
-              "declare the same on both sides, and see that their nodes run; a start takes some seconds"));
+                  + state.theirs().mirrored(),
+              "declare the same on both sides, or wait some seconds if that was just done"));
     }
     if (rules.isReceiving() && (!state.isWhole() || state.applied().point().asOfMillis() == 0)) {
       return Optional.of(
