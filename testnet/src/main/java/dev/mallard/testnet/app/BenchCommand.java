@@ -98,6 +98,7 @@ final class BenchCommand {
     public Integer call() throws IOException, StartFailedException {
       return EtcdDemo.play(
           network -> new MirrorBench(network, protection).run(),
+          EtcdDemo.MEMBERS,
           NetworkFolder.temporary(),
           json,
           /* isKept= */ false,

@@ -93,11 +93,17 @@ final class DemoCommand implements Callable<Integer> {
       description = "What two etcd clusters do: mirror (default) or reconcile.")
   private EtcdDemo.@Nullable App app;
 
+  @Option(
+      names = "--members",
+      paramLabel = "N",
+      description = "Of each etcd cluster: 3 (default) or 5.")
+  private int members = EtcdDemo.MEMBERS;
+
   @Override
   public Integer call() throws IOException, StartFailedException {
     Optional<EtcdScript> script = EtcdDemo.script(start.chains(), app, spec);
     if (script.isPresent()) {
-      return EtcdDemo.play(script.get(), folder(), json, keep, spec);
+      return EtcdDemo.play(script.get(), members, folder(), json, keep, spec);
     }
     NetworkPlan plan = start.plan(folder());
     List<Order> orders = orders(plan.chains().size());

@@ -24,6 +24,8 @@ import picocli.CommandLine.ParameterException;
 
 /** What {@code mallard demo} and {@code mallard bench} do with etcd clusters. */
 final class EtcdDemo {
+  static final int MEMBERS = 3;
+
   private static final List<String> OF_TRANSFERS =
       List.of("--stakes", "--transfers", "--halt", "--seed");
 
@@ -41,6 +43,10 @@ final class EtcdDemo {
       throw new ParameterException(spec.commandLine(), "--app goes with --chains etcd,etcd");
     }
     if (!chains.contains("etcd")) {
+      if (spec.commandLine().getParseResult().hasMatchedOption("--members")) {
+        throw new ParameterException(
+            spec.commandLine(), "--members is for etcd; other chains take --stakes");
+      }
       return Optional.empty();
     }
     if (!isPair && !Set.of("etcd,evm", "evm,etcd").contains(chains)) {
@@ -66,11 +72,16 @@ final class EtcdDemo {
   /** Returns the exit code. The folder stays if something has failed. */
   static int play(
       EtcdScript script,
+      int members,
       NetworkFolder folder,
       @Nullable Path json,
       boolean isKept,
       CommandSpec spec)
       throws IOException, StartFailedException {
+    if (members != MEMBERS && members != 5) {
+      throw new ParameterException(
+          spec.commandLine(), "--members " + members + " is neither 3 nor 5");
+    }
     OutputFile.check(spec, "--json", json);
     if (!folder.isAbsentOrEmpty()) {
       throw new StartFailedException(
@@ -83,7 +94,9 @@ final class EtcdDemo {
     boolean isHeld = false;
     try (EtcdNetwork network =
         new EtcdNetwork(
-            folder, new ProgressView(out, /* terminal= */ false, System::currentTimeMillis))) {
+            folder,
+            members,
+            new ProgressView(out, /* terminal= */ false, System::currentTimeMillis))) {
       hook.guard(folder, network::close);
       EtcdReport report = script.play(network);
       report.lines().forEach(out::println);

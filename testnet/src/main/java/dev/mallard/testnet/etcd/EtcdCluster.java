@@ -30,11 +30,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A real etcd cluster of three members with etcd's usual limits, and a bridge node beside each. A
- * member and its node are a machine here.
+ * A real etcd cluster with etcd's usual limits, and a bridge node beside each. A member and its
+ * node are a machine here.
  */
 final class EtcdCluster {
-  private static final int MEMBERS = 3;
 
   /** A machine's ports: etcd's clients, its peers, the node's peers, its REST. */
   private static final int PORTS = 4;
@@ -54,8 +53,8 @@ final class EtcdCluster {
     this.network = network;
     this.id = id;
     this.program = network.program();
-    network.say("starting etcd cluster " + id + " with " + MEMBERS + " members");
-    for (int i = 0; i < MEMBERS; i++) {
+    network.say("starting etcd cluster " + id + " with " + network.members() + " members");
+    for (int i = 0; i < network.members(); i++) {
       machines.add(new Machine());
     }
     startMembers();
@@ -123,7 +122,7 @@ final class EtcdCluster {
                   "--listen-peer-urls=" + peerUrl(),
                   "--initial-advertise-peer-urls=" + peerUrl(),
                   "--initial-cluster=" + all,
-                  "--initial-cluster-state=" + (made > MEMBERS ? "existing" : "new"),
+                  "--initial-cluster-state=" + (made > network.members() ? "existing" : "new"),
                   "--log-level=error")));
     }
 
@@ -159,6 +158,13 @@ final class EtcdCluster {
       return node.flatMap(running -> ProcessHandle.of(running.pid()))
           .flatMap(process -> process.info().totalCpuDuration())
           .orElse(Duration.ZERO);
+    }
+
+    /** Its node runs on. */
+    void killMember() {
+      processes.stream()
+          .filter(process -> !node.equals(Optional.of(process)))
+          .forEach(ChildProcess::killNow);
     }
 
     /** With kill -9, the member first. */
@@ -262,7 +268,10 @@ final class EtcdCluster {
   /** Removes a machine that is dead, and adds one with an empty disk and a new key. */
   void replace(Machine dead) throws IOException, StartFailedException {
     long member =
-        client().call("Cluster/MemberList", new ProtoWriter()).messages(2, MEMBERS).stream()
+        client()
+            .call("Cluster/MemberList", new ProtoWriter())
+            .messages(2, network.members())
+            .stream()
             .filter(each -> each.text(2).equals(dead.name))
             .findAny()
             .orElseThrow()

@@ -34,18 +34,24 @@ public final class EtcdNetwork implements AutoCloseable {
 
   private final NetworkFolder folder;
   private final Progress progress;
+  private final int members;
   private final Deque<Runnable> stops = new ArrayDeque<>();
   private volatile boolean isClosed;
   private int nextPort;
 
-  /** One in which nothing runs yet. */
-  public EtcdNetwork(NetworkFolder folder, Progress progress) {
+  /** One in which nothing runs yet; its clusters will have 3 or 5 members. */
+  public EtcdNetwork(NetworkFolder folder, int members, Progress progress) {
+    this.members = members;
     this.folder = folder;
     this.progress = progress;
   }
 
   NetworkFolder folder() {
     return folder;
+  }
+
+  int members() {
+    return members;
   }
 
   void say(String line) {

@@ -10,6 +10,7 @@ import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.etcd.share.Sharing;
 import dev.mallard.chain.etcd.share.SharingStatus;
+import dev.mallard.client.NodeFigures;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.StartFailedException;
@@ -116,14 +117,20 @@ public final class MirrorDemo {
     return lasting;
   }
 
-  /** In the end nothing crosses without the newcomer, which has never seen the first blocks. */
+  /**
+   * With three members, in the end nothing crosses without the newcomer, which has never seen the
+   * first blocks.
+   */
   private void killMachines(Traffic traffic) throws IOException, StartFailedException {
     EtcdCluster.Machine lost = primary.machines().getLast();
     EtcdCluster.Machine away = copy.machines().getLast();
-    network.say("kill -9: member and node " + lost.name() + ", and " + away.name());
+    network.say("kill -9: members " + lost.name() + " and " + away.name());
+    lost.killMember();
+    away.killMember();
+    network.await("records without them", traffic.caughtUp(2 * RECORDS_A_SECOND));
+    network.say("kill -9: their nodes too");
     lost.kill();
     away.kill();
-    network.await("records without them", traffic.caughtUp(RECORDS_A_SECOND));
     network.say(away.name() + " comes back; a new member with a new key replaces " + lost.name());
     away.restart();
     primary.replace(lost);
@@ -152,6 +159,18 @@ public final class MirrorDemo {
         (System.nanoTime() - begin) / 1e9,
         "s");
     network.show("mirror promote 2", said);
+    long applied = copy.ask(desk -> desk.link(new RsmId(primary.id())).accepted().bundles());
+    long held =
+        copy.machines().stream()
+            .flatMap(machine -> machine.api().figures().stream())
+            .flatMap(node -> node.destinations().stream())
+            .mapToLong(NodeFigures.Destination::held)
+            .max()
+            .orElse(0);
+    report.check(
+        "all that had reached the copy's nodes is applied",
+        held == applied,
+        applied + " of " + held + " bundles");
     long leaseThere = copy.client().get(Key.of(THERE + "lock")).map(KeyValue::lease).orElse(0L);
     report.check(
         "leases go on",
