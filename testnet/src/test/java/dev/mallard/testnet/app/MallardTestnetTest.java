@@ -51,7 +51,11 @@ final class MallardTestnetTest {
         err.toString().contains("--stakes '1,2' has the stakes of 1 chain, and there are 2"),
         err::toString);
     assertEquals(2, run("demo", "--chains", "geth"));
-    assertTrue(err.toString().contains("write evm or bft"), err::toString);
+    assertTrue(err.toString().contains("write eth, evm or bft"), err::toString);
+    assertEquals(2, run("demo", "--chains", "etcd,bft"));
+    assertTrue(err.toString().contains("write etcd,etcd or etcd,evm"), err::toString);
+    assertEquals(2, run("demo", "--app", "reconcile"));
+    assertTrue(err.toString().contains("--app goes with"), err::toString);
     assertEquals(2, run("testnet", "up", "--chains", "bft", "--stakes", "1/" + "9".repeat(24)));
     assertTrue(err.toString().contains("--stakes: 999"), err::toString);
     assertEquals(2, run("demo", "--transfers", "1"));
