@@ -284,9 +284,7 @@ final class NextBlock {
     boolean isAsked =
         entries.stream()
             .anyMatch(entry -> entry.has(OutboxEntry.RECEIPT) || entry.fee().signum() > 0);
-    // A receipt keeps its block until it is confirmed. A ledger does as well with the next one.
-    boolean isCheap = connected.isEmpty() && link.unconfirmed() < UNCONFIRMED_RECEIPTS_MAX;
-    if (isAsked && (link.hasContracts() || isCheap)) {
+    if (isAsked && (link.hasContracts() || link.unconfirmed() < UNCONFIRMED_RECEIPTS_MAX)) {
       back.add(Receipts.report(entries, outcomes));
     }
     return back.stream().map(payload -> systemEntry(own, payload)).toList();

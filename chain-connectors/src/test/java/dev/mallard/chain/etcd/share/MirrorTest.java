@@ -251,6 +251,22 @@ final class MirrorTest extends TwoClusters {
         assertThrows(IOException.class, this::bundlesOfANewNode).getMessage().contains("by hand"));
   }
 
+  /** Else a primary that waits for receipts would never send again. */
+  @Test
+  @Tag("EPOCH-1")
+  void aDeliveryThatEndsAnEpochGetsItsReceiptToo() throws IOException {
+    start("a/", "b/");
+    while (one.desk.link(two.desk.rsm()).sent().count() < 15) {
+      one.put("a/k", "x");
+      one.capture.step();
+    }
+    one.desk.name(Map.of(new RsmId(1_234).asAddress(), "newcomer:1"));
+    while (one.carryTo(two)) {
+      two.carryTo(one);
+    }
+    assertEquals(16, one.desk.link(two.desk.rsm()).confirmed());
+  }
+
   @Test
   void aLargeDeletionElsewhereHoldsNothingUp() throws IOException {
     start("a/", "b/");
