@@ -33,8 +33,8 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     footer = {
       "",
-      "The account that pays is the administrator: it names the other chain and sets prices, and can't",
-      "touch users' funds. Interrupted, the same command goes on where it stopped."
+      "The account that pays is the administrator: it names the other chain and sets prices. Users must",
+      "trust it with locked funds. Interrupted, the same command goes on where it stopped."
     })
 public final class DeployCommand implements Callable<Integer> {
   private final Terminal terminal;
