@@ -1,0 +1,102 @@
+package dev.mallard.chain.evm;
+
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What differs between EVM chains. A probe detects the settings, and files override them. Where a
+ * setting is absent, senders and readers follow the chain; finality alone is never inferred at run
+ * time.
+ *
+ * @param settings values in the canonical form of {@link ProfileKey#parse}
+ */
+public record ChainProfile(Map<ProfileKey, String> settings) {
+  /** Sets nothing. */
+  public static final ChainProfile NONE = new ChainProfile(Map.of());
+
+  private static final List<ProfileKey> FEE_BOUNDS =
+      List.of(ProfileKey.TIP_WEI_MIN, ProfileKey.TIP_WEI_MAX, ProfileKey.FEE_WEI_MAX);
+
+  /** Throws IllegalArgumentException, with the remedy, for a value that its key does not take. */
+  public ChainProfile {
+    Map<ProfileKey, String> checked = new EnumMap<>(ProfileKey.class);
+    settings.forEach((key, value) ->
+        checked.put(
+            key, key.parse(value).orElseThrow(() -> new IllegalArgumentException(key.remedy()))));
+    List<Long> bounds =
+        FEE_BOUNDS.stream()
+            .filter(checked::containsKey)
+            .map(checked::get)
+            .map(Long::valueOf)
+            .toList();
+    if (!bounds.equals(bounds.stream().sorted().toList())) {
+      throw new IllegalArgumentException("keep tip-wei-min <= tip-wei-max <= fee-wei-max");
+    }
+    settings = Collections.unmodifiableMap(checked);
+  }
+
+  /** The same with one setting replaced. */
+  public ChainProfile with(ProfileKey key, Object value) {
+    return overriddenBy(new ChainProfile(Map.of(key, value.toString())));
+  }
+
+  /** The settings of both; those of {@code overrides} win. */
+  public ChainProfile overriddenBy(ChainProfile overrides) {
+    Map<ProfileKey, String> merged = new HashMap<>(settings);
+    merged.putAll(overrides.settings);
+    return new ChainProfile(merged);
+  }
+
+  /** Whether the setting is present. */
+  public boolean has(ProfileKey key) {
+    return settings.containsKey(key);
+  }
+
+  /** Whether the newest block is final, as under QBFT and IBFT. */
+  public boolean isFinalityInstant() {
+    return "instant".equals(settings.get(ProfileKey.FINALITY));
+  }
+
+  /** Whether transactions carry one gas price; empty to go by the newest block's base fee. */
+  public Optional<Boolean> isLegacy() {
+    return text(ProfileKey.TRANSACTION_TYPE).map("legacy"::equals);
+  }
+
+  /** Whether the chain produces blocks without transactions. */
+  public Optional<Boolean> hasEmptyBlocks() {
+    return text(ProfileKey.EMPTY_BLOCKS).map(Boolean::valueOf);
+  }
+
+  /** The newest version if the setting is absent. */
+  public EvmVersion evmVersion() {
+    return text(ProfileKey.EVM_VERSION)
+        .map(word -> EvmVersion.valueOf(word.toUpperCase(Locale.ROOT)))
+        .orElse(EvmVersion.CANCUN);
+  }
+
+  /** The highest gas limit of one transaction; unbounded if the setting is absent. */
+  public long transactionGasMax() {
+    return number(ProfileKey.TRANSACTION_GAS_MAX).orElse(Long.MAX_VALUE);
+  }
+
+  Optional<Long> number(ProfileKey key) {
+    return text(key).map(Long::valueOf);
+  }
+
+  private Optional<String> text(ProfileKey key) {
+    return Optional.ofNullable(settings.get(key));
+  }
+
+  /** One line for each setting. */
+  public String toToml() {
+    StringBuilder toml = new StringBuilder();
+    settings.forEach(
+        (key, value) -> toml.append(key).append(" = ").append(key.toml(value)).append('\n'));
+    return toml.toString();
+  }
+}

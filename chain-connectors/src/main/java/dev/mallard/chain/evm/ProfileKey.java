@@ -1,0 +1,84 @@
+package dev.mallard.chain.evm;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** A setting of a {@link ChainProfile}, spelled the same in chain files, node.toml and flags. */
+public enum ProfileKey {
+  /** Which block is final: the one that the chain node tags so, or the newest. */
+  FINALITY("node", "instant"),
+  /** How transactions state their fee. */
+  TRANSACTION_TYPE("eip1559", "legacy"),
+  /** Decides which build of the contracts is deployed. */
+  EVM_VERSION("istanbul", "london", "shanghai", "cancun"),
+  /** The highest gas limit of one transaction: the block gas limit, or a lower cap. */
+  TRANSACTION_GAS_MAX(100_000, Long.MAX_VALUE),
+  /** Whether the chain produces blocks without transactions. */
+  EMPTY_BLOCKS("true", "false"),
+  /** The most blocks in one log query. */
+  LOG_RANGE_BLOCKS_MAX(1, 1_000_000),
+  /** The most calls in one JSON-RPC batch. */
+  BATCH_CALLS_MAX(1, RpcEndpoint.BATCH_CALLS_MAX),
+  /** The lowest priority fee that is offered, in wei per gas. */
+  TIP_WEI_MIN(0, Long.MAX_VALUE),
+  /** The highest priority fee that is offered, in wei per gas. */
+  TIP_WEI_MAX(0, Long.MAX_VALUE),
+  /** The highest total fee that is offered, in wei per gas. */
+  FEE_WEI_MAX(0, Long.MAX_VALUE);
+
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+  private final List<String> words;
+
+  private final long min;
+  private final long max;
+
+  ProfileKey(String... words) {
+    this.words = List.of(words);
+    this.min = 0;
+    this.max = 0;
+  }
+
+  ProfileKey(long min, long max) {
+    this.words = List.of();
+    this.min = min;
+    this.max = max;
+  }
+
+  /** The key with this spelling. */
+  public static Optional<ProfileKey> find(String key) {
+    return Arrays.stream(values()).filter(known -> known.toString().equals(key)).findAny();
+  }
+
+  /** The canonical form of a value; empty if this key does not take it. */
+  public Optional<String> parse(String value) {
+    if (!words.isEmpty()) {
+      return Optional.of(value).filter(words::contains);
+    }
+    try {
+      return Optional.of(Long.parseLong(value))
+          .filter(n -> n >= min && n <= max)
+          .map(String::valueOf);
+    } catch (NumberFormatException noNumber) {
+      return Optional.empty();
+    }
+  }
+
+  /** Which values it takes, for an error message. */
+  public String remedy() {
+    return words.isEmpty()
+        ? "write a number from " + min + (max == Long.MAX_VALUE ? " up" : " to " + max)
+        : words.stream().map(this::toml).collect(Collectors.joining(" or ", "write ", ""));
+  }
+
+  String toml(String value) {
+    return words.isEmpty() || this == EMPTY_BLOCKS ? value : '"' + value + '"';
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}
