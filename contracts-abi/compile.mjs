@@ -1,37 +1,31 @@
-// Compiles the contracts to target/solidity/NAME.abi and NAME.bin; any warning in our own sources is an error.
-// With --shanghai FOLDER it compiles them to FOLDER/solidity, for the older rules of the local Ethereum network.
-import { createRequire } from 'node:module';
+// Compiles both builds of the contracts, one thread each, to NAME.abi and NAME.bin under target/solidity. Any warning in our own
+// sources is an error.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import fs from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
-import { parseArgs } from 'node:util';
+import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
+import { folders, sourceFor } from './builds.cjs';
 
 const home = import.meta.dirname;
-const solc = createRequire(import.meta.url)('solc');
 const sourceDirectory = path.join(home, 'src/main/solidity');
-const { shanghai } = parseArgs({ options: { shanghai: { type: 'string' } } }).values;
-const target = path.join(shanghai ?? path.join(home, 'target'), 'solidity');
+const target = path.join(home, 'target/solidity');
 
-/** What solc is told, here and in foundry.toml alike. */
 const settings = {
   viaIR: true,
-  evmVersion: shanghai ? 'shanghai' : 'prague',
   optimizer: { enabled: true, runs: 10_000 },
   metadata: { bytecodeHash: 'none', appendCBOR: false },
-  outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object', 'evm.deployedBytecode.object'] } },
+  outputSelection: { '*': { '*': ['abi', 'storageLayout', 'evm.bytecode.object', 'evm.deployedBytecode.object'] } },
 };
 
 /** EIP-170: longer code can't be deployed. */
 const deployedBytesMax = 24_576;
 
-function readSources() {
+function readSources(evmVersion) {
   const files = fs.readdirSync(sourceDirectory, { recursive: true }).filter((name) => name.endsWith('.sol'));
-  return Object.fromEntries(files.sort().map((name) => [name, { content: readSource(name) }]));
-}
-
-/** Shanghai has no transient storage. The TokenBridge clears its guard itself, so plain storage does the same, for more gas. */
-function readSource(name) {
-  const source = fs.readFileSync(path.join(sourceDirectory, name), 'utf8');
-  return shanghai ? source.replace('private transient sending;', 'private sending;') : source;
+  const read = (name) => sourceFor(evmVersion, fs.readFileSync(path.join(sourceDirectory, name), 'utf8'));
+  return Object.fromEntries(files.sort().map((name) => [name, { content: read(name) }]));
 }
 
 function readImport(name) {
@@ -39,27 +33,39 @@ function readImport(name) {
   return fs.existsSync(file) ? { contents: fs.readFileSync(file, 'utf8') } : { error: `${name} is not there: run npm ci` };
 }
 
-const sources = readSources();
-const output = JSON.parse(
-  solc.compile(JSON.stringify({ language: 'Solidity', sources, settings }), { import: readImport }),
-);
-const complaints = (output.errors ?? []).filter(
-  (complaint) => complaint.severity === 'error' || complaint.sourceLocation?.file in sources,
-);
-for (const complaint of complaints) console.error(complaint.formattedMessage);
-if (complaints.length > 0) process.exit(1);
-
-fs.rmSync(target, { recursive: true, force: true });
-fs.mkdirSync(target, { recursive: true });
-for (const file of Object.keys(sources)) {
-  for (const [name, contract] of Object.entries(output.contracts[file] ?? {})) {
-    const deployedBytes = contract.evm.deployedBytecode.object.length / 2;
-    if (deployedBytes > deployedBytesMax) {
-      console.error(`${name} has ${deployedBytes} bytes of code, ${deployedBytesMax} can be deployed`);
-      process.exit(1);
-    }
-    fs.writeFileSync(path.join(target, `${name}.abi`), JSON.stringify(contract.abi));
-    fs.writeFileSync(path.join(target, `${name}.bin`), contract.evm.bytecode.object);
-  }
+/** Our own contracts, by name. */
+function compile(evmVersion) {
+  const solc = createRequire(import.meta.url)('solc');
+  const sources = readSources(evmVersion);
+  const input = { language: 'Solidity', sources, settings: { ...settings, evmVersion } };
+  const output = JSON.parse(solc.compile(JSON.stringify(input), { import: readImport }));
+  const complaints = (output.errors ?? [])
+    .filter((complaint) => complaint.severity === 'error' || complaint.sourceLocation?.file in sources)
+    .map((complaint) => complaint.formattedMessage);
+  if (complaints.length > 0) throw new Error(`${evmVersion} build:\n${complaints.join('\n')}`);
+  return Object.assign({}, ...Object.keys(sources).map((file) => output.contracts[file]));
 }
-fs.writeFileSync(path.join(target, 'compiled'), '');
+
+async function build(evmVersion) {
+  const [contracts] = await once(new Worker(import.meta.filename, { workerData: evmVersion }), 'message');
+  const folder = path.join(target, folders[evmVersion]);
+  fs.mkdirSync(folder, { recursive: true });
+  for (const [name, { abi, evm }] of Object.entries(contracts)) {
+    const bytes = evm.deployedBytecode.object.length / 2;
+    assert(bytes <= deployedBytesMax, `${name} has ${bytes} bytes of ${evmVersion} code, ${deployedBytesMax} can be deployed`);
+    fs.writeFileSync(path.join(folder, `${name}.abi`), JSON.stringify(abi));
+    fs.writeFileSync(path.join(folder, `${name}.bin`), evm.bytecode.object);
+  }
+  return contracts;
+}
+
+if (isMainThread) {
+  fs.rmSync(target, { recursive: true, force: true });
+  const [current, older] = await Promise.all(Object.keys(folders).map(build));
+  // Nodes use one set of wrappers for both builds, and read the Inbox's storage by slot (InboxSlots).
+  for (const name of Object.keys(current)) assert.deepEqual(older[name].abi, current[name].abi);
+  assert.deepEqual(older.Inbox.storageLayout, current.Inbox.storageLayout);
+  fs.writeFileSync(path.join(target, 'compiled'), '');
+} else {
+  parentPort.postMessage(compile(workerData));
+}

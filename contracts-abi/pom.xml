@@ -40,6 +40,23 @@
           <include>TokenBridge.abi</include>
         </includes>
       </resource>
+      <resource>
+        <!-- The build for EVMs before Cancun; the wrappers hold the current one. -->
+        <directory>${solidity.target}/istanbul</directory>
+        <targetPath>dev/mallard/contracts/istanbul</targetPath>
+        <includes>
+          <include>BridgedToken.bin</include>
+          <include>CosmosStaking.bin</include>
+          <include>Council.bin</include>
+          <include>Inbox.bin</include>
+          <include>Outbox.bin</include>
+          <include>RevertingReceiver.bin</include>
+          <include>SharedKeys.bin</include>
+          <include>StakeRegistry.bin</include>
+          <include>TestToken.bin</include>
+          <include>TokenBridge.bin</include>
+        </includes>
+      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -83,6 +100,7 @@
               <fileSet>
                 <directory>${project.basedir}</directory>
                 <includes>
+                  <include>builds.cjs</include>
                   <include>compile.mjs</include>
                   <include>package-lock.json</include>
                   <include>src/main/solidity/**/*.sol</include>
@@ -349,6 +367,23 @@
               <arguments>
                 <argument>test</argument>
               </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>test-contracts-on-older-evm</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${contracts.skipTests}</skip>
+              <executable>${project.basedir}/node_modules/@foundry-rs/forge-linux-amd64/bin/forge</executable>
+              <arguments>
+                <argument>test</argument>
+              </arguments>
+              <environmentVariables>
+                <FOUNDRY_PROFILE>berlin</FOUNDRY_PROFILE>
+              </environmentVariables>
             </configuration>
           </execution>
         </executions>

@@ -35,6 +35,18 @@ contract Outbox is Guarded, IOutbox {
         uint64 confirmedAt;
     }
 
+    /// @dev Where validators cut a block's entries into bundles ([OUT-3]).
+    struct BundleLimits {
+        uint64 gasMax;
+        uint32 entriesMax;
+        uint32 payloadBytesMax;
+    }
+
+    /// @dev The bundle limits of protocol version 1: the default, and the most that nodes accept.
+    uint64 private constant BUNDLE_GAS_MAX = 8_000_000;
+    uint32 private constant BUNDLE_ENTRIES_MAX = 64;
+    uint32 private constant BUNDLE_PAYLOAD_BYTES_MAX = 65_536;
+
     /// @notice Longest payload, bytes.
     uint256 public constant PAYLOAD_BYTES_MAX = 8192;
     /// @notice Longest answer that comes back.
@@ -99,6 +111,7 @@ contract Outbox is Guarded, IOutbox {
     mapping(uint64 destination => address inbox) public inboxAt;
     uint64 private announcedEpoch;
     mapping(uint64 epoch => Announcement) private announcements;
+    mapping(uint64 destination => BundleLimits) private bundleLimits;
 
     event Sent(
         uint64 indexed destination,
@@ -116,7 +129,10 @@ contract Outbox is Guarded, IOutbox {
     event WritersSet(address inbox, address registry);
     event Connected(uint64 indexed destination);
     event PriceSet(uint64 indexed destination, uint56 weiPerGas, uint32 messageGas);
+    event BundleLimitsSet(uint64 indexed destination, uint64 gasMax, uint32 entriesMax, uint32 payloadBytesMax);
 
+    error BundleLimitsFixed(uint64 destination);
+    error BundleLimitOutside(uint256 given, uint256 max);
     error PriceSetTooRecently(uint256 earliest);
     error PriceOutside(uint256 given, uint256 min, uint256 max);
     error OnlyInbox(address caller);
@@ -135,6 +151,37 @@ contract Outbox is Guarded, IOutbox {
         if (inbox != address(0)) revert WritersAlreadySet(inbox, registry);
         (inbox, registry) = (inbox_, registry_);
         emit WritersSet(inbox_, registry_);
+    }
+
+    /// @notice Lowers the bundle limits of a stream, so that every bundle fits one transaction on its destination ([OUT-3]). Only
+    /// before the stream is connected: from then on it may have entries, and all validators must cut them alike.
+    /// @dev The selectors of this function and of `limits` sort last, so the dispatcher spends no gas on them for a message.
+    function setBundleLimits(uint64 destination, uint64 gasMax, uint32 entriesMax, uint32 payloadBytesMax)
+        external
+        onlyAdmin
+    {
+        if (streams[destination].isConnected) revert BundleLimitsFixed(destination);
+        _checkBundleLimit(gasMax, BUNDLE_GAS_MAX);
+        _checkBundleLimit(entriesMax, BUNDLE_ENTRIES_MAX);
+        _checkBundleLimit(payloadBytesMax, BUNDLE_PAYLOAD_BYTES_MAX);
+        bundleLimits[destination] = BundleLimits(gasMax, entriesMax, payloadBytesMax);
+        emit BundleLimitsSet(destination, gasMax, entriesMax, payloadBytesMax);
+    }
+
+    function _checkBundleLimit(uint256 given, uint256 max) private pure {
+        if (given == 0 || given > max) revert BundleLimitOutside(given, max);
+    }
+
+    /// @notice The bundle limits of a stream, and whether they are fixed because it is connected.
+    function limits(uint64 destination)
+        external
+        view
+        returns (uint64 gasMax, uint32 entriesMax, uint32 payloadBytesMax, bool isFixed)
+    {
+        BundleLimits storage set = bundleLimits[destination];
+        isFixed = streams[destination].isConnected;
+        if (set.gasMax == 0) return (BUNDLE_GAS_MAX, BUNDLE_ENTRIES_MAX, BUNDLE_PAYLOAD_BYTES_MAX, isFixed);
+        return (set.gasMax, set.entriesMax, set.payloadBytesMax, isFixed);
     }
 
     /// @notice Opens the way to a chain, once the Inbox accepts what comes from there: receipts must find back.

@@ -18,7 +18,8 @@ import {ITokenBridge} from "./app/ITokenBridge.sol";
 import {ITokenReceiver} from "./app/ITokenReceiver.sol";
 
 /// @title Moves tokens between chains: lock or burn here, release or mint there
-/// @notice Total supply over both chains is conserved, always, and nobody's key can move users' funds. A token crosses
+/// @notice Total supply over both chains is conserved as long as the Inbox delivers only what was sent. The Inbox's
+/// administrator can take locked tokens, by making it trust a validator set of the administrator's own. A token crosses
 /// only between its home and one other chain at a time, so a chain that lies can harm its own tokens and what was sent
 /// to it, nothing else.
 /// @dev The errors of the Outbox and of tokens are its own, so that wallets can read what `send` is refused with.

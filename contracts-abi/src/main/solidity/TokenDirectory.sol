@@ -186,7 +186,8 @@ abstract contract TokenDirectory is Guarded, ITokenMaker, ITokenBridge {
         peerOf[chain_].paused = mark;
     }
 
-    /// Where the token is that a bridge of this version makes for one of another chain (EIP-1014).
+    /// Where the token is that a bridge of this version and build makes for one of another chain (EIP-1014). A bridge of the
+    /// other build makes it elsewhere, and itself refuses a transfer to that address, which is then refunded.
     function _addressOf(address bridge, uint64 homeChain, address homeToken) internal view returns (address token) {
         bytes32 salt = _saltOf(homeChain, homeToken);
         bytes32 codeHash = bridgedCodeHash;

@@ -1,32 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-import {EcdsaCertificates} from "mallard/EcdsaCertificates.sol";
 import {Certificate} from "mallard/Types.sol";
+import {Checker} from "mallard/testing/CertificateHarnesses.sol";
 import {SortedKeys} from "./SortedKeys.sol";
-
-/// @dev Checks a certificate amid other memory, twice, and sees that the memory is as it was.
-contract Checker is EcdsaCertificates {
-    function verify(address table, bytes32 digest, Certificate calldata certificate) external view {
-        bytes memory before = abi.encode(digest, certificate.signers);
-        _verify(table, digest, certificate);
-        bytes memory between = new bytes(300);
-        bytes[] memory empty = new bytes[](2);
-        _verify(table, digest, certificate);
-        bytes memory last = abi.encode(certificate.signers);
-        require(keccak256(before) == keccak256(abi.encode(digest, certificate.signers)), "memory before");
-        require(keccak256(between) == keccak256(new bytes(300)), "memory between");
-        require(empty[0].length == 0 && empty[1].length == 0, "what is empty");
-        require(keccak256(last) == keccak256(abi.encode(certificate.signers)), "memory after");
-    }
-}
 
 /// [CERT-2] The loops in assembly and a plain reading of the rules agree on every certificate, good or bad.
 contract CertificateReferenceTest is SortedKeys {
     uint256 private constant ORDER = 0xFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFEBAAEDCE6AF48A03BBFD25E8CD0364141;
     uint256 private constant HALF_ORDER = ORDER / 2;
 
-    Checker private checker = new Checker();
+    Checker private checker = Checker(deployShipped("Checker", ""));
     uint256[] private secrets;
     address[] private keys;
     uint96[] private stakes;

@@ -6,27 +6,9 @@ import {EcdsaCertificates} from "mallard/EcdsaCertificates.sol";
 import {Inbox} from "mallard/Inbox.sol";
 import {SystemPayload} from "mallard/SystemPayload.sol";
 import {Certificate, Entry, StakeTable} from "mallard/Types.sol";
+import {Tables} from "mallard/testing/CertificateHarnesses.sol";
 import {Recorder} from "./Receivers.sol";
 import {World} from "./World.sol";
-
-/// @dev The tables and checks of an Inbox, and nothing else of it.
-contract Tables is EcdsaCertificates {
-    function store(StakeTable calldata table) external returns (address) {
-        return _storeTable(table);
-    }
-
-    function read(address stored) external view returns (StakeTable memory) {
-        return _readTable(stored);
-    }
-
-    function verify(address table, bytes32 digest, bytes calldata signers, bytes calldata signatures) external view {
-        this.verify(table, digest, Certificate(1, 1, 0, signers, signatures));
-    }
-
-    function verify(address table, bytes32 digest, Certificate calldata certificate) external view {
-        _verify(table, digest, certificate);
-    }
-}
 
 /// [CERT-1] [CERT-2] [DLV-3] Nothing but a certificate by enough stake of the right validators moves anything.
 contract CertificateTest is World {
@@ -37,7 +19,7 @@ contract CertificateTest is World {
 
     function setUp() public override {
         super.setUp();
-        tables = new Tables();
+        tables = Tables(deployShipped("Tables", ""));
         recorder = new Recorder();
         a.outbox.send(B, address(recorder), GAS, 0, 0, "hello");
     }

@@ -13,7 +13,7 @@ contract CouncilTest is World {
 
     function setUp() public override {
         super.setUp();
-        council = Council(vm.deployCode("Council.sol:Council", abi.encode(a.registry)));
+        council = Council(deployShipped("Council", abi.encode(a.registry)));
         a.inbox.setAdmin(address(council));
         a.outbox.setAdmin(address(council));
         needed = 100 ether - faulty;

@@ -138,7 +138,7 @@ contract GuestbookTest is World {
     }
 
     function test_onlyAnOutboxThatIsSetUpIsTaken() public {
-        address early = vm.deployCode("Outbox.sol:Outbox", abi.encode(guardian));
+        address early = deployShipped("Outbox", abi.encode(guardian));
         vm.expectRevert(abi.encodeWithSelector(MallardApp.OnlyInbox.selector, address(0)));
         new Guestbook(IOutbox(early));
     }

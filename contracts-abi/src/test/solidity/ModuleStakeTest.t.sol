@@ -23,7 +23,7 @@ contract ModuleStakeTest is RegistryWorld {
     /// @dev Three validators with 40, 30 and 30.
     function setUp() public override {
         vm.etch(address(staking), type(FakeStaking).runtimeCode);
-        stakeModule = new CosmosStaking();
+        stakeModule = CosmosStaking(deployShipped("CosmosStaking", ""));
         super.setUp();
         outbox.connect(OTHER);
         (first, second, third) = (enter(1, 40 ether), enter(2, 30 ether), enter(3, 30 ether));

@@ -26,7 +26,7 @@ abstract contract RegistryWorld is SortedKeys {
     }
 
     function deploy(uint96 bondMin, uint64 validatorsMax) internal {
-        outbox = Outbox(vm.deployCode("Outbox.sol:Outbox", abi.encode(address(this))));
+        outbox = Outbox(deployShipped("Outbox", abi.encode(address(this))));
         bytes memory args = abi.encode(
             outbox,
             stakeModule,
@@ -37,7 +37,7 @@ abstract contract RegistryWorld is SortedKeys {
             TABLE_SECONDS,
             EVIDENCE_SECONDS
         );
-        registry = StakeRegistry(vm.deployCode("StakeRegistry.sol:StakeRegistry", args));
+        registry = StakeRegistry(deployShipped("StakeRegistry", args));
         outbox.setWriters(address(this), address(registry));
     }
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-import {Test} from "forge-std/Test.sol";
 import {StakeRegistry} from "mallard/StakeRegistry.sol";
+import {Shipped} from "./Shipped.sol";
 
 /// @title Keys of validators, in the order that a stake table wants: their addresses ascend
-abstract contract SortedKeys is Test {
+abstract contract SortedKeys is Shipped {
     mapping(address account => uint256 key) internal secretOf;
 
     function sortedKeys(uint256 count) internal returns (uint256[] memory sorted) {

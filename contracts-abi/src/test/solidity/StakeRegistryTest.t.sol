@@ -263,7 +263,7 @@ contract StakeRegistryTest is RegistryWorld {
         returns (bool)
     {
         bytes memory args = abi.encode(outbox, address(0), 1, places, secondsMin, secondsMax, table, evidence);
-        bytes memory code = abi.encodePacked(vm.getCode("StakeRegistry.sol:StakeRegistry"), args);
+        bytes memory code = abi.encodePacked(shippedCode("StakeRegistry"), args);
         address deployed;
         assembly {
             deployed := create(0, add(code, 32), mload(code))

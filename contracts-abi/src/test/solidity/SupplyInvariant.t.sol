@@ -6,7 +6,6 @@ import {BridgedToken} from "mallard/BridgedToken.sol";
 import {SystemPayload} from "mallard/SystemPayload.sol";
 import {Transfer, TransferPayload} from "mallard/TransferPayload.sol";
 import {Entry, FLAG_SYSTEM} from "mallard/Types.sol";
-import {RevertingReceiver} from "mallard/testing/RevertingReceiver.sol";
 import {BlockingToken, FeeToken, PickyWallet, Swallower} from "./TokenReceivers.sol";
 import {TokenWorld} from "./TokenWorld.sol";
 
@@ -26,7 +25,7 @@ contract SupplyInvariant is TokenWorld {
     function setUp() public override {
         super.setUp();
         users = [alice, bob, makeAddr("carol"), address(new PickyWallet())];
-        refuser = address(new RevertingReceiver());
+        refuser = deployShipped("RevertingReceiver", "");
         swallower = address(new Swallower());
         tokens = [address(a.token), address(new FeeToken()), address(new BlockingToken()), COIN];
         twins[0] = b.otherToken;

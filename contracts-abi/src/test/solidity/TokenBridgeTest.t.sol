@@ -11,7 +11,6 @@ import {TokenDirectory} from "mallard/TokenDirectory.sol";
 import {TokenPayouts} from "mallard/TokenPayouts.sol";
 import {Transfer, TransferPayload} from "mallard/TransferPayload.sol";
 import {Certificate, Entry} from "mallard/Types.sol";
-import {RevertingReceiver} from "mallard/testing/RevertingReceiver.sol";
 import {Recorder} from "./Receivers.sol";
 import {BlockingToken, Bomb, FeeToken, HookToken, PickyWallet, Refuser, Router, Thief} from "./TokenReceivers.sol";
 import {TokenWorld} from "./TokenWorld.sol";
@@ -84,7 +83,7 @@ contract TokenBridgeTest is TokenWorld {
     // --- refunds ---
 
     function test_refusedTransferComesBack() public {
-        sendToken(address(new RevertingReceiver()), 5 ether, "do it");
+        sendToken(deployShipped("RevertingReceiver", ""), 5 ether, "do it");
         settle();
         assertEq(a.token.balanceOf(alice), 1000 ether);
         assertEq(b.otherToken.totalSupply(), 0);
@@ -456,7 +455,7 @@ contract TokenBridgeTest is TokenWorld {
     /// Receipts are only as honest as the chain that they come from: refunds wait as arrivals do ([DLV-4]).
     function test_limitHoldsForRefunds() public {
         a.bridge.setLimit(address(a.token), B, 5 ether, 1 ether);
-        sendToken(address(new RevertingReceiver()), 8 ether, "do it");
+        sendToken(deployShipped("RevertingReceiver", ""), 8 ether, "do it");
         settle();
         assertEq(a.token.balanceOf(alice), 992 ether);
         assertEq(a.bridge.delayedCount(), 1);
@@ -467,7 +466,7 @@ contract TokenBridgeTest is TokenWorld {
 
     function test_pauseDelaysArrivalsAndRefunds() public {
         sendToken(bob, 5 ether, "");
-        sendToken(address(new RevertingReceiver()), 6 ether, "do it");
+        sendToken(deployShipped("RevertingReceiver", ""), 6 ether, "do it");
         pause(a, true);
         pause(b, true);
         vm.prank(alice);

@@ -140,7 +140,7 @@ contract TokenMistakesTest is TokenWorld {
         for (uint256 i = 0; i < ignorant.length; i++) {
             arriveWithCall(ignorant[i], abi.encodeWithSelector(TokenBridge.CallNotTaken.selector, ignorant[i]));
         }
-        arriveWithCall(address(new RevertingReceiver()), abi.encodeWithSelector(RevertingReceiver.IRefuse.selector));
+        arriveWithCall(deployShipped("RevertingReceiver", ""), abi.encodeWithSelector(RevertingReceiver.IRefuse.selector));
     }
 
     function arriveWithCall(address recipient, bytes memory reason) private {

@@ -76,17 +76,17 @@ abstract contract World is SortedKeys {
     function deployChain(Side storage c, uint64 id) private {
         vm.chainId(id);
         c.id = id;
-        c.outbox = Outbox(vm.deployCode("Outbox.sol:Outbox", abi.encode(guardian)));
+        c.outbox = Outbox(deployShipped("Outbox", abi.encode(guardian)));
         c.inbox = deployInbox(c.outbox);
         beginFirstEpoch(c);
         bytes memory args = abi.encode(c.outbox, c.inbox, guardian);
-        c.bridge = TokenBridge(vm.deployCode("TokenBridge.sol:TokenBridge", args));
-        c.token = TestToken(vm.deployCode("TestToken.sol:TestToken", abi.encode("Token", "T")));
+        c.bridge = TokenBridge(deployShipped("TokenBridge", args));
+        c.token = TestToken(deployShipped("TestToken", abi.encode("Token", "T")));
     }
 
     function beginFirstEpoch(Side storage c) private {
         bytes memory args = abi.encode(c.outbox, address(0), 1, 700, 1 days, 15 days, 30 days, 3 days);
-        c.registry = StakeRegistry(vm.deployCode("StakeRegistry.sol:StakeRegistry", args));
+        c.registry = StakeRegistry(deployShipped("StakeRegistry", args));
         c.outbox.setWriters(address(c.inbox), address(c.registry));
         uint256 total;
         for (uint256 i = 0; i < keys.length; i++) {
@@ -114,9 +114,8 @@ abstract contract World is SortedKeys {
         c.registry.endEpoch();
     }
 
-    /// @dev From artifacts: `new` would compile everything into every test again.
     function deployInbox(Outbox outbox) internal returns (Inbox) {
-        return Inbox(vm.deployCode("Inbox.sol:Inbox", abi.encode(outbox, guardian)));
+        return Inbox(deployShipped("Inbox", abi.encode(outbox, guardian)));
     }
 
     function connect(Side storage here, Side storage there) private {

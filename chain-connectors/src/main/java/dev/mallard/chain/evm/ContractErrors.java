@@ -63,6 +63,8 @@ public final class ContractErrors {
       FlagsNotAllowed(uint8) the flags {0} don't go together, or there are no such flags
       PayloadTooLong(uint256,uint256) the message has {0} bytes, and {1} are allowed
       BacklogTooLarge(uint256,uint256) too much waits for that chain: try again later
+      BundleLimitsFixed(uint64) chain {0} is already connected, so the bundle limits of its stream are fixed
+      BundleLimitOutside(uint256,uint256) the bundle limit {0} is not between 1 and {1}
       NotPaused(uint64) there is no pause to prolong
       OnlyValidators(address) {0} does not validate now: give a validator's bridge key
       UnknownProposal(uint256) there is no proposal {0}

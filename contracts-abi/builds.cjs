@@ -1,0 +1,7 @@
+// The two builds of the contracts, by the EVM version that solc targets, with their folders under target/solidity. Prague added no
+// opcode, so that build runs on Cancun too; the Istanbul build serves every older chain.
+exports.folders = { prague: '.', istanbul: 'istanbul' };
+
+/** Transient storage came with Cancun. The TokenBridge clears its guard itself, so plain storage does the same, for more gas. */
+exports.sourceFor = (evmVersion, source) =>
+  evmVersion === 'prague' ? source : source.replace('private transient sending;', 'private sending;');

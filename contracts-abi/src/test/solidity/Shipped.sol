@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity 0.8.37;
+
+import {Test} from "forge-std/Test.sol";
+
+/// @title Deploys the bytecode that compile.mjs made and the package ships
+/// @notice `FOUNDRY_PROFILE` picks the EVM rules (foundry.toml), and with them the build.
+abstract contract Shipped is Test {
+    function isOlderEvm() internal view returns (bool) {
+        return keccak256(bytes(vm.envOr("FOUNDRY_PROFILE", string("default")))) != keccak256("default");
+    }
+
+    function shippedCode(string memory name) internal view returns (bytes memory) {
+        string memory folder = isOlderEvm() ? "target/solidity/istanbul/" : "target/solidity/";
+        return vm.parseBytes(vm.readFile(string.concat(folder, name, ".bin")));
+    }
+
+    function deployShipped(string memory name, bytes memory arguments) internal returns (address deployed) {
+        bytes memory code = bytes.concat(shippedCode(name), arguments);
+        assembly ("memory-safe") {
+            deployed := create(0, add(code, 32), mload(code))
+        }
+        require(deployed != address(0), name);
+    }
+}
