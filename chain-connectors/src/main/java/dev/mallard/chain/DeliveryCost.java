@@ -53,6 +53,16 @@ public final class DeliveryCost {
   /** Offset, eight fields, the payload's length and padding. */
   private static final long ENTRY_BYTES = 11 * 32;
 
+  // The Outbox's constants of the same names.
+  private static final int PAYLOAD_BYTES_MAX = 8_192;
+  private static final int SYSTEM_PAYLOAD_BYTES_MAX = 16_384;
+  private static final long GAS_LIMIT_MAX = 2_000_000;
+
+  private static final int TABLE_ROW_BYTES = 32;
+
+  /** The head of a {@link TableUpdate}, rounded up to whole rows. */
+  private static final int TABLE_HEAD_ROWS = 2;
+
   private DeliveryCost() {}
 
   /** Gas that is enough whatever the recipients do; what is not used is not paid. */
@@ -75,13 +85,34 @@ public final class DeliveryCost {
 
   /** Gas of an entry. Part of the protocol since bundles are cut by it. */
   public static long gas(OutboxEntry entry) {
-    long own = PER_ENTRY + PER_PAYLOAD_BYTE * entry.payload().size();
+    int payloadBytes = entry.payload().size();
     if (TableUpdate.isIn(entry)) {
-      return own + TABLE_GAS + PER_TABLE_ROW * TableUpdate.rows(entry);
+      return tableGas(payloadBytes, TableUpdate.rows(entry));
     }
     boolean isSystem = (entry.flags() & OutboxEntry.SYSTEM) != 0;
-    long asked = Math.min(isSystem ? RECEIPT_GAS : entry.gasLimit(), Long.MAX_VALUE / 4);
-    return own + asked + asked / CALL_KEEPS_BACK + 1;
+    return callGas(
+        payloadBytes, Math.min(isSystem ? RECEIPT_GAS : entry.gasLimit(), Long.MAX_VALUE / 4));
+  }
+
+  /**
+   * Gas of the most expensive entry that an Outbox can write: a message, an answer or receipt, or a
+   * validator set update.
+   */
+  static long entryGasMax(int validatorsMax) {
+    int rows = validatorsMax + TABLE_HEAD_ROWS;
+    return Math.max(
+        tableGas(rows * TABLE_ROW_BYTES, rows),
+        Math.max(
+            callGas(PAYLOAD_BYTES_MAX, GAS_LIMIT_MAX),
+            callGas(SYSTEM_PAYLOAD_BYTES_MAX, RECEIPT_GAS)));
+  }
+
+  private static long tableGas(int payloadBytes, int rows) {
+    return PER_ENTRY + PER_PAYLOAD_BYTE * payloadBytes + TABLE_GAS + PER_TABLE_ROW * rows;
+  }
+
+  private static long callGas(int payloadBytes, long asked) {
+    return PER_ENTRY + PER_PAYLOAD_BYTE * payloadBytes + asked + asked / CALL_KEEPS_BACK + 1;
   }
 
   /** Bytes of an entry in call data. */

@@ -1,0 +1,54 @@
+package dev.mallard.chain;
+
+import java.util.Optional;
+
+/**
+ * Which bundle limits fit one transaction on an EVM destination ([OUT-3]). For set-up only: nodes
+ * read the limits from the source chain.
+ *
+ * <p>Only gas needs fitting. Entries and payload bytes both count as gas, so within {@link
+ * BundleLimits#V1} no delivery of one bundle reaches 128 KiB, even with {@link
+ * TableUpdate#VALIDATORS_MAX} signatures.
+ *
+ * @param validatorsMax the largest validator set that the source can have; with skewed stakes a
+ *     certificate carries a signature of each
+ */
+public record DeliveryBudget(int validatorsMax) {
+  /** Block gas limits drift, and a transaction that needs a whole block waits for an empty one. */
+  private static final long USABLE_PERCENT = 90;
+
+  /** The transaction gas limit that a destination must allow for a stream with these limits. */
+  public long transactionGas(BundleLimits limits) {
+    return withCertificateAndSlack(
+        Math.max(limits.gasMax(), DeliveryCost.entryGasMax(validatorsMax)));
+  }
+
+  /** The same under the lowest limits, where the largest entry is a bundle of its own. */
+  public long transactionGasMin() {
+    return withCertificateAndSlack(DeliveryCost.entryGasMax(validatorsMax));
+  }
+
+  /**
+   * The limits themselves if they fit, or else with as much gas as fits; empty if a single entry
+   * could block the stream.
+   */
+  public Optional<BundleLimits> fit(BundleLimits limits, long transactionGasMax) {
+    if (transactionGasMax >= transactionGas(limits)) {
+      return Optional.of(limits);
+    }
+    if (transactionGasMax < transactionGasMin()) {
+      return Optional.empty();
+    }
+    long gas = transactionGasMax * USABLE_PERCENT / 100 - certificateGas();
+    return Optional.of(new BundleLimits(limits.entriesMax(), limits.payloadBytesMax(), gas));
+  }
+
+  private long withCertificateAndSlack(long bundleGas) {
+    return Math.ceilDiv((bundleGas + certificateGas()) * 100, USABLE_PERCENT);
+  }
+
+  private long certificateGas() {
+    long bitmapBits = Math.ceilDiv((long) validatorsMax, Byte.SIZE) * Byte.SIZE;
+    return DeliveryCost.certificateGas(bitmapBits, validatorsMax);
+  }
+}

@@ -1,0 +1,74 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.util.Locale;
+import java.util.Optional;
+import org.web3j.utils.Numeric;
+
+/** Reads the bundle limits that an Outbox has recorded for a stream ([OUT-3]). */
+public final class BundleLimitsReader {
+  private static final String LIMITS = "limits(uint64)";
+  private static final String PUSH4 = "63";
+
+  private BundleLimitsReader() {}
+
+  /**
+   * Whether deployed code, in hex, is an Outbox that predates recorded limits: its dispatcher has
+   * {@code firstEpoch} but not {@code limits}. A failed call proves nothing, because an endpoint's
+   * own failure can look like a revert.
+   */
+  public static boolean isVersion1(String outboxCode) {
+    String code = outboxCode.toLowerCase(Locale.ROOT);
+    return dispatches(code, "firstEpoch(uint64)") && !dispatches(code, LIMITS);
+  }
+
+  private static boolean dispatches(String code, String signature) {
+    return code.contains(PUSH4 + Numeric.cleanHexPrefix(BridgeAbi.selector(signature)));
+  }
+
+  /** The limits at a finalized block; unavailable as long as they can still change. */
+  static BundleLimits read(RpcPool pool, BridgeAddress outbox, StreamId stream, BlockRef finalized)
+      throws ChainUnavailableException {
+    return pool.read(
+            "the bundle limits of stream " + stream,
+            endpoint -> read(endpoint, outbox, stream.destination(), finalized))
+        .orElseThrow(() ->
+            new ChainUnavailableException(
+                "stream "
+                    + stream
+                    + " is not connected in a finalized block, so its bundle limits are not fixed yet"));
+  }
+
+  private static Optional<BundleLimits> read(
+      RpcEndpoint endpoint, BridgeAddress outbox, RsmId destination, BlockRef finalized)
+      throws EndpointFaultException {
+    RpcCall code = RpcCall.code(outbox, RpcCall.quantity(finalized.number()));
+    if (isVersion1(Numeric.toHexString(endpoint.ask(code).object("the Outbox's code").asData()))) {
+      return Optional.of(BundleLimits.V1);
+    }
+    String data = BridgeAbi.selector(LIMITS) + Numeric.cleanHexPrefix(BridgeAbi.word(destination));
+    AbiReader fields =
+        new AbiReader(
+            endpoint
+                .ask(RpcCall.view(outbox, data, finalized))
+                .object("the bundle limits")
+                .asData());
+    long gas = limit(fields.number(0), BundleLimits.V1.gasMax());
+    int entries = (int) limit(fields.number(1), BundleLimits.V1.entriesMax());
+    int payloadBytes = (int) limit(fields.number(2), BundleLimits.V1.payloadBytesMax());
+    boolean isFixed = fields.bool(3);
+    return isFixed ? Optional.of(new BundleLimits(entries, payloadBytes, gas)) : Optional.empty();
+  }
+
+  private static long limit(long value, long max) throws EndpointFaultException {
+    if (value < 1 || value > max) {
+      throw new EndpointFaultException("bundle limit " + value + " is not between 1 and " + max);
+    }
+    return value;
+  }
+}
