@@ -138,6 +138,18 @@ public interface ChainConnector extends AutoCloseable {
    */
   void onHeadHint(Runnable hint);
 
+  /**
+   * False where blocks exist only for transactions, so that an old head is normal. Never blocks.
+   */
+  default boolean hasEmptyBlocks() {
+    return true;
+  }
+
+  /** Why this node's transactions are not mined; empty if nothing is known. Never blocks. */
+  default Optional<SendingProblem> sendingProblem() {
+    return Optional.empty();
+  }
+
   /** Endpoint states and counters. */
   ChainHealth health();
 

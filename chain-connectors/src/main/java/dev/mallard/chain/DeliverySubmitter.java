@@ -37,4 +37,9 @@ public interface DeliverySubmitter {
   default long entriesBytesMax() {
     return DeliveryCost.ENTRIES_BYTES_MAX;
   }
+
+  /** As {@link ChainConnector#hasEmptyBlocks}. */
+  default boolean hasEmptyBlocks() {
+    return true;
+  }
 }

@@ -12,16 +12,16 @@ import java.util.List;
  * @param pending the same and what the pool holds without a gap; no more than {@code mined} on
  *     chains that do not show their pool
  */
-record AccountState(PriceTag price, long mined, long pending, BigInteger balance) {
+record AccountState(GasPrice price, long mined, long pending, BigInteger balance) {
   static AccountState read(RpcEndpoint endpoint, BridgeAddress account)
       throws EndpointFaultException {
-    List<RpcCall> calls = new ArrayList<>(PriceTag.calls());
+    List<RpcCall> calls = new ArrayList<>(GasPrice.calls());
     calls.add(new RpcCall("eth_getTransactionCount", List.of(account.toHex(), "latest")));
     calls.add(new RpcCall("eth_getTransactionCount", List.of(account.toHex(), "pending")));
     calls.add(new RpcCall("eth_getBalance", List.of(account.toHex(), "latest")));
     List<RpcAnswer> answers = endpoint.ask(calls);
     return new AccountState(
-        PriceTag.read(answers.subList(0, 2)),
+        GasPrice.read(endpoint, answers.subList(0, 2)),
         answers.get(2).object("the nonce").asNumber(),
         answers.get(3).object("the pending nonce").asNumber(),
         answers.get(4).object("the balance").asQuantity());

@@ -76,4 +76,9 @@ final class BlockReader {
     }
     return heads;
   }
+
+  /** Only coreth and subnet-evm have this header field, and neither builds empty blocks. */
+  static boolean isAvalanche(RpcObject block) {
+    return block.has("blockGasCost");
+  }
 }

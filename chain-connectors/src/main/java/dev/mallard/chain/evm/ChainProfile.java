@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import java.math.BigInteger;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
   public static final ChainProfile NONE = new ChainProfile(Map.of());
 
   private static final List<ProfileKey> FEE_BOUNDS =
-      List.of(ProfileKey.TIP_WEI_MIN, ProfileKey.TIP_WEI_MAX, ProfileKey.FEE_WEI_MAX);
+      List.of(ProfileKey.TIP_WEI_MIN, ProfileKey.FEE_WEI_MAX);
 
   /** Throws IllegalArgumentException, with the remedy, for a value that its key does not take. */
   public ChainProfile {
@@ -35,7 +36,7 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
             .map(Long::valueOf)
             .toList();
     if (!bounds.equals(bounds.stream().sorted().toList())) {
-      throw new IllegalArgumentException("keep tip-wei-min <= tip-wei-max <= fee-wei-max");
+      throw new IllegalArgumentException("keep tip-wei-min at or below fee-wei-max");
     }
     settings = Collections.unmodifiableMap(checked);
   }
@@ -82,6 +83,28 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
   /** The highest gas limit of one transaction; unbounded if the setting is absent. */
   public long transactionGasMax() {
     return number(ProfileKey.TRANSACTION_GAS_MAX).orElse(Long.MAX_VALUE);
+  }
+
+  /**
+   * Fees that follow the chain's price within this profile's bounds.
+   *
+   * @param gasMax the sender's own limit for one transaction
+   */
+  public FeeOptions fees(long gasMax) {
+    BigInteger max =
+        number(ProfileKey.FEE_WEI_MAX).map(BigInteger::valueOf).orElse(FeePolicy.UNBOUNDED);
+    return new FeeOptions(
+        BigInteger.valueOf(number(ProfileKey.TIP_WEI_MIN).orElse(0L)),
+        max,
+        max,
+        FeeOptions.DEFAULT.bumpAfterBlocks(),
+        Math.min(gasMax, transactionGasMax()));
+  }
+
+  int logRangeBlocksMax(RpcLimits usual) {
+    return number(ProfileKey.LOG_RANGE_BLOCKS_MAX)
+        .map(Long::intValue)
+        .orElse(usual.logRangeBlocksMax());
   }
 
   Optional<Long> number(ProfileKey key) {

@@ -36,6 +36,33 @@ sealed class EndpointFaultException extends IOException {
     }
   }
 
+  /** The endpoint has dropped the logs or blocks that were requested. */
+  static final class Pruned extends EndpointFaultException {
+    private static final long serialVersionUID = 1L;
+
+    Pruned(String message) {
+      super(message);
+    }
+  }
+
+  /** The endpoint responded, but refused the request as a whole. */
+  static final class Refused extends EndpointFaultException {
+    private static final long serialVersionUID = 1L;
+
+    Refused(String message) {
+      super(message);
+    }
+  }
+
+  /** An old head on a chain without empty blocks: no failure, but others may have a newer one. */
+  static final class Idle extends EndpointFaultException {
+    private static final long serialVersionUID = 1L;
+
+    Idle() {
+      super("it has no recent block");
+    }
+  }
+
   /** A log query that covered too much for the endpoint or for our limit. */
   static final class TooMuch extends EndpointFaultException {
     private static final long serialVersionUID = 1L;

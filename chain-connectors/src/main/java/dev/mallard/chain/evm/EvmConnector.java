@@ -16,6 +16,7 @@ import dev.mallard.chain.LieReport;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.SendingProblem;
 import dev.mallard.chain.SignedStatement;
 import dev.mallard.chain.UnfinalEntries;
 import dev.mallard.chain.ValidatorDuties;
@@ -26,11 +27,9 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
-import java.math.BigInteger;
 import java.net.http.HttpClient;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -89,26 +88,50 @@ public final class EvmConnector implements ChainConnector {
       Accumulator accumulator,
       TransactionSigner signer,
       InstantSource clock) {
+    this(options, ChainProfile.NONE, finality, accumulator, signer, clock);
+  }
+
+  /**
+   * As above, with overrides.
+   *
+   * @param profile its fee and gas bounds apply through {@link ChainProfile#fees} in the options
+   */
+  public EvmConnector(
+      EvmOptions options,
+      ChainProfile profile,
+      FinalityProof finality,
+      Accumulator accumulator,
+      TransactionSigner signer,
+      InstantSource clock) {
     this.options = options;
     this.clock = clock;
     this.http = HttpEndpoint.client(options.limits().connectTimeout()).executor(executor).build();
     List<RpcEndpoint> endpoints =
         options.rpcUrls().stream()
-            .map(url -> new RpcEndpoint(url, http, options.limits()))
+            .map(url -> new RpcEndpoint(url, http, options.limits(), profile))
             .toList();
     this.pool = new RpcPool(options.chain(), endpoints, options.limits(), clock);
     this.states = new HeadStates(options.outbox(), options.inbox());
-    this.heads = new HeadReader(pool, states, finality, options.headAgeMax(), clock);
+    this.heads = new HeadReader(pool, states, finality, options.headAgeMax(), profile, clock);
     this.outboxReader =
         new OutboxReader(
-            pool, options.outbox(), accumulator, options.limits().logRangeBlocksMax(), states);
+            pool,
+            options.outbox(),
+            accumulator,
+            profile.logRangeBlocksMax(options.limits()),
+            states);
     this.outboxStart = new OutboxStart(pool, options.outbox(), options.deploymentBlock());
     this.inboxReader = new InboxReader(pool, options.inbox(), options.tokenBridge(), states);
     this.unfinalReader =
         new UnfinalReader(options.chain(), options.outbox(), options.rpcUrls().getFirst(), http);
     this.payer = signer.address();
     this.flights =
-        new FlightQueue(pool, new SenderAccount(options.chain().value(), signer), options.fees());
+        new FlightQueue(
+            pool,
+            new SenderAccount(options.chain().value(), signer),
+            options.fees(),
+            profile,
+            clock);
     this.headHints =
         options.webSocketUrl().map(url -> new HeadHints(url, http, options.limits(), this::onHint));
     headHints.ifPresent(HeadHints::start);
@@ -221,22 +244,17 @@ public final class EvmConnector implements ChainConnector {
 
   @Override
   public Optional<Funds> funds(BridgeAddress payer, int chains) throws ChainUnavailableException {
-    List<RpcCall> calls = new ArrayList<>(PriceTag.calls());
-    calls.add(new RpcCall("eth_getBalance", List.of(payer.toHex(), "latest")));
-    FeePolicy policy = new FeePolicy(options.fees());
-    return pool.read(
-        "the balance of " + payer,
-        endpoint -> {
-          List<RpcAnswer> answers = endpoint.ask(calls);
-          PriceTag price = PriceTag.read(answers.subList(0, 2));
-          Fees fees = policy.suggest(price.baseFee(), price.tip());
-          return Optional.of(
-              new Funds(
-                  payer,
-                  chains,
-                  answers.get(2).object("the balance").asQuantity(),
-                  fees.feePerGas().multiply(BigInteger.valueOf(options.fees().gasMax()))));
-        });
+    return Optional.of(flights.funds(payer, chains));
+  }
+
+  @Override
+  public boolean hasEmptyBlocks() {
+    return heads.hasEmptyBlocks();
+  }
+
+  @Override
+  public Optional<SendingProblem> sendingProblem() {
+    return flights.problem();
   }
 
   @Override
@@ -255,7 +273,8 @@ public final class EvmConnector implements ChainConnector {
   public DeliverySubmitter submitter(StreamId incoming) {
     requireDestination(incoming);
     flights.connect(incoming);
-    return new EvmSubmitter(pool, options.inbox(), payer, flights, options.fees().gasMax());
+    return new EvmSubmitter(
+        pool, options.inbox(), payer, flights, options.fees().gasMax(), this::hasEmptyBlocks);
   }
 
   @Override

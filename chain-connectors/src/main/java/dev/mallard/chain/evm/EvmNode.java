@@ -31,7 +31,7 @@ public final class EvmNode {
   /** The same with other limits for each answer. */
   public EvmNode(URI url, Duration patience, int answerBytesMax) {
     this.http = new HttpEndpoint(url, patience, answerBytesMax);
-    this.endpoint = new RpcEndpoint(http);
+    this.endpoint = new RpcEndpoint(http, new JsonRpcWire(), patience, ChainProfile.NONE);
   }
 
   /** Its address without credentials; what its methods throw doesn't repeat it. */

@@ -10,6 +10,7 @@ import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +26,7 @@ final class EvmSubmitter implements DeliverySubmitter {
   private final RpcPool pool;
   private final BridgeAddress inbox;
   private final FlightQueue queue;
-  private final long gasMax;
+  private final BooleanSupplier hasEmptyBlocks;
   private final GasChoice gasChoice;
 
   /** First entry of the last delivery that no RPC simulated in time. */
@@ -35,11 +36,16 @@ final class EvmSubmitter implements DeliverySubmitter {
   private final AtomicBoolean isBlindnessTold = new AtomicBoolean();
 
   EvmSubmitter(
-      RpcPool pool, BridgeAddress inbox, BridgeAddress payer, FlightQueue queue, long gasMax) {
+      RpcPool pool,
+      BridgeAddress inbox,
+      BridgeAddress payer,
+      FlightQueue queue,
+      long gasMax,
+      BooleanSupplier hasEmptyBlocks) {
     this.pool = pool;
     this.inbox = inbox;
     this.queue = queue;
-    this.gasMax = gasMax;
+    this.hasEmptyBlocks = hasEmptyBlocks;
     this.gasChoice = new GasChoice(gasMax);
     this.simulation = new DeliverySimulation(payer, inbox);
   }
@@ -49,21 +55,28 @@ final class EvmSubmitter implements DeliverySubmitter {
     queue.giveUp(delivery.stream(), delivery.firstIndex());
     String data = BridgeAbi.deliver(delivery);
     long allowed = DeliveryCost.gas(delivery);
+    long gasMax = queue.gasMax();
     // What can't be made smaller may take what a transaction may have, even if chains have new
     // prices.
     boolean isOneBundle = delivery.sequence() - delivery.previousSequence() == 1;
     long most = isOneBundle ? gasMax : Math.min(allowed, gasMax);
     String refused = "";
+    boolean isMarginRefused = false;
     for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
       DeliverySimulation.Verdict verdict = simulate(delivery, data, allowed, most);
       if (verdict.refusal().isPresent()) {
         return verdict.refusal().get();
       }
       long first = delivery.firstIndex();
-      long gas = gasChoice.limit(first, verdict.gas(), allowed);
-      if (gas > gasMax || verdict.gas() > most) {
-        return new Submission.TooLarge(gas, gasMax);
+      long needed = verdict.gas();
+      if (needed > most && isOneBundle && allowed <= gasMax && isSimulationCapped(allowed)) {
+        needed = allowed;
       }
+      long wanted = gasChoice.limit(first, needed, allowed);
+      if (needed > most || (wanted > gasMax && !isOneBundle)) {
+        return new Submission.TooLarge(wanted, gasMax);
+      }
+      long gas = isMarginRefused ? needed : Math.min(wanted, gasMax);
       FlightQueue.Attempt sent =
           queue.send(new Parcel(inbox, Optional.of(delivery.stream()), first, data, gas));
       if (sent.submission().isPresent()) {
@@ -72,9 +85,23 @@ final class EvmSubmitter implements DeliverySubmitter {
         }
         return sent.submission().get();
       }
+      if (sent.isTooLarge() && !isOneBundle) {
+        return new Submission.TooLarge(gas, gas - 1);
+      }
+      isMarginRefused |= sent.isTooLarge();
       refused = sent.reason();
     }
     throw new ChainUnavailableException("the chain takes no transaction: " + refused);
+  }
+
+  /** An RPC may simulate less gas than blocks hold; the cost model then decides. */
+  private boolean isSimulationCapped(long gas) throws ChainUnavailableException {
+    return pool.read("the RPC's gas cap", endpoint -> EvmTrial.isGasCapped(endpoint, gas));
+  }
+
+  @Override
+  public boolean hasEmptyBlocks() {
+    return hasEmptyBlocks.getAsBoolean();
   }
 
   private DeliverySimulation.Verdict simulate(
@@ -88,7 +115,7 @@ final class EvmSubmitter implements DeliverySubmitter {
               "what the Inbox says to a delivery",
               endpoint -> simulation.ask(endpoint, delivery, data, guess, most, behind));
     } catch (ChainUnavailableException unanswered) {
-      if (allowed > gasMax || unansweredFrom != delivery.firstIndex()) {
+      if (allowed > most || unansweredFrom != delivery.firstIndex()) {
         unansweredFrom = delivery.firstIndex();
         throw unanswered;
       }

@@ -2,6 +2,8 @@ package dev.mallard.chain.evm;
 
 import dev.mallard.chain.Submission;
 import dev.mallard.stake.Hash32;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,7 +13,7 @@ import java.util.Set;
  * several.
  */
 final class Flight {
-  /** Most transactions for one delivery; the fee limit ends raising before. */
+  /** Hashes that are kept of one delivery: the newest, and the one that a pool took last. */
   static final int TRANSACTIONS_MAX = 60;
 
   private final Parcel parcel;
@@ -19,6 +21,8 @@ final class Flight {
   private Submission.Sent current;
   private Fees fees;
   private long missedAtBlock = Long.MAX_VALUE;
+  private Instant missedAt = Instant.MAX;
+  private boolean isTooLarge;
 
   /** One that a pool took. */
   Flight(Parcel parcel, SenderAccount.Signed signed) {
@@ -31,6 +35,14 @@ final class Flight {
   /** It is about to be sent again, and may arrive whatever is answered. */
   void onOffered(SenderAccount.Signed signed) {
     hashes.add(signed.hash());
+    if (hashes.size() > TRANSACTIONS_MAX) {
+      // The first one stays too: callers that have not checked since know the flight by it.
+      hashes.stream()
+          .skip(1)
+          .filter(hash -> !hash.equals(current.transaction()))
+          .findFirst()
+          .ifPresent(hashes::remove);
+    }
   }
 
   /** A pool took it. */
@@ -45,8 +57,19 @@ final class Flight {
     return block - missedAtBlock;
   }
 
-  boolean mayBeRaised() {
-    return hashes.size() < TRANSACTIONS_MAX;
+  /** The same in time. */
+  Duration onMissed(Instant now) {
+    missedAt = now.isBefore(missedAt) ? now : missedAt;
+    return Duration.between(missedAt, now);
+  }
+
+  /** A limit has fallen, or the price has risen, so that no pool takes it again. */
+  void onTooLarge() {
+    isTooLarge = true;
+  }
+
+  boolean isTooLarge() {
+    return isTooLarge;
   }
 
   boolean carries(Hash32 transaction) {

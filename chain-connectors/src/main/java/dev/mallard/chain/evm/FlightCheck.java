@@ -38,7 +38,7 @@ final class FlightCheck {
     List<Hash32> inBlocks = new ArrayList<>();
     boolean isPooled = false;
     for (int i = 0; i < hashes.size(); i++) {
-      if (!known.get(i).value().isNull()) {
+      if (!isUnknown(known.get(i))) {
         boolean isMined = known.get(i).object("a transaction").has("blockNumber");
         isPooled |= !isMined;
         if (isMined) {
@@ -47,6 +47,12 @@ final class FlightCheck {
       }
     }
     return new Sight(receipt(endpoint, inBlocks), isPooled);
+  }
+
+  /** geth reports an unknown hash as an error until it has indexed all old blocks. */
+  private static boolean isUnknown(RpcAnswer answer) throws EndpointFaultException {
+    return (answer instanceof RpcAnswer.Failure failure && failure.message().contains("indexing"))
+        || answer.value().isNull();
   }
 
   private static Optional<SubmissionStatus.Mined> receipt(RpcEndpoint endpoint, List<Hash32> hashes)

@@ -1,10 +1,16 @@
 package dev.mallard.chain.evm;
 
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Funds;
+import dev.mallard.chain.SendingProblem;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,12 +41,20 @@ final class FlightQueue {
   /** Blocks after which a used nonce without a receipt was somebody else's. */
   private static final int MISSED_BLOCKS_MAX = 2;
 
+  /** Ends each wait that counts blocks: some chains make none unless a transaction arrives. */
+  static final Duration BLOCKS_TIMEOUT = Duration.ofSeconds(20);
+
+  /** A queue that stands still for this long is a health problem. */
+  static final Duration STALLED_AFTER = Duration.ofMinutes(2);
+
   private static final Logger LOG = LoggerFactory.getLogger(FlightQueue.class);
 
   private final RpcPool pool;
   private final SenderAccount account;
   private final FeeOptions options;
-  private final FeePolicy policy;
+  private final TransactionSender sender;
+  private final InstantSource clock;
+  private final SendingHealth health;
   private final FlightCheck flightCheck;
   private final AccountShares shares = new AccountShares();
 
@@ -51,11 +66,14 @@ final class FlightQueue {
 
   private long mined;
   private long stillSinceBlock;
+  private Instant stillSince;
+  private Instant sentAt;
+
+  /** Of one transaction, by the last block that was seen. */
+  private volatile long gasMax;
 
   /** The log has told of this one that it is not mined; what is tried for it after is no news. */
   private long stillNonce = -1;
-
-  private Level stillLevel = Level.INFO;
 
   /**
    * What was last offered under a nonce.
@@ -69,24 +87,69 @@ final class FlightQueue {
    *
    * @param submission empty if the chain did not take it: simulate it and try again
    * @param reason why it did not
+   * @param isTooLarge a smaller transaction may pass
    */
-  record Attempt(Optional<Submission> submission, String reason) {
+  record Attempt(Optional<Submission> submission, String reason, boolean isTooLarge) {
     private static Attempt ended(Submission submission) {
-      return new Attempt(Optional.of(submission), "");
+      return new Attempt(Optional.of(submission), "", false);
     }
   }
 
-  FlightQueue(RpcPool pool, SenderAccount account, FeeOptions options) {
+  FlightQueue(
+      RpcPool pool,
+      SenderAccount account,
+      FeeOptions options,
+      ChainProfile profile,
+      InstantSource clock) {
     this.pool = pool;
     this.account = account;
     this.options = options;
-    this.policy = new FeePolicy(options);
+    this.sender = new TransactionSender(pool, options, profile);
+    this.clock = clock;
+    this.health = new SendingHealth(clock);
+    this.stillSince = clock.instant();
+    this.sentAt = stillSince;
     this.flightCheck = new FlightCheck(pool);
   }
 
   /** This stream's deliveries are paid from the account, too. */
   synchronized void connect(StreamId stream) {
     shares.connect(stream);
+  }
+
+  Optional<SendingProblem> problem() {
+    return health.problem();
+  }
+
+  /** The highest gas limit of a transaction; read again wherever the chain's blocks set it. */
+  long gasMax() throws ChainUnavailableException {
+    if (gasMax < options.gasMax()) {
+      onPrice(sender.price());
+    }
+    return gasMax;
+  }
+
+  /** As ChainConnector.funds. */
+  Funds funds(BridgeAddress payer, int chains) throws ChainUnavailableException {
+    List<RpcCall> calls = new ArrayList<>(GasPrice.calls());
+    calls.add(new RpcCall("eth_getBalance", List.of(payer.toHex(), "latest")));
+    return pool.read(
+        "the balance of " + payer,
+        endpoint -> {
+          List<RpcAnswer> answers = endpoint.ask(calls);
+          GasPrice price = GasPrice.read(endpoint, answers);
+          onPrice(price);
+          return new Funds(
+              payer,
+              chains,
+              answers.getLast().object("the balance").asQuantity(),
+              largestDelivery(price));
+        });
+  }
+
+  private void onPrice(GasPrice price) {
+    gasMax = sender.gasMax(price);
+    health.onPrice(sender.boundProblem(price));
   }
 
   // --- what is under way ---
@@ -123,9 +186,11 @@ final class FlightQueue {
         pool.read(
             "the account " + account.address(),
             endpoint -> AccountState.read(endpoint, account.address()));
+    onPrice(state.price());
     if (state.mined() != mined || state.block() < stillSinceBlock) {
       mined = state.mined();
-      stillSinceBlock = state.block();
+      onMoved(state);
+      health.onProgress();
     }
     Map<Long, Offer> done = offers.headMap(mined);
     for (Offer offer : done.values()) {
@@ -133,6 +198,12 @@ final class FlightQueue {
     }
     done.clear();
     return state;
+  }
+
+  private void onMoved(AccountState state) {
+    stillSinceBlock = state.block();
+    stillSince = clock.instant();
+    sentAt = stillSince;
   }
 
   // --- sending ---
@@ -146,31 +217,66 @@ final class FlightQueue {
       return Attempt.ended(
           new Submission.NotYet(before.size() + " transactions of the account are under way"));
     }
-    Fees today = today(state);
-    long nonce = nonceFor(parcel, state, today);
-    @Nullable Offer last = offers.get(nonce);
-    Offer offer = last == null ? new Offer(parcel, today, false) : offer(parcel, last, today);
-    Optional<Submission> refusal = refusal(offer, before, state, today);
+    long nonce = nonceFor(parcel, state);
+    Offer offer = offer(parcel, offers.get(nonce), state.price());
+    Optional<Submission> refusal = refusal(offer, before, state);
     if (refusal.isPresent()) {
-      return new Attempt(refusal, "");
+      return Attempt.ended(refusal.get());
     }
-    offers.put(nonce, offer);
-    SenderAccount.Signed signed = sign(offer.parcel(), nonce, offer.fees());
-    RpcAnswer said = send(signed);
-    if (SendVerdict.of(said) == SendVerdict.ACCEPTED) {
-      stillSinceBlock = before.isEmpty() ? state.block() : stillSinceBlock;
-      return Attempt.ended(add(new Flight(offer.parcel(), signed)));
+    TransactionSender.Broadcast sent =
+        broadcast(offer.parcel(), nonce, offer.fees(), state.price(), signed -> {});
+    health.onBroadcast(sent);
+    return switch (sent.verdict()) {
+      case ACCEPTED -> {
+        if (before.isEmpty()) {
+          onMoved(state);
+        }
+        yield Attempt.ended(add(new Flight(offer.parcel(), sent.signed())));
+      }
+      case CANNOT_PAY -> Attempt.ended(cannotPay(sent.response().toString(), before));
+      default ->
+          new Attempt(
+              Optional.empty(),
+              sent.response() + "; " + sent.remedy(),
+              sent.verdict().isTooLarge());
+    };
+  }
+
+  /** An error that is not clear may have come after the pool took it: the offer is remembered. */
+  private TransactionSender.Broadcast broadcast(
+      Parcel parcel,
+      long nonce,
+      Fees fees,
+      GasPrice price,
+      Consumer<SenderAccount.Signed> beforeSending)
+      throws ChainUnavailableException {
+    @Nullable Offer last = offers.get(nonce);
+    TransactionSender.Broadcast sent =
+        sender.send(
+            account,
+            parcel.template(),
+            nonce,
+            fees,
+            price,
+            beforeSending.andThen(
+                signed -> offers.put(nonce, new Offer(parcel, signed.fees(), false))));
+    if (sent.verdict() == SendVerdict.OUTBID) {
+      offers.put(nonce, new Offer(parcel, sent.signed().fees(), true));
+    } else if (sent.verdict().isRejection()) {
+      offers.compute(nonce, (same, rejected) -> last);
     }
-    return onRefused(nonce, last, offer, said);
+    return sent;
   }
 
   /** The lowest that is free and behind the stream's other ones; no nonce is left out. */
-  private long nonceFor(Parcel parcel, AccountState state, Fees today) {
+  private long nonceFor(Parcel parcel, AccountState state) {
     OptionalLong last = parcel.stream().map(this::last).orElse(OptionalLong.empty());
     long from = Math.max(mined, last.orElse(-1) + 1);
     for (Map.Entry<Long, Offer> offer : offers.tailMap(from).entrySet()) {
       boolean isFree = flights.stream().noneMatch(flight -> flight.nonce() == offer.getKey());
-      if (isFree && policy.raise(offer.getValue().fees(), today).isPresent()) {
+      boolean isPooled = offer.getKey() < state.pending() || offer.getValue().isTooLow();
+      if (isFree
+          && (!isPooled || sender.raise(offer.getValue().fees(), state.price()).isPresent())) {
         return offer.getKey();
       }
     }
@@ -179,11 +285,21 @@ final class FlightQueue {
   }
 
   /** In place of another one; a delivery whose sending went unanswered is sent again as it was. */
-  private Offer offer(Parcel parcel, Offer last, Fees today) {
-    boolean isSame = last.parcel().data().equals(parcel.data()) && !last.isTooLow();
-    return isSame
-        ? last
-        : new Offer(parcel, policy.raise(last.fees(), today).orElse(last.fees()), false);
+  private Offer offer(Parcel parcel, @Nullable Offer last, GasPrice price) {
+    if (last == null) {
+      return new Offer(parcel, sender.suggest(price), false);
+    }
+    boolean isSame =
+        last.parcel().data().equals(parcel.data())
+            && !last.isTooLow()
+            && last.parcel().gas() <= gasMax
+            && last.fees().feePerGas().compareTo(price.total()) >= 0;
+    // Unless a pool has said that it holds the last one, failures alone must not drive the fee up.
+    Optional<Fees> raised =
+        last.isTooLow()
+            ? sender.raise(last.fees(), price)
+            : sender.raiseAfterTimeout(last.fees(), price);
+    return isSame ? last : new Offer(parcel, raised.orElse(last.fees()), false);
   }
 
   private Submission add(Flight flight) {
@@ -193,24 +309,8 @@ final class FlightQueue {
     return flight.current();
   }
 
-  /** An error that is not clear may have come after the pool took it: the offer is remembered. */
-  private Attempt onRefused(long nonce, @Nullable Offer last, Offer offer, RpcAnswer said) {
-    SendVerdict verdict = SendVerdict.of(said);
-    if (verdict == SendVerdict.UNDERPRICED) {
-      offers.put(nonce, new Offer(offer.parcel(), offer.fees(), true));
-    } else if (verdict == SendVerdict.CANNOT_PAY) {
-      offers.remove(nonce);
-      if (last != null) {
-        offers.put(nonce, last);
-      }
-      return Attempt.ended(cannotPay(said.toString(), unmined()));
-    }
-    return new Attempt(Optional.empty(), said.toString());
-  }
-
   /** Why the account does not pay for an offer; empty if it does. */
-  private Optional<Submission> refusal(
-      Offer offer, List<Flight> before, AccountState state, Fees today) {
+  private Optional<Submission> refusal(Offer offer, List<Flight> before, AccountState state) {
     BigInteger all = cost(offer).add(cost(before));
     BigInteger left = state.balance().subtract(all);
     if (left.signum() < 0) {
@@ -222,7 +322,7 @@ final class FlightQueue {
       return Optional.empty();
     }
     List<Flight> own = before.stream().filter(flight -> isOf(flight, stream.get())).toList();
-    BigInteger delivery = today.feePerGas().multiply(BigInteger.valueOf(options.gasMax()));
+    BigInteger delivery = largestDelivery(state.price());
     return shares.allows(stream.get(), cost(offer).add(cost(own)), left, state.balance(), delivery)
         ? Optional.empty()
         : Optional.of(
@@ -255,18 +355,8 @@ final class FlightQueue {
     return fees.feePerGas().multiply(BigInteger.valueOf(parcel.gas()));
   }
 
-  private Fees today(AccountState state) {
-    return policy.suggest(state.price().baseFee(), state.price().tip());
-  }
-
-  private SenderAccount.Signed sign(Parcel parcel, long nonce, Fees fees)
-      throws ChainUnavailableException {
-    return account.sign(parcel.to(), parcel.data(), nonce, parcel.gas(), fees);
-  }
-
-  private RpcAnswer send(SenderAccount.Signed signed) throws ChainUnavailableException {
-    RpcCall call = new RpcCall("eth_sendRawTransaction", List.of(signed.raw()));
-    return pool.read("the answer to a transaction", endpoint -> endpoint.ask(call));
+  private BigInteger largestDelivery(GasPrice price) {
+    return sender.suggest(price).feePerGas().multiply(BigInteger.valueOf(sender.gasMax(price)));
   }
 
   // --- watching ---
@@ -283,6 +373,10 @@ final class FlightQueue {
       return landed(flight, state.block());
     }
     sendAgainIfStill(state);
+    if (flight.isTooLarge()) {
+      flights.remove(flight); // a smaller delivery takes its nonce
+      return new SubmissionStatus.Dropped();
+    }
     return new SubmissionStatus.Pending(flight.current());
   }
 
@@ -297,7 +391,9 @@ final class FlightQueue {
 
   private SubmissionStatus landed(Flight flight, long block) throws ChainUnavailableException {
     Optional<SubmissionStatus.Mined> receipt = flightCheck.look(flight.hashes()).mined();
-    if (receipt.isEmpty() && flight.onMissed(block) < MISSED_BLOCKS_MAX) {
+    if (receipt.isEmpty()
+        && flight.onMissed(block) < MISSED_BLOCKS_MAX
+        && flight.onMissed(clock.instant()).compareTo(BLOCKS_TIMEOUT) < 0) {
       return new SubmissionStatus.Pending(flight.current());
     }
     flights.remove(flight);
@@ -306,50 +402,60 @@ final class FlightQueue {
 
   private void sendAgainIfStill(AccountState state) throws ChainUnavailableException {
     List<Flight> waiting = unmined();
-    if (waiting.isEmpty() || state.block() - stillSinceBlock < options.bumpAfterBlocks()) {
+    Instant now = clock.instant();
+    boolean isPassedOver = state.block() - stillSinceBlock >= options.bumpAfterBlocks();
+    boolean isTimedOut = Duration.between(sentAt, now).abs().compareTo(BLOCKS_TIMEOUT) >= 0;
+    if (waiting.isEmpty() || !(isPassedOver || isTimedOut)) {
       return;
     }
-    stillSinceBlock = state.block();
-    stillLevel = mined == stillNonce ? Level.DEBUG : Level.INFO;
-    stillNonce = mined;
-    LOG.atLevel(stillLevel)
+    stillSinceBlock = isPassedOver ? state.block() : stillSinceBlock;
+    sentAt = now;
+    LOG.atLevel(mined == stillNonce ? Level.DEBUG : Level.INFO)
         .log(
-            "account {}: the chain did not take nonce {} for {} blocks, so {} transactions are sent again, for more gas price",
+            "account {}: nonce {} is still pending, so {} transactions are sent again with a fee bump",
             account.address(),
             mined,
-            options.bumpAfterBlocks(),
             waiting.size());
+    stillNonce = mined;
     long nonce = mined;
     for (Flight flight : waiting) {
-      if (!isSentAgain(flight, nonce, today(state))) {
+      if (!isSentAgain(flight, nonce, state.price(), isPassedOver)) {
         return;
       }
       nonce++;
     }
   }
 
-  /** For more than was offered before, for this delivery and under this nonce. */
-  private boolean isSentAgain(Flight flight, long nonce, Fees today)
+  /**
+   * For more than was offered before, for this delivery and under this nonce.
+   *
+   * @param isPassedOver blocks were made without it
+   */
+  private boolean isSentAgain(Flight flight, long nonce, GasPrice price, boolean isPassedOver)
       throws ChainUnavailableException {
     @Nullable Offer last = offers.get(nonce);
     Fees before = last == null ? flight.fees() : flight.fees().max(last.fees());
-    Optional<Fees> raised = flight.mayBeRaised() ? policy.raise(before, today) : Optional.empty();
-    if (raised.isEmpty()) {
-      LOG.atLevel(stillLevel)
-          .log(
-              "a delivery offers {} wei per gas, and no more is allowed: it waits until that is enough",
-              before.feePerGas());
+    Optional<Fees> raised =
+        isPassedOver || (last != null && last.isTooLow())
+            ? sender.raise(before, price)
+            : sender.raiseAfterTimeout(before, price);
+    TransactionSender.Broadcast sent =
+        broadcast(flight.parcel(), nonce, raised.orElse(before), price, flight::onOffered);
+    Duration pending = Duration.between(stillSince, clock.instant());
+    if (nonce == mined && pending.compareTo(STALLED_AFTER) >= 0) {
+      health.onStalled(sent, pending, sender.raise(before, price).isEmpty());
     }
-    SenderAccount.Signed signed = sign(flight.parcel(), nonce, raised.orElse(before));
-    flight.onOffered(signed);
-    offers.put(nonce, new Offer(flight.parcel(), signed.fees(), false));
-    RpcAnswer said = send(signed);
-    boolean isAccepted = SendVerdict.of(said) == SendVerdict.ACCEPTED;
-    if (isAccepted) {
-      flight.onAccepted(signed);
-    } else {
-      LOG.debug("transaction {} could not be replaced: {}", flight.current().transaction(), said);
+    if (sent.verdict() == SendVerdict.ACCEPTED) {
+      flight.onAccepted(sent.signed());
+      return true;
     }
-    return isAccepted;
+    LOG.debug(
+        "transaction {} could not be replaced: {}",
+        flight.current().transaction(),
+        sent.response());
+    if (sent.verdict().isTooLarge()) {
+      flight.onTooLarge();
+    }
+    return false;
   }
 }

@@ -24,6 +24,8 @@ final class HeadReader {
   private final FinalityProof finality;
   private final Duration headAgeMax;
   private final InstantSource clock;
+  private final ChainProfile profile;
+  private volatile boolean isAvalanche;
 
   private @Nullable BlockHead seen;
   private OutboxRead.@Nullable FinalityBroken broken;
@@ -33,7 +35,9 @@ final class HeadReader {
       HeadStates states,
       FinalityProof finality,
       Duration headAgeMax,
+      ChainProfile profile,
       InstantSource clock) {
+    this.profile = profile;
     this.pool = pool;
     this.states = states;
     this.finality = finality;
@@ -57,6 +61,11 @@ final class HeadReader {
     }
   }
 
+  /** As ChainConnector.hasEmptyBlocks. */
+  boolean hasEmptyBlocks() {
+    return profile.hasEmptyBlocks().orElse(!isAvalanche);
+  }
+
   /** Set once the chain took back a finalized block. */
   synchronized Optional<OutboxRead.FinalityBroken> broken() {
     return Optional.ofNullable(broken);
@@ -75,6 +84,7 @@ final class HeadReader {
         new ChainHeads(
             BlockReader.head(answers.get(1), "latest"),
             BlockReader.head(answers.getFirst(), "finalized (does the chain finalize yet?)"));
+    isAvalanche = BlockReader.isAvalanche(answers.get(1).object("block latest"));
     checkOrder(heads);
     checkProven(heads.finalized());
     if (before.isPresent()) {
@@ -140,6 +150,9 @@ final class HeadReader {
     long age = clock.instant().getEpochSecond() - heads.latest().timestampSeconds();
     if (age > headAgeMax.toSeconds()) {
       old.add(heads);
+      if (!hasEmptyBlocks()) {
+        throw new EndpointFaultException.Idle();
+      }
       throw new EndpointFaultException(
           "its newest block "
               + heads.latest().ref()

@@ -2,10 +2,14 @@ package dev.mallard.chain.evm;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -33,13 +37,41 @@ final class JsonRpcWire {
   private static final Set<String> PASSED_OVER =
       Set.of("transactions", "withdrawals", "uncles", "logs", "logsBloom");
 
-  private final JsonMapper json =
-      JsonMapper.builder(
-              JsonFactory.builder()
-                  .streamReadConstraints(
-                      StreamReadConstraints.builder().maxTokenCount(TOKENS_MAX).build())
-                  .build())
-          .build();
+  private static final Pattern REVERT_DATA = Pattern.compile("(?i)(?:reverted:? *)?(0x[0-9a-f]*)");
+
+  private final JsonMapper json;
+  private final Set<String> passedOver;
+
+  /** For a node: bounded, and without the contents of blocks and receipts. */
+  JsonRpcWire() {
+    this(TOKENS_MAX, PASSED_OVER);
+  }
+
+  private JsonRpcWire(long tokensMax, Set<String> passedOver) {
+    this.passedOver = passedOver;
+    this.json =
+        JsonMapper.builder(
+                JsonFactory.builder()
+                    .streamReadConstraints(
+                        StreamReadConstraints.builder().maxTokenCount(tokensMax).build())
+                    .build())
+            .build();
+  }
+
+  /** For commands, which read whole blocks and receipts. */
+  static JsonRpcWire unfiltered() {
+    return new JsonRpcWire(Long.MAX_VALUE, Set.of());
+  }
+
+  /** The JSON-RPC error in the body of a response with an HTTP error status. */
+  Optional<RpcAnswer.Failure> error(String body) {
+    try {
+      return Optional.ofNullable(parse(body.getBytes(StandardCharsets.UTF_8)).get("error"))
+          .map(JsonRpcWire::failure);
+    } catch (EndpointFaultException noJson) {
+      return Optional.empty();
+    }
+  }
 
   byte[] encode(List<RpcCall> calls) {
     List<Map<String, Object>> batch = new ArrayList<>(calls.size());
@@ -62,7 +94,11 @@ final class JsonRpcWire {
     }
     if (!root.isArray()) {
       if (root.isObject() && root.has("error")) {
-        throw new EndpointFaultException("refused the batch: " + failure(root.get("error")));
+        RpcAnswer.Failure failure = failure(root.get("error"));
+        if (failure.isRateLimit()) {
+          return Collections.nCopies(calls, failure);
+        }
+        throw new EndpointFaultException("refused the batch: " + failure);
       }
       throw new EndpointFaultException("malformed answer: no JSON-RPC batch");
     }
@@ -125,10 +161,15 @@ final class JsonRpcWire {
 
   private static RpcAnswer.Failure failure(JsonNode error) {
     JsonNode code = error.get("code");
+    String message = string(error.isString() ? error : error.get("message"));
+    String data = revertData(error.get("data"));
+    // Nethermind writes "Reverted 0x…" there, and some nodes the cause in words.
+    Matcher hex = REVERT_DATA.matcher(data);
+    boolean isHex = hex.matches();
     return new RpcAnswer.Failure(
         code != null && code.canConvertToLong() ? code.longValue() : 0,
-        cut(string(error.get("message"))),
-        revertData(error.get("data")));
+        quotable(isHex || data.isEmpty() ? message : message + ": " + data),
+        isHex ? hex.group(1) : "");
   }
 
   /** Nodes put revert data into {@code data} itself or one level deeper. */
@@ -143,15 +184,17 @@ final class JsonRpcWire {
     return node != null && node.isString() ? node.stringValue() : "";
   }
 
-  private static String cut(String text) {
-    return text.length() <= ERROR_CHARS_MAX ? text : text.substring(0, ERROR_CHARS_MAX) + "…";
+  /** An endpoint's text, short and without control characters, for logs and terminals. */
+  static String quotable(String text) {
+    String cut = text.length() <= ERROR_CHARS_MAX ? text : text.substring(0, ERROR_CHARS_MAX) + "…";
+    return cut.replaceAll("[\\p{Cc}\\p{Cf}]", " ").strip();
   }
 
   /** Everything but what is passed over. */
-  private static final class Needed extends TokenFilter {
+  private final class Needed extends TokenFilter {
     @Override
     public @Nullable TokenFilter includeProperty(String name) {
-      return PASSED_OVER.contains(name) ? null : this;
+      return passedOver.contains(name) ? null : this;
     }
 
     @Override

@@ -42,8 +42,7 @@ record LogRecord(
   /** As above, of events with a second topic, whatever it is. */
   static List<LogRecord> read(RpcAnswer answer, BridgeAddress contract, List<Hash32> events)
       throws EndpointFaultException {
-    if (answer instanceof RpcAnswer.Failure failure
-        && !(failure.fault() instanceof EndpointFaultException.BlockUnknown)) {
+    if (answer instanceof RpcAnswer.Failure failure && failure.isUnexplained()) {
       throw new EndpointFaultException.TooMuch(String.valueOf(failure.fault().getMessage()));
     }
     List<LogRecord> logs = new ArrayList<>();

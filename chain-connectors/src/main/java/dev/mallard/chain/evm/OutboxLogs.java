@@ -99,19 +99,12 @@ final class OutboxLogs {
   List<Located> locate(long from, long to, Wanted wanted, int blocksMax)
       throws EndpointFaultException {
     List<Located> found = new ArrayList<>();
-    long span = rangeBlocksMax;
     long next = from;
     while (next <= to && found.size() < blocksMax && !isComplete(found, wanted)) {
-      long end = Math.min(to, next + span - 1);
-      try {
-        locateInto(found, next, end, wanted);
-        next = end + 1;
-      } catch (EndpointFaultException.TooMuch e) {
-        if (span == 1) {
-          throw e;
-        }
-        span = Math.max(1, span / 4);
-      }
+      LogReader.Page<LogRecord> page =
+          endpoint.logs().oldest(next, Math.min(to, next + rangeBlocksMax - 1), query(wanted));
+      locateInto(found, page);
+      next = page.to() + 1;
     }
     return found.subList(0, Math.min(blocksMax, found.size()));
   }
@@ -123,13 +116,22 @@ final class OutboxLogs {
   /** A block that holds entries, and the last of those that were wanted. */
   record Located(long block, long lastIndex) {}
 
-  private void locateInto(List<Located> found, long from, long to, Wanted wanted)
+  private LogReader.Query<LogRecord> query(Wanted wanted) {
+    return (from, to) -> read(endpoint.ask(RpcCall.logs(outbox, topics(wanted), from, to)));
+  }
+
+  private static void locateInto(List<Located> found, LogReader.Page<LogRecord> page)
       throws EndpointFaultException {
-    for (LogRecord log : read(endpoint.ask(RpcCall.logs(outbox, topics(wanted), from, to)))) {
+    for (LogRecord log : page.logs()) {
       long block = log.block().number();
-      if (block < from || block > to) {
+      if (block < page.from() || block > page.to()) {
         throw new EndpointFaultException.Suspect(
-            "asked for logs of blocks " + from + ".." + to + ", got some of " + block);
+            "asked for logs of blocks "
+                + page.from()
+                + ".."
+                + page.to()
+                + ", got some of "
+                + block);
       }
       if (!found.isEmpty() && found.getLast().block() == block) {
         found.removeLast();
@@ -144,7 +146,6 @@ final class OutboxLogs {
    */
   List<SentLog> sentBefore(long block, Wanted wanted) throws EndpointFaultException {
     Deque<SentLog> sent = new ArrayDeque<>();
-    long span = rangeBlocksMax;
     long to = block;
     long last = wanted.last();
     for (int ranges = 0; last >= wanted.first(); ranges++) {
@@ -155,25 +156,22 @@ final class OutboxLogs {
         throw new EndpointFaultException.Suspect(
             "logs are missing: entry " + last + " of stream " + stream + " is in no block");
       }
-      long from = Math.max(0, to - span + 1);
-      try {
-        List<Object> topics = topics(new Wanted(wanted.first(), last));
-        for (LogRecord log :
-            read(endpoint.ask(RpcCall.logs(outbox, topics, from, to))).reversed()) {
-          SentLog one = SentLog.read(log);
-          if (one.entry().index() != last) {
-            throw missing(last, one.entry().index());
-          }
-          sent.addFirst(one);
-          last--;
+      LogReader.Page<LogRecord> page =
+          endpoint
+              .logs()
+              .newest(
+                  Math.max(0, to - rangeBlocksMax + 1),
+                  to,
+                  query(new Wanted(wanted.first(), last)));
+      for (LogRecord log : page.logs().reversed()) {
+        SentLog one = SentLog.read(log);
+        if (one.entry().index() != last) {
+          throw missing(last, one.entry().index());
         }
-        to = from - 1;
-      } catch (EndpointFaultException.TooMuch e) {
-        if (span == 1) {
-          throw e;
-        }
-        span = Math.max(1, span / 4);
+        sent.addFirst(one);
+        last--;
       }
+      to = page.from() - 1;
     }
     return List.copyOf(sent);
   }

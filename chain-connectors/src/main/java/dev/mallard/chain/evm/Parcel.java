@@ -2,6 +2,7 @@ package dev.mallard.chain.evm;
 
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
 import java.util.Optional;
 
 /**
@@ -13,5 +14,8 @@ import java.util.Optional;
  * @param data call data as hex
  * @param gas limit
  */
-record Parcel(
-    BridgeAddress to, Optional<StreamId> stream, long firstIndex, String data, long gas) {}
+record Parcel(BridgeAddress to, Optional<StreamId> stream, long firstIndex, String data, long gas) {
+  TransactionTemplate template() {
+    return new TransactionTemplate(to.toHex(), BigInteger.ZERO, data, gas);
+  }
+}

@@ -24,8 +24,7 @@ public enum ProfileKey {
   BATCH_CALLS_MAX(1, RpcEndpoint.BATCH_CALLS_MAX),
   /** The lowest priority fee that is offered, in wei per gas. */
   TIP_WEI_MIN(0, Long.MAX_VALUE),
-  /** The highest priority fee that is offered, in wei per gas. */
-  TIP_WEI_MAX(0, Long.MAX_VALUE),
+
   /** The highest total fee that is offered, in wei per gas. */
   FEE_WEI_MAX(0, Long.MAX_VALUE);
 

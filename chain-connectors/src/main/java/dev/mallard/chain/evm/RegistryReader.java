@@ -39,9 +39,15 @@ public final class RegistryReader implements ValidatorList {
    * @param contract where the StakeRegistry lives
    */
   public RegistryReader(RsmId chain, BridgeAddress contract, List<URI> rpcUrls) {
+    this(chain, contract, rpcUrls, ChainProfile.NONE);
+  }
+
+  /** The same with a profile, which says which block is final. */
+  public RegistryReader(
+      RsmId chain, BridgeAddress contract, List<URI> rpcUrls, ChainProfile profile) {
     this.chain = chain;
     this.contract = contract;
-    this.pool = RpcPool.of(chain, rpcUrls);
+    this.pool = RpcPool.of(chain, rpcUrls, profile);
   }
 
   /**

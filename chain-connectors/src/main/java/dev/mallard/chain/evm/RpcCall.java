@@ -87,4 +87,11 @@ record RpcCall(String method, List<Object> params) {
   static String quantity(long number) {
     return "0x" + Long.toHexString(number);
   }
+
+  /** The same call for a chain whose newest block is final. */
+  RpcCall finalizedAsLatest() {
+    return new RpcCall(
+        method,
+        params.stream().map(param -> "finalized".equals(param) ? "latest" : param).toList());
+  }
 }

@@ -44,11 +44,15 @@ final class RpcPool {
 
   /** For whoever has no connector. */
   static RpcPool of(RsmId chain, List<URI> rpcUrls) {
+    return of(chain, rpcUrls, ChainProfile.NONE);
+  }
+
+  static RpcPool of(RsmId chain, List<URI> rpcUrls, ChainProfile profile) {
     RpcLimits limits = RpcLimits.DEFAULT;
     List<RpcEndpoint> endpoints =
         rpcUrls.stream()
             .map(url -> new HttpEndpoint(url, limits.requestTimeout(), limits.responseBytesMax()))
-            .map(RpcEndpoint::new)
+            .map(http -> new RpcEndpoint(http, new JsonRpcWire(), limits.requestTimeout(), profile))
             .toList();
     return new RpcPool(chain, endpoints, limits, InstantSource.system());
   }
@@ -83,6 +87,9 @@ final class RpcPool {
         } catch (EndpointFaultException.BlockUnknown notYet) {
           faults.put(endpoint, notYet);
           behind.add(endpoint);
+        } catch (EndpointFaultException.Idle idle) {
+          faults.put(endpoint, idle);
+          endpoint.onSuccess();
         } catch (EndpointFaultException fault) {
           faults.put(endpoint, fault);
           countFailure(endpoint, what, fault);

@@ -35,20 +35,33 @@ final class SenderAccount {
     return signer.address();
   }
 
-  Signed sign(BridgeAddress to, String data, long nonce, long gas, Fees fees)
+  /** A legacy transaction pays {@code feePerGas}, and is bound to the chain by EIP-155. */
+  Signed sign(TransactionTemplate template, long nonce, Fees fees, boolean isLegacy)
       throws ChainUnavailableException {
-    RawTransaction transaction =
-        RawTransaction.createTransaction(
-            chainId,
-            BigInteger.valueOf(nonce),
-            BigInteger.valueOf(gas),
-            to.toHex(),
-            BigInteger.ZERO,
-            data,
-            fees.priorityFee(),
-            fees.feePerGas());
-    byte[] text = TransactionEncoder.encode(transaction);
-    byte[] raw = TransactionEncoder.encode(transaction, signature(text));
+    BigInteger number = BigInteger.valueOf(nonce);
+    BigInteger gas = BigInteger.valueOf(template.gas());
+    byte[] raw;
+    if (isLegacy) {
+      RawTransaction legacy =
+          RawTransaction.createTransaction(
+              number, fees.feePerGas(), gas, template.to(), template.value(), template.data());
+      Sign.SignatureData signature = signature(TransactionEncoder.encode(legacy, chainId));
+      raw =
+          TransactionEncoder.encode(
+              legacy, TransactionEncoder.createEip155SignatureData(signature, chainId));
+    } else {
+      RawTransaction typed =
+          RawTransaction.createTransaction(
+              chainId,
+              number,
+              gas,
+              template.to(),
+              template.value(),
+              template.data(),
+              fees.priorityFee(),
+              fees.feePerGas());
+      raw = TransactionEncoder.encode(typed, signature(TransactionEncoder.encode(typed)));
+    }
     return new Signed(Numeric.toHexString(raw), Hash32.of(Hash.sha3(raw)), nonce, fees);
   }
 

@@ -28,6 +28,7 @@ public final class HttpEndpoint {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
   private static final int HTTP_OK = 200;
+  private static final int KEY_CHARS_MIN = 6;
 
   /** For all that bring none of their own: each has a thread. */
   private static final HttpClient SHARED = client(CONNECT_TIMEOUT).build();
@@ -93,10 +94,21 @@ public final class HttpEndpoint {
     return name;
   }
 
+  /** A server's text without the access keys of this address: error pages echo the URL. */
+  public String redact(String text) {
+    URI url = template.uri();
+    String redacted = text;
+    for (String part : (url.getRawPath() + "?" + url.getRawQuery()).split("[/?&=]", -1)) {
+      redacted = part.length() < KEY_CHARS_MIN ? redacted : redacted.replace(part, "…");
+    }
+    return redacted;
+  }
+
   /**
    * What it answers to JSON, which must do no harm when it arrives twice.
    *
    * @throws TooLongException if the answer exceeds the limit
+   * @throws HttpStatusException if the status is not 200
    */
   public byte[] post(byte[] json) throws IOException {
     return post("", json);
@@ -117,7 +129,7 @@ public final class HttpEndpoint {
       response = exchange(request);
     }
     if (response.statusCode() != HTTP_OK) {
-      throw new IOException("HTTP status " + response.statusCode());
+      throw new HttpStatusException(response);
     }
     return response.body();
   }

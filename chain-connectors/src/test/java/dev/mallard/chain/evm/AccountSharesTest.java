@@ -11,6 +11,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
@@ -53,7 +54,9 @@ final class AccountSharesTest {
         new FlightQueue(
             RpcPool.of(HERE, List.of(anvil.url())),
             new SenderAccount(HERE.value(), new CredentialsSigner(TestBridge.KEY)),
-            FEES);
+            FEES,
+            ChainProfile.NONE,
+            InstantSource.system());
     block();
   }
 

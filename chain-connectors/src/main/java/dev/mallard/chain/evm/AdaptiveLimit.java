@@ -1,0 +1,34 @@
+package dev.mallard.chain.evm;
+
+/**
+ * How large a request to one endpoint may be. It halves after a refusal and doubles after a run of
+ * successes, because the refusal may have had a passing cause. Thread-safe.
+ */
+final class AdaptiveLimit {
+  private static final int SUCCESSES_TO_GROW = 32;
+
+  private final int max;
+  private int value;
+  private int successes;
+
+  AdaptiveLimit(int max) {
+    this.max = max;
+    this.value = max;
+  }
+
+  synchronized int value() {
+    return value;
+  }
+
+  synchronized void onRefused(long size) {
+    value = Math.clamp((size + 1) / 2, 1, value);
+    successes = 0;
+  }
+
+  synchronized void onServed(long size) {
+    if (size >= value && ++successes == SUCCESSES_TO_GROW) {
+      value = (int) Math.min(max, 2L * value);
+      successes = 0;
+    }
+  }
+}

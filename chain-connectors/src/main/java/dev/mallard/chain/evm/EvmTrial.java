@@ -1,0 +1,74 @@
+package dev.mallard.chain.evm;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Runs a few opcodes as creation code in {@code eth_call}: it needs no contract and is free. */
+final class EvmTrial {
+  /** Returns the word on top of the stack. */
+  private static final String RETURN_TOP = "60005260206000f3";
+
+  private static final String PUSH_ONE = "6001";
+  private static final String GAS = "5a";
+  private static final long TRIAL_GAS = 100_000;
+
+  /** A creation costs 53,000 gas and its bytes before the first opcode. */
+  private static final long INTRINSIC_GAS_MAX = 54_000;
+
+  private static final int WORD_BYTES = 32;
+
+  private EvmTrial() {}
+
+  /** Whether the endpoint runs creation code at all. */
+  static boolean isPossible(RpcEndpoint endpoint) throws EndpointFaultException {
+    return runs(endpoint, "");
+  }
+
+  /** The newest version whose opcodes run; empty if not even the oldest one's do. */
+  static Optional<EvmVersion> version(RpcEndpoint endpoint) throws EndpointFaultException {
+    for (EvmVersion version : List.of(EvmVersion.values()).reversed()) {
+      String opcodes =
+          switch (version) {
+            case CANCUN -> "5f5f5f5e5f5f5d5f5c"; // MCOPY, TSTORE, TLOAD
+            case SHANGHAI -> "5f"; // PUSH0
+            case LONDON -> "48"; // BASEFEE
+            case ISTANBUL -> "46"; // CHAINID
+          };
+      if (runs(endpoint, opcodes)) {
+        return Optional.of(version);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Osaka, known by its opcode CLZ, caps the gas of a transaction (EIP-7825). */
+  static boolean isOsaka(RpcEndpoint endpoint) throws EndpointFaultException {
+    return runs(endpoint, PUSH_ONE + "1e");
+  }
+
+  /** Whether the endpoint gives a call less than this much gas. */
+  static boolean isGasCapped(RpcEndpoint endpoint, long gas) throws EndpointFaultException {
+    Optional<BigInteger> left = run(endpoint, GAS, gas);
+    return left.isPresent()
+        ? left.get().longValue() < gas - INTRINSIC_GAS_MAX
+        : isPossible(endpoint);
+  }
+
+  private static boolean runs(RpcEndpoint endpoint, String opcodes) throws EndpointFaultException {
+    return run(endpoint, opcodes + PUSH_ONE, TRIAL_GAS).equals(Optional.of(BigInteger.ONE));
+  }
+
+  private static Optional<BigInteger> run(RpcEndpoint endpoint, String opcodes, long gas)
+      throws EndpointFaultException {
+    Map<String, String> creation =
+        Map.of("data", "0x" + opcodes + RETURN_TOP, "gas", RpcCall.quantity(gas));
+    RpcAnswer answer = endpoint.ask(new RpcCall("eth_call", List.of(creation, "latest")));
+    if (answer instanceof RpcAnswer.Failure || answer.value().isNull()) {
+      return Optional.empty();
+    }
+    byte[] word = answer.object("the result of a call").asData();
+    return word.length == WORD_BYTES ? Optional.of(new BigInteger(1, word)) : Optional.empty();
+  }
+}

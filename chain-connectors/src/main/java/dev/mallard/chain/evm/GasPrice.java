@@ -1,0 +1,65 @@
+package dev.mallard.chain.evm;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the chain asks for gas right now, in wei per gas.
+ *
+ * @param block the newest block
+ * @param baseFee of that block; 0 on chains without one
+ * @param tip that the RPC suggests on top of it
+ * @param blockGasMax the block's gas limit
+ */
+record GasPrice(
+    long block, boolean hasBaseFee, BigInteger baseFee, BigInteger tip, long blockGasMax) {
+  static List<RpcCall> calls() {
+    return List.of(RpcCall.block("latest"), new RpcCall("eth_maxPriorityFeePerGas", List.of()));
+  }
+
+  static GasPrice read(RpcEndpoint endpoint) throws EndpointFaultException {
+    return read(endpoint, endpoint.ask(calls()));
+  }
+
+  /** The answers to {@link #calls}; where they name no price, {@code eth_gasPrice} does. */
+  static GasPrice read(RpcEndpoint endpoint, List<RpcAnswer> answers)
+      throws EndpointFaultException {
+    RpcObject latest = answers.getFirst().object("block latest");
+    boolean hasBaseFee = latest.has("baseFeePerGas");
+    BigInteger baseFee = hasBaseFee ? latest.field("baseFeePerGas").asQuantity() : BigInteger.ZERO;
+    Optional<BigInteger> tip =
+        quantity(answers.get(1)).filter(wei -> hasBaseFee && wei.add(baseFee).signum() > 0);
+    if (tip.isEmpty()) {
+      tip =
+          quantity(endpoint.ask(new RpcCall("eth_gasPrice", List.of())))
+              .map(price -> price.subtract(baseFee).max(BigInteger.ZERO));
+    }
+    return new GasPrice(
+        latest.number("number"),
+        hasBaseFee,
+        baseFee,
+        tip.orElse(BigInteger.ZERO),
+        gasLimit(latest));
+  }
+
+  private static Optional<BigInteger> quantity(RpcAnswer answer) throws EndpointFaultException {
+    return answer instanceof RpcAnswer.Result result && !result.value().isNull()
+        ? Optional.of(answer.object("the gas price").asQuantity())
+        : Optional.empty();
+  }
+
+  /** Chains without a limit report none, zero, or 2^64 − 1. */
+  private static long gasLimit(RpcObject block) throws EndpointFaultException {
+    BigInteger limit =
+        block.has("gasLimit") ? block.field("gasLimit").asQuantity() : BigInteger.ZERO;
+    return limit.signum() == 0 || limit.bitLength() >= Long.SIZE
+        ? Long.MAX_VALUE
+        : limit.longValueExact();
+  }
+
+  /** What a transaction in the newest block would have paid. */
+  BigInteger total() {
+    return baseFee.add(tip);
+  }
+}

@@ -1,0 +1,78 @@
+package dev.mallard.chain.evm;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Holds back all requests to an endpoint that has asked for a pause. Thread-safe. */
+final class RpcThrottle {
+  /** The HTTP status, which some providers also use as a JSON-RPC code. */
+  static final int TOO_MANY_REQUESTS = 429;
+
+  private static final long BACKOFF_MILLIS_MIN = 250;
+  private static final int DOUBLINGS_MAX = 6;
+
+  /** One wrong header must not disable an endpoint until the next restart. */
+  private static final long PAUSE_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
+
+  /** Shorter pauses are routine. */
+  private static final long LOGGED_MILLIS_MIN = 4_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(RpcThrottle.class);
+
+  private final String name;
+  private long openAtNanos = System.nanoTime();
+  private int limitedInARow;
+  private String reason = "";
+
+  RpcThrottle(String name) {
+    this.name = name;
+  }
+
+  /** Returns when a request may leave; throws at once if that is after the deadline. */
+  void await(long deadlineNanos) throws EndpointFaultException {
+    for (long left = left(deadlineNanos); left > 0; left = left(deadlineNanos)) {
+      pause(Duration.ofNanos(left));
+    }
+  }
+
+  private synchronized long left(long deadlineNanos) throws EndpointFaultException {
+    long left = openAtNanos - System.nanoTime();
+    if (left > 0 && openAtNanos - deadlineNanos > 0) {
+      throw new EndpointFaultException(
+          "rate limited for another "
+              + (TimeUnit.NANOSECONDS.toSeconds(left) + 1)
+              + " s: "
+              + reason);
+    }
+    return left;
+  }
+
+  /** Pauses for as long as the endpoint asks, and longer each time it refuses again. */
+  synchronized void onLimited(Duration retryAfter, String why) {
+    long now = System.nanoTime();
+    boolean isNew = now - openAtNanos >= 0; // concurrent requests are refused together
+    limitedInARow += isNew ? 1 : 0;
+    long backoff = BACKOFF_MILLIS_MIN << Math.clamp(limitedInARow - 1L, 0, DOUBLINGS_MAX);
+    long millis = Math.clamp(retryAfter.toMillis(), backoff, PAUSE_MILLIS_MAX);
+    openAtNanos = now + Math.max(openAtNanos - now, TimeUnit.MILLISECONDS.toNanos(millis));
+    reason = why;
+    LOG.atLevel(isNew && millis >= LOGGED_MILLIS_MIN ? Level.INFO : Level.DEBUG)
+        .log("{} limits the request rate, waiting {} ms: {}", name, millis, why);
+  }
+
+  synchronized void resetBackoff() {
+    limitedInARow = 0;
+  }
+
+  static void pause(Duration time) throws EndpointFaultException {
+    try {
+      Thread.sleep(time);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new EndpointFaultException("interrupted", stopped);
+    }
+  }
+}

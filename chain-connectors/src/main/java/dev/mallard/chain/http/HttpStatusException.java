@@ -1,0 +1,49 @@
+package dev.mallard.chain.http;
+
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+
+/** A server responded with another status than 200. */
+public final class HttpStatusException extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  private final int status;
+  private final String retryAfter;
+  private final String body;
+
+  HttpStatusException(HttpResponse<byte[]> response) {
+    super("HTTP status " + response.statusCode());
+    this.status = response.statusCode();
+    this.retryAfter = response.headers().firstValue("retry-after").orElse("").strip();
+    this.body = new String(response.body(), StandardCharsets.UTF_8);
+  }
+
+  /** The status code. */
+  public int status() {
+    return status;
+  }
+
+  /** The response's body; untrusted. */
+  public String body() {
+    return body;
+  }
+
+  /** The delay in {@code Retry-After}, given as seconds or as a date (RFC 9110, 10.2.3). */
+  public Optional<Duration> retryAfter(Instant now) {
+    if (retryAfter.matches("[0-9]{1,9}")) {
+      return Optional.of(Duration.ofSeconds(Long.parseLong(retryAfter)));
+    }
+    try {
+      Instant then = DateTimeFormatter.RFC_1123_DATE_TIME.parse(retryAfter, Instant::from);
+      return Optional.of(then.isAfter(now) ? Duration.between(now, then) : Duration.ZERO);
+    } catch (DateTimeParseException absentOrMalformed) {
+      return Optional.empty();
+    }
+  }
+}
