@@ -7,7 +7,7 @@ import java.util.Set;
 
 /**
  * When this replica submits, and what ([DLV-2]). A pure state machine driven by blocks of the
- * destination chain: no clock, thread or IO.
+ * destination chain and by ticks: no clock, thread or IO.
  *
  * <p>Several transactions may be under way, one behind the other, as long as the turn lasts. The
  * next replica steps in, for the rest of the turn, when deliveries are behind for longer than
@@ -18,6 +18,9 @@ import java.util.Set;
  * <p>What is due already when the Inbox is first looked at, after a restart, may be in a
  * transaction of an earlier run or of who took over meanwhile: it is left alone for T blocks, or
  * until the Inbox moves.
+ *
+ * <p>No wait depends on a next block alone, because only a delivery may cause one: see {@link
+ * #onTick}.
  */
 public final class DeliveryPlan {
   /** Transactions under way, one behind the other. */
@@ -35,11 +38,16 @@ public final class DeliveryPlan {
   private final DeliveryLimits limits;
   private final DeliveryPace pace;
   private final ReplicaId self;
+  private final BlockTimer timer = new BlockTimer();
   private Set<ReplicaId> down = Set.of();
 
   private long held;
   private long accepted = Long.MAX_VALUE;
+
+  /** The newest block's number plus {@link #emptySlots}: the unit of all deadlines. */
   private long block;
+
+  private long emptySlots;
   private long notBeforeBlock;
 
   // Of the turn that the first bundle lies in which the Inbox lacks.
@@ -131,6 +139,54 @@ public final class DeliveryPlan {
 
   /** The Inbox in the newest block; it may stand back after a reorganisation. */
   public void onInbox(long sequence, long blockNumber) {
+    if (blockNumber + emptySlots != block) {
+      timer.reset();
+    }
+    advance(sequence, blockNumber + emptySlots);
+  }
+
+  /**
+   * Lets deadlines expire while no block arrives.
+   *
+   * @param hasEmptyBlocks false if the chain is known to produce blocks only for transactions
+   * @return whether {@link #next} may have a new answer
+   */
+  public boolean onTick(long nowMillis, boolean hasEmptyBlocks) {
+    if (!isInboxSeen() || (hasEmptyBlocks && accepted >= held)) {
+      timer.reset();
+      return false;
+    }
+    if (!timer.onTick(nowMillis, hasEmptyBlocks ? limits.stallMillis() : limits.slotMillis())) {
+      return false;
+    }
+    if (hasEmptyBlocks) {
+      onStalled();
+    } else {
+      emptySlots++;
+      advance(accepted, block + 1);
+    }
+    return true;
+  }
+
+  /**
+   * The chain has halted, or lacks empty blocks without this node knowing it. The current submitter
+   * stops waiting. The turn passes only later, because on a halted chain each takeover costs a
+   * duplicate transaction.
+   */
+  private void onStalled() {
+    notBeforeBlock = 0;
+    isNewcomer = false;
+    isBeaten = false;
+    if (underWay == 0 && !isPreparing) {
+      sent = 0;
+    }
+    if (timer.periods() >= limits.takeoverStalls() || down.contains(submitter(accepted + 1))) {
+      takeOver();
+      timer.reset();
+    }
+  }
+
+  private void advance(long sequence, long blockNumber) {
     if (!isInboxSeen()) {
       accepted = sequence;
       isUnsure = sequence > 0;

@@ -155,6 +155,9 @@ final class DeliveryRunner {
     if (turn().isPresent()) {
       submitter.onWaiting();
     }
+    if (plan.onTick(nowMillis, submitter.hasEmptyBlocks())) {
+      submitIfDue();
+    }
     if (nowMillis - checkedAtMillis >= WATCH_MILLIS_MAX) {
       checkFirst();
     }
