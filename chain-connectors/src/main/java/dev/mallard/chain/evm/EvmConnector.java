@@ -214,7 +214,7 @@ public final class EvmConnector implements ChainConnector {
 
   @Override
   public ValidatorDuties duties() {
-    return new RegistryDuties(pool, calls());
+    return new RegistryDuties(pool, calls(), new ChainClock(clock, this::hasEmptyBlocks));
   }
 
   private RegistryCalls calls() {
@@ -232,6 +232,7 @@ public final class EvmConnector implements ChainConnector {
         new OutboxPast(pool, options.outbox(), stream, options.limits().logRangeBlocksMax()),
         calls(),
         clock,
+        new ChainClock(clock, this::hasEmptyBlocks),
         signer,
         signed);
   }

@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.web3j.abi.FunctionEncoder;
@@ -15,13 +16,18 @@ import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Function;
 import org.web3j.utils.Numeric;
 
-/** Says that the node runs, ends epochs, and has a chain's staking module looked at. */
+/**
+ * Says that the node runs, ends epochs, and has a chain's staking module looked at.
+ *
+ * <p>Calls are simulated at the newest block's timestamp, which stands still on an idle chain. When
+ * one of the epoch's deadlines has passed since that block, a heartbeat produces a new one.
+ */
 final class RegistryDuties implements ValidatorDuties {
   /** The registry believes for a day that a node is awake. */
   private static final long AWAKE_SECONDS = TimeUnit.HOURS.toSeconds(6);
 
   /** Within it the next validator hears that the one before it has ended the epoch. */
-  private static final long TURN_SECONDS = 15;
+  static final long TURN_SECONDS = 15;
 
   /**
    * How long an epoch must have been ready to end once a call has failed; doubles each time. A
@@ -38,23 +44,26 @@ final class RegistryDuties implements ValidatorDuties {
   private static final long PART_SECONDS = 60;
 
   private static final String NOTE_LOSSES = BridgeAbi.selector("noteLosses(uint256)");
-  private static final String AWAKE = BridgeAbi.selector("awake()");
+  static final String AWAKE = BridgeAbi.selector("awake()");
+  private static final String EPOCHS = BridgeAbi.selector("epochs(uint64)");
   private static final String END_EPOCH = BridgeAbi.selector("endEpoch()");
 
   private static final Logger LOG = LoggerFactory.getLogger(RegistryDuties.class);
 
   private final RpcPool pool;
   private final RegistryCalls calls;
+  private final ChainClock clock;
 
-  /** Block time from which on the epoch may end; 0 if it may not. */
+  /** Chain time from which on the epoch may end; 0 if it may not. */
   private long endableSince;
 
   private Optional<SubmissionStatus.Mined> judged = Optional.empty();
   private long pauseSeconds;
 
-  RegistryDuties(RpcPool pool, RegistryCalls calls) {
+  RegistryDuties(RpcPool pool, RegistryCalls calls, ChainClock clock) {
     this.pool = pool;
     this.calls = calls;
+    this.clock = clock;
   }
 
   private boolean isLossTold;
@@ -65,10 +74,12 @@ final class RegistryDuties implements ValidatorDuties {
    *
    * @param seconds block time
    * @param awakeAt when the node was last said to be awake
+   * @param bondedAt when its stake last rose
    * @param isListed whether it will be in the epochs to come
    * @param isSlashed whether its bond is lost
    */
-  private record Look(long seconds, long awakeAt, boolean isListed, boolean isSlashed) {}
+  private record Look(
+      long seconds, long awakeAt, long bondedAt, boolean isListed, boolean isSlashed) {}
 
   @Override
   public synchronized void perform(int before) throws ChainUnavailableException {
@@ -87,21 +98,55 @@ final class RegistryDuties implements ValidatorDuties {
       isLossTold = true;
       return;
     }
-    if (look.isListed() && look.seconds() >= look.awakeAt() + AWAKE_SECONDS) {
+    long now = clock.seconds(look.seconds());
+    if (look.isListed() && now >= look.awakeAt() + AWAKE_SECONDS) {
       boolean _ = calls.send(AWAKE, "that it is awake");
       return;
     }
-    if (noteLosses(look.seconds() / PART_SECONDS, before)) {
+    if (noteLosses(now / PART_SECONDS, before)) {
       return;
     }
     if (calls.gas(END_EPOCH).isEmpty()) {
       endableSince = 0;
+      if (isBlockDue(look, now - before * TURN_SECONDS)) {
+        boolean _ = calls.send(AWAKE, "the time, with a heartbeat");
+      }
       return;
     }
-    endableSince = endableSince == 0 ? look.seconds() : endableSince;
-    if (look.seconds() >= endableSince + before * TURN_SECONDS + pauseSeconds) {
+    endableSince = endableSince == 0 ? now : Math.min(endableSince, now);
+    if (now >= endableSince + before * TURN_SECONDS + pauseSeconds) {
       boolean _ = calls.send(END_EPOCH, "that the epoch ends");
     }
+  }
+
+  /**
+   * Whether a deadline lies after the newest block and not after {@code until}: the epoch's minimum
+   * or maximum age, or the time from which this node's new stake counts. Any block settles it for
+   * all nodes.
+   */
+  private boolean isBlockDue(Look look, long until) throws ChainUnavailableException {
+    if (until <= look.seconds()) {
+      return false;
+    }
+    return pool.read("the epoch's deadlines", endpoint -> deadlines(endpoint, look)).stream()
+        .anyMatch(deadline -> look.seconds() < deadline && deadline <= until);
+  }
+
+  private List<Long> deadlines(RpcEndpoint endpoint, Look look) throws EndpointFaultException {
+    List<RpcAnswer> answers =
+        endpoint.ask(
+            Stream.of("epoch()", "epochSecondsMin()", "epochSecondsMax()")
+                .map(getter -> RpcCall.view(calls.registry(), BridgeAbi.selector(getter), "latest"))
+                .toList());
+    long epoch = words(answers.getFirst()).number(0);
+    if (epoch == 0) {
+      return List.of();
+    }
+    long min = words(answers.get(1)).number(0);
+    long max = words(answers.get(2)).number(0);
+    RpcCall start = RpcCall.view(calls.registry(), EPOCHS + word(epoch), "latest");
+    long startedAt = words(endpoint.ask(start)).number(1);
+    return List.of(startedAt + min, startedAt + max, look.bondedAt() + min);
   }
 
   /** Looks once at how the last call ended. */
@@ -127,9 +172,7 @@ final class RegistryDuties implements ValidatorDuties {
     }
     lastPart = minute;
     long place = (minute + before) % PARTS * PART;
-    String call =
-        NOTE_LOSSES + Numeric.toHexStringNoPrefixZeroPadded(BigInteger.valueOf(place), 64);
-    return calls.send(call, "that some validators have lost stake");
+    return calls.send(NOTE_LOSSES + word(place), "that some validators have lost stake");
   }
 
   private Look look(RpcEndpoint endpoint) throws EndpointFaultException {
@@ -145,12 +188,21 @@ final class RegistryDuties implements ValidatorDuties {
                 RpcCall.view(calls.registry(), EvidenceAbi.ownerOf(calls.key()), "latest")));
     return new Look(
         answers.getFirst().object("block latest").number("timestamp"),
-        new AbiReader(answers.get(1).object("what is known of this node").asData()).number(0),
+        words(answers.get(1)).number(0),
+        words(answers.get(1)).number(1),
         !address(answers.get(2)).equals(BridgeAddress.ZERO),
         address(answers.getLast()).equals(RegistryReader.NOBODY));
   }
 
   private static BridgeAddress address(RpcAnswer answer) throws EndpointFaultException {
-    return new AbiReader(answer.object("the StakeRegistry's answer").asData()).address(0);
+    return words(answer).address(0);
+  }
+
+  private static AbiReader words(RpcAnswer answer) throws EndpointFaultException {
+    return new AbiReader(answer.object("the StakeRegistry's answer").asData());
+  }
+
+  private static String word(long number) {
+    return Numeric.toHexStringNoPrefixZeroPadded(BigInteger.valueOf(number), 64);
   }
 }

@@ -44,6 +44,7 @@ final class RegistryReport implements LieReport {
   private final RegistryCalls calls;
   private final AccumulatorNotes notes;
   private final InstantSource clock;
+  private final ChainClock chainClock;
   private final BridgeAddress signer;
   private final List<SignedStatement> signed;
   private final RsmId destination;
@@ -67,6 +68,7 @@ final class RegistryReport implements LieReport {
       OutboxPast past,
       RegistryCalls calls,
       InstantSource clock,
+      ChainClock chainClock,
       BridgeAddress signer,
       List<SignedStatement> signed) {
     this.pool = pool;
@@ -76,6 +78,7 @@ final class RegistryReport implements LieReport {
     this.calls = calls;
     this.notes = new AccumulatorNotes(pool, outbox, past, calls.registry(), STEP_ENTRIES);
     this.clock = clock;
+    this.chainClock = chainClock;
     this.signer = signer;
     this.signed = List.copyOf(signed);
     this.destination = signed.getFirst().stream().destination();
@@ -124,7 +127,18 @@ final class RegistryReport implements LieReport {
         case TRUE -> {}
       }
     }
+    if (stage == Stage.OPEN && isBlockDue(now.latest(), before)) {
+      boolean _ = calls.send(RegistryDuties.AWAKE, "the time, with a heartbeat");
+    }
     return stage;
+  }
+
+  /** Only a later block shows that a count was not reached, and an idle chain produces none. */
+  private boolean isBlockDue(BlockHead latest, int before) {
+    long deadline = seenAt + SKEW_SECONDS;
+    return latest.timestampSeconds() <= deadline
+        && chainClock.seconds(latest.timestampSeconds())
+            > deadline + before * RegistryDuties.TURN_SECONDS;
   }
 
   private Sight look(RpcEndpoint endpoint, BlockRef at) throws EndpointFaultException {

@@ -67,13 +67,22 @@ final class RealContracts {
    * @param stakeModule who holds the validators' stake; zero if they bond
    */
   RealContracts(Anvil anvil, RsmId source, BridgeAddress stakeModule) {
+    this(anvil, source, stakeModule, 1, 2);
+  }
+
+  RealContracts(
+      Anvil anvil,
+      RsmId source,
+      BridgeAddress stakeModule,
+      long epochSecondsMin,
+      long epochSecondsMax) {
     this.anvil = anvil;
     this.stakeModule = stakeModule;
     this.source = source;
     this.deployer = BridgeAddress.fromHex(anvil.rpc("eth_accounts").get(0).stringValue());
     this.outbox = deploy(Outbox.BINARY, List.of(address(deployer)));
     this.inbox = deploy(Inbox.BINARY, List.of(address(outbox), address(deployer)));
-    this.registry = deploy(StakeRegistry.BINARY, registryRules());
+    this.registry = deploy(StakeRegistry.BINARY, registryRules(epochSecondsMin, epochSecondsMax));
     call(outbox, "setWriters", List.of(address(inbox), address(registry)));
     call(
         inbox,
@@ -87,16 +96,16 @@ final class RealContracts {
         List.of(new Uint64(source.value()), new Uint56(BigInteger.ZERO), new Uint32(550_000)));
   }
 
-  /** Ten places; an epoch lasts a second, and two if nothing changes. */
+  /** Ten places. */
   @SuppressWarnings("rawtypes") // as web3j's encoder takes it
-  private List<Type> registryRules() {
+  private List<Type> registryRules(long epochSecondsMin, long epochSecondsMax) {
     return List.of(
         address(outbox),
         address(stakeModule),
         new Uint96(1),
         new Uint64(10),
-        new Uint64(1),
-        new Uint64(2),
+        new Uint64(epochSecondsMin),
+        new Uint64(epochSecondsMax),
         new Uint64(Duration.ofDays(30).toSeconds()),
         new Uint64(1));
   }
@@ -112,7 +121,7 @@ final class RealContracts {
         List.of(new Uint256(validatorsHere.length), new Uint256(100L * validatorsHere.length)));
   }
 
-  private void register(Credentials validator) {
+  void register(Credentials validator) {
     BridgeAddress key = BridgeAddress.fromHex(validator.getAddress());
     RsmId here = new RsmId(anvil.chainId());
     Hash32 proof = KeccakAccumulator.keccak(KeyProof.text(here, registry, deployer, key));

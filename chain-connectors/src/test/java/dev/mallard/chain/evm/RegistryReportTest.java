@@ -242,6 +242,21 @@ final class RegistryReportTest {
     assertEquals(calls + 1, calls());
   }
 
+  @Test
+  void onAnIdleChainTheReporterProducesTheLaterBlock() throws Exception {
+    contracts.confirm(SECOND, INBOX_THERE);
+    anvil.mine(2);
+    LieReport report = report(signed(1, accs.size() + 5L, NEVER_SENT));
+    long calls = calls();
+    assertEquals(LieReport.Stage.OPEN, report.proceed(0));
+    anvil.rpc("evm_increaseTime", 200);
+    later.addAndGet(200);
+    assertEquals(LieReport.Stage.OPEN, report.proceed(0));
+    Eventually.is("a heartbeat", PATIENCE, () -> calls() == calls + 1);
+    await(report, LieReport.Stage.BOND_LOST);
+    assertEquals(calls + 2, calls());
+  }
+
   /** Otherwise all validators would pay for the same calls. */
   @Test
   void othersHaveSomeMinutesEach() throws Exception {

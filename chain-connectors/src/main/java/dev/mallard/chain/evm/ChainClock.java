@@ -1,0 +1,40 @@
+package dev.mallard.chain.evm;
+
+import java.time.InstantSource;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Estimates a chain's time while it produces no block ([EPOCH-2]): the newest timestamp plus the
+ * local time since that block. An offset between the two clocks therefore affects only the first
+ * block observed, and cannot keep a deadline due after a new block. Not thread-safe.
+ */
+final class ChainClock {
+  /** Where empty blocks are expected, the estimate advances only after this long without one. */
+  static final long GRACE_SECONDS = 60;
+
+  private final InstantSource clock;
+  private final BooleanSupplier hasEmptyBlocks;
+  private long timestamp = -1;
+
+  // In seconds of the local clock.
+  private long producedAt;
+  private long polledAt;
+
+  ChainClock(InstantSource clock, BooleanSupplier hasEmptyBlocks) {
+    this.clock = clock;
+    this.hasEmptyBlocks = hasEmptyBlocks;
+  }
+
+  /** The chain's time in seconds, given the timestamp of the newest block, just polled. */
+  long seconds(long newestTimestamp) {
+    long now = clock.instant().getEpochSecond();
+    if (newestTimestamp != timestamp) {
+      timestamp = newestTimestamp;
+      producedAt = Math.max(polledAt, newestTimestamp);
+    }
+    producedAt = Math.min(producedAt, now);
+    polledAt = now;
+    long grace = hasEmptyBlocks.getAsBoolean() ? GRACE_SECONDS : 0;
+    return timestamp + Math.max(0, now - producedAt - grace);
+  }
+}

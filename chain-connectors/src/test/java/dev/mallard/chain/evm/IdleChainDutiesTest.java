@@ -1,0 +1,129 @@
+package dev.mallard.chain.evm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.FinalityProof;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.ValidatorDuties;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.crypto.Credentials;
+import org.web3j.crypto.ECKeyPair;
+
+/** Time passes, and only the node's own transactions produce blocks. The node is not told so. */
+@Tag("EPOCH-2")
+final class IdleChainDutiesTest {
+  private static final long HOUR = 3_600;
+
+  /** Covers the clock's grace period. */
+  private static final long MARGIN = 300;
+
+  private final AtomicLong later = new AtomicLong();
+  @AutoClose private Anvil anvil;
+  @AutoClose private ChainConnector chain;
+  private RealContracts contracts;
+  private ValidatorDuties duties;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws Exception {
+    anvil = Anvil.start(folder, 7001);
+    contracts = new RealContracts(anvil, TestBridge.OTHER, BridgeAddress.ZERO, HOUR, 10 * HOUR);
+    anvil.fund(TestBridge.KEY.getAddress());
+    chain =
+        new EvmConnector(
+            new EvmOptions(
+                new RsmId(anvil.chainId()),
+                List.of(anvil.url()),
+                Optional.empty(),
+                contracts.outbox(),
+                contracts.inbox(),
+                contracts.registry(),
+                Optional.empty(),
+                0,
+                Duration.ofHours(1),
+                RpcLimits.DEFAULT,
+                TestBridge.FEES),
+            FinalityProof.NODE_IS_TRUSTED,
+            new KeccakAccumulator(),
+            new CredentialsSigner(TestBridge.KEY),
+            () -> Instant.now().plusSeconds(later.get()));
+    duties = chain.duties();
+  }
+
+  private long nonce(String block) {
+    return Long.decode(
+        anvil.rpc("eth_getTransactionCount", TestBridge.KEY.getAddress(), block).stringValue());
+  }
+
+  private long epoch() {
+    return Long.decode(
+        anvil
+            .rpc(
+                "eth_call",
+                Map.of("to", contracts.registry().toHex(), "data", BridgeAbi.selector("epoch()")),
+                "latest")
+            .stringValue());
+  }
+
+  /** How many transactions the node sends once so much time has passed. */
+  private long sentAfter(long seconds, int before) throws Exception {
+    anvil.stopMining();
+    long first = nonce("latest");
+    anvil.rpc("evm_increaseTime", seconds);
+    later.addAndGet(seconds);
+    for (int poll = 0; poll < 5; poll++) {
+      duties.perform(before);
+      if (nonce("pending") > nonce("latest")) {
+        anvil.mine(1);
+      }
+    }
+    return nonce("latest") - first;
+  }
+
+  @Test
+  void theNodePaysOnlyAtDeadlines() throws Exception {
+    contracts.activate(TestBridge.KEY);
+    assertEquals(1, sentAfter(0, 0), "the first heartbeat");
+    assertEquals(0, sentAfter(HOUR / 2, 0));
+    assertEquals(1, sentAfter(HOUR / 2 + MARGIN, 0), "a block at the minimum age");
+    assertEquals(0, sentAfter(5 * HOUR, 0));
+    assertEquals(1, sentAfter(HOUR + MARGIN, 0), "the periodic heartbeat");
+    assertEquals(0, sentAfter(2 * HOUR, 0));
+    assertEquals(1, epoch());
+    assertEquals(2, sentAfter(HOUR, 0), "a block at the maximum age, and endEpoch");
+    assertEquals(2, epoch());
+    assertEquals(0, sentAfter(HOUR / 2, 0));
+  }
+
+  @Test
+  void newStakeEndsTheEpochWhenItCountsAndNodesTakeTurns() throws Exception {
+    Credentials first = Credentials.create(ECKeyPair.create(BigInteger.valueOf(4712)));
+    contracts.activate(first);
+    anvil.rpc("evm_increaseTime", 2 * HOUR);
+    later.addAndGet(2 * HOUR);
+    contracts.awake(first);
+    contracts.register(TestBridge.KEY);
+    int before = 40;
+    long turn = before * RegistryDuties.TURN_SECONDS;
+    assertEquals(1, sentAfter(0, before), "the first heartbeat");
+    assertEquals(0, sentAfter(HOUR + MARGIN, before));
+    assertEquals(1, sentAfter(turn, before), "a block");
+    assertEquals(1, epoch());
+    assertEquals(1, sentAfter(turn + MARGIN, before), "endEpoch");
+    assertEquals(2, epoch());
+  }
+}
