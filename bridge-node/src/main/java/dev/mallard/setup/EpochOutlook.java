@@ -19,7 +19,7 @@ import java.util.TreeSet;
  *
  * @param epoch 0 before the first one
  * @param startedAt when it began
- * @param now time of the chain's newest block
+ * @param now the chain's time, which also advances while it produces no block
  * @param obstacle why the epoch can't end now, in words; empty if it can
  * @param isStakeElsewhere whether a staking module of the chain holds the stake: then there are no
  *     bonds
@@ -90,7 +90,7 @@ public record EpochOutlook(
       BridgeAddress registry, ChainClient chain, Optional<BridgeAddress> own) throws IOException {
     StakeRegistry contract = ChainContracts.registry(registry, chain);
     BigInteger epoch = ChainContracts.ask(contract.epoch());
-    Instant now = time(chain.block(chain.latestBlock()).getTimestamp()).orElseThrow();
+    Instant now = time(ChainTime.now(chain)).orElseThrow();
     Map<BridgeAddress, BigInteger> present = table(contract, epoch);
     TreeSet<BridgeAddress> keys = new TreeSet<>(present.keySet());
     own.ifPresent(keys::add);

@@ -143,7 +143,9 @@ public final class Registration {
             100_000,
             () -> !isRegistered(),
             transaction(BigInteger.ZERO, registry.withdraw(key.toHex())));
-    return new Work(chain, owner, BigInteger.ZERO, List.of(withdraw));
+    Step block =
+        ChainTime.reaching(chain, owner, ChainContracts.ask(registry.bondFreeAt(key.toHex())));
+    return new Work(chain, owner, BigInteger.ZERO, List.of(block, withdraw));
   }
 
   /** Fills the account that pays for the node's deliveries up to so many wei. */

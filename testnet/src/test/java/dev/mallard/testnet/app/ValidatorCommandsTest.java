@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -92,6 +93,23 @@ final class ValidatorCommandsTest {
     assertTrue(on(first.getFirst(), "withdraw").contains("is no validator"));
     assertFalse(status().contains("has left"), status());
     assertTrue(own(late).contains("validates"), own(late));
+  }
+
+  @Test
+  void aBondIsWithdrawnThoughNoBlockFollowedTheUnbondingPeriod() throws IOException {
+    EvmNode anvil = new EvmNode(chain.rpcUrl());
+    anvil.order("evm_setIntervalMining", 0);
+    anvil.order("evm_setAutomine", true);
+    anvil.order("evm_setTime", Instant.now().minus(Duration.ofDays(60)).getEpochSecond());
+    Path node = node(0);
+    on(node, "join", "--bond", "25");
+    activate(1);
+    on(node, "leave");
+    anvil.order("evm_setTime", Instant.now().getEpochSecond());
+
+    String told = on(node, "withdraw");
+    assertTrue(told.contains("produce a block"), told);
+    assertEquals(BigInteger.ZERO, client.balance(contracts.registry().toHex()));
   }
 
   /** Stake is added by the same command, and who has left comes back by it. */
