@@ -34,7 +34,7 @@ groups:
           remedy: "`mallard doctor` says on whom it waits. Set the limit above what both chains take to finalize."
 
       - alert: MallardChainOld
-        expr: mallard_chain_head_age_seconds > 60
+        expr: mallard_chain_head_age_seconds > 60 unless mallard_chain_empty_blocks == 0
         for: 3m
         labels: { severity: page }
         annotations:

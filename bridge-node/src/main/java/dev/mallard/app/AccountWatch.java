@@ -17,6 +17,9 @@ final class AccountWatch {
   /** Blocks between two looks: an idle node should cost nothing. */
   static final int BLOCKS = 16;
 
+  /** The longest time between two polls: an idle chain may never produce so many blocks. */
+  static final long POLL_MILLIS_MAX = 30_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(AccountWatch.class);
 
   private final ChainConnector chain;
@@ -24,6 +27,7 @@ final class AccountWatch {
   private final List<SourceStream> sources = new CopyOnWriteArrayList<>();
   private final ChainBoard board;
   private long nextBlock;
+  private long polledAtMillis;
 
   AccountWatch(ChainConnector chain, BridgeAddress account, ChainBoard board) {
     this.chain = chain;
@@ -37,11 +41,14 @@ final class AccountWatch {
   }
 
   /** The chain was looked at; its newest block has this number. */
-  void onLook(long block) {
-    if (block < nextBlock && block > nextBlock - 2 * BLOCKS) {
+  void onLook(long block, long nowMillis) {
+    if (block < nextBlock
+        && block > nextBlock - 2 * BLOCKS
+        && nowMillis - polledAtMillis < POLL_MILLIS_MAX) {
       return;
     }
     nextBlock = block + BLOCKS;
+    polledAtMillis = nowMillis;
     try {
       chain.funds(account, Math.max(1, sources.size())).ifPresent(board::onFunds);
       for (SourceStream source : sources) {

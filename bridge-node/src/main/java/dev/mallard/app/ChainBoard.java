@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the follower last saw of the local chain; written by its thread, read by any. */
@@ -23,6 +24,7 @@ final class ChainBoard {
 
   private final int headAgeSecondsMax;
   private final int waitSecondsMax;
+  private final BooleanSupplier hasEmptyBlocks;
   private volatile @Nullable ChainHeads heads;
   private volatile long seenMillis;
   private volatile long finalizedMillis;
@@ -43,10 +45,22 @@ final class ChainBoard {
    * @param headAgeSecondsMax how long the newest block may stand still before the chain counts as
    *     unhealthy
    * @param waitSecondsMax the same for the newest finalized block, behind which messages wait
+   * @param hasEmptyBlocks if not, the age of the newest block says nothing about the chain's health
    */
-  ChainBoard(int headAgeSecondsMax, int waitSecondsMax) {
+  ChainBoard(int headAgeSecondsMax, int waitSecondsMax, BooleanSupplier hasEmptyBlocks) {
+    this.hasEmptyBlocks = hasEmptyBlocks;
     this.headAgeSecondsMax = headAgeSecondsMax;
     this.waitSecondsMax = waitSecondsMax;
+  }
+
+  /** For a chain with empty blocks. */
+  ChainBoard(int headAgeSecondsMax, int waitSecondsMax) {
+    this(headAgeSecondsMax, waitSecondsMax, () -> true);
+  }
+
+  /** Whether no block awaits finality, and none is expected without a transaction. */
+  private boolean isIdle(ChainHeads at) {
+    return !hasEmptyBlocks.getAsBoolean() && at.finalized().equals(at.latest());
   }
 
   void onHeads(ChainHeads now, long wallMillis) {
@@ -54,7 +68,7 @@ final class ChainBoard {
     if (before == null || !before.latest().equals(now.latest())) {
       seenMillis = wallMillis;
     }
-    if (before == null || !before.finalized().equals(now.finalized())) {
+    if (before == null || !before.finalized().equals(now.finalized()) || isIdle(before)) {
       finalizedMillis = wallMillis;
     }
     heads = now;
@@ -171,17 +185,18 @@ final class ChainBoard {
               + " data folder of its own");
     }
     long ageSeconds = (wallMillis - seenMillis) / 1000;
-    if (ageSeconds > headAgeSecondsMax) {
+    if (ageSeconds > headAgeSecondsMax && hasEmptyBlocks.getAsBoolean()) {
       return bad(
           "no new block for "
               + ageSeconds
               + " s (chain.head-age-seconds-max "
               + headAgeSecondsMax
               + ")",
-          "see whether the chain node is synced and the chain produces blocks");
+          "see whether the chain node is synced and the chain produces blocks; if it produces them"
+              + " only for transactions, set chain.empty-blocks = false");
     }
     long finalityAgeSeconds = (wallMillis - finalizedMillis) / 1000;
-    if (finalityAgeSeconds > waitSecondsMax) {
+    if (finalityAgeSeconds > waitSecondsMax && !isIdle(now)) {
       return bad(
           "no block became final for "
               + finalityAgeSeconds
@@ -195,7 +210,9 @@ final class ChainBoard {
           suspect.get(),
           "the RPC drops logs or is behind; use another or a second one in chain.rpc-urls");
     }
-    return new NodeStatus.Health("chain", true, "newest block seen " + ageSeconds + " s ago", "");
+    String note = isIdle(now) ? "; this chain produces blocks only for transactions" : "";
+    return new NodeStatus.Health(
+        "chain", true, "newest block seen " + ageSeconds + " s ago" + note, "");
   }
 
   private static NodeStatus.Health bad(String detail, String remedy) {

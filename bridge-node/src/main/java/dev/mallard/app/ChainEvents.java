@@ -38,7 +38,7 @@ final class ChainEvents implements ChainListener {
   @Override
   public void onAnswered() {
     board.onAnswered();
-    accounts.onLook(newestBlock);
+    accounts.onLook(newestBlock, System.nanoTime() / 1_000_000L);
     onLook.run();
   }
 

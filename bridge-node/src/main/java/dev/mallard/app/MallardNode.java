@@ -7,6 +7,7 @@ import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.etcd.share.Clerk;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.metrics.EmptyBlocksMetric;
 import dev.mallard.metrics.NodeMetrics;
 import dev.mallard.metrics.StoreSamples;
 import dev.mallard.net.PeerNetwork;
@@ -100,7 +101,10 @@ public final class MallardNode implements AutoCloseable {
     ClerkView sharing = new ClerkView(clerk);
     this.upkeep = new Upkeep(config, chain, key.address(), store);
     this.board =
-        new ChainBoard(config.chain().headAgeSecondsMax(), config.delivery().waitSecondsMax());
+        new ChainBoard(
+            config.chain().headAgeSecondsMax(),
+            config.delivery().waitSecondsMax(),
+            chain::hasEmptyBlocks);
     this.vertx =
         Vertx.vertx(
             new VertxOptions()
@@ -124,6 +128,7 @@ public final class MallardNode implements AutoCloseable {
             view,
             List.of(
                 sharing,
+                new EmptyBlocksMetric(chain::hasEmptyBlocks),
                 new StoreSamples(() -> store.metrics().snapshot()),
                 text ->
                     text.gauge(

@@ -114,4 +114,18 @@ class ChainBoardTest {
         board.beliefHealth(other, now.plus(ChainBoard.BELIEF_LEFT_MIN)).orElseThrow();
     assertTrue(over.remedy().contains("mallard council propose"), over.remedy());
   }
+
+  @Test
+  void anIdleChainIsHealthyOnlyIfItLacksEmptyBlocks() {
+    long day = 86_400_000;
+    ChainBoard idle = new ChainBoard(30, 600, () -> false);
+    idle.onHeads(new ChainHeads(head(5), head(5)), 0);
+    board.onHeads(new ChainHeads(head(5), head(5)), 0);
+    assertTrue(idle.health(day).ok());
+    assertTrue(requireBad(day).remedy().contains("chain.empty-blocks"));
+
+    idle.onHeads(new ChainHeads(head(6), head(5)), day);
+    assertTrue(idle.health(day + 600_000).ok(), "the wait for finality starts with the block");
+    assertFalse(idle.health(day + 601_000).ok());
+  }
 }

@@ -9,6 +9,7 @@ import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.Funds;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.LieReport;
@@ -23,6 +24,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -33,6 +35,7 @@ final class FakeChain implements ChainConnector {
   private final RsmId rsm;
   volatile long finalized = 100;
   final Queue<Long> eventsFrom = new ConcurrentLinkedQueue<>();
+  volatile Optional<Funds> funds = Optional.empty();
   volatile boolean isAway;
   volatile boolean isOutboxAway;
   volatile boolean isInboxAway;
@@ -162,4 +165,9 @@ final class FakeChain implements ChainConnector {
 
   @Override
   public void close() {}
+
+  @Override
+  public Optional<Funds> funds(BridgeAddress payer, int chains) {
+    return funds;
+  }
 }

@@ -36,7 +36,10 @@ final class MonitoringTest {
 
   private static Set<String> published() {
     MetricSource store = new StoreSamples(() -> new StoreMetrics().snapshot());
-    return metrics(new NodeMetrics(new FakeNodeView(), List.of(store), () -> 0).scrape());
+    return metrics(
+        new NodeMetrics(
+                new FakeNodeView(), List.of(store, new EmptyBlocksMetric(() -> true)), () -> 0)
+            .scrape());
   }
 
   /** The rows of the table in the section on alerts. */

@@ -1,0 +1,14 @@
+package dev.mallard.metrics;
+
+import java.util.function.BooleanSupplier;
+
+/** Tells alerts whether the age of the newest block is a sign of trouble on this chain. */
+public record EmptyBlocksMetric(BooleanSupplier hasEmptyBlocks) implements MetricSource {
+  @Override
+  public void writeTo(PrometheusText text) {
+    text.gauge(
+        "mallard_chain_empty_blocks",
+        "0 if the chain produces blocks only for transactions, else 1.",
+        hasEmptyBlocks.getAsBoolean() ? 1 : 0);
+  }
+}
