@@ -2,6 +2,7 @@ package dev.mallard.testnet.sim;
 
 import dev.mallard.c3b.C3bParameters;
 import dev.mallard.c3b.schedule.TransmissionSchedule;
+import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.follow.ChainFollower;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.chain.ChainProfile;
@@ -58,7 +59,13 @@ final class LivenessBound {
   private static long delivery(SimPlan plan, StakeTable destination, ChainProfile chain) {
     long turns = (long) destination.size() * plan.takeoverBlocks();
     long pool = 32L + 4L * chain.delayBlocksMax();
-    return chain.blockMillis()
-        * (turns + DELIVERY_BACKOFF_BLOCKS + pool + 2L * chain.finalityBlocks() + 4);
+    long blocks = turns + DELIVERY_BACKOFF_BLOCKS + pool + 2L * chain.finalityBlocks() + 4;
+    DeliveryLimits limits = new DeliveryLimits(1, plan.turnBundles(), plan.takeoverBlocks());
+    long stalls = (long) destination.size() * limits.takeoverStalls() + 1;
+    return switch (chain.production()) {
+      case REGULAR -> blocks * chain.blockMillis();
+      case ON_DEMAND -> blocks * Math.max(chain.blockMillis(), limits.slotMillis());
+      case ON_DEMAND_UNDETECTED -> blocks * chain.blockMillis() + stalls * limits.stallMillis();
+    };
   }
 }

@@ -5,6 +5,7 @@ import dev.mallard.chain.TableUpdate;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
+import dev.mallard.testnet.sim.chain.BlockProduction;
 import dev.mallard.testnet.sim.chain.ChainProfile;
 import dev.mallard.testnet.sim.chain.SendRequest;
 import java.math.BigInteger;
@@ -39,6 +40,9 @@ final class PlanDraw {
 
   /** Of the runs with epochs. */
   private static final int TABLES_END_ONE_IN = 3;
+
+  /** So many runs have one with chains that produce blocks on demand. */
+  private static final int ON_DEMAND_ONE_IN = 11;
 
   private final Random random;
   private final long seed;
@@ -96,7 +100,7 @@ final class PlanDraw {
       int side = i;
       StakeTable table =
           tables.map(given -> given.get(side)).orElseGet(() -> table(side + 1L, replicasMax));
-      sides.add(new SimPlan.Side(table, chain()));
+      sides.add(new SimPlan.Side(table, chain().withProduction(production(side))));
     }
     TrafficPlan traffic = traffic(isBig);
     long healAt = 2_000 + (long) traffic.transfers() * traffic.gapMillis() + random.nextInt(8_000);
@@ -255,6 +259,23 @@ final class PlanDraw {
       chain = chain.withPool(random.nextInt(200), random.nextInt(150), random.nextInt(300), 3);
     }
     return chain;
+  }
+
+  /** Such runs go through all combinations, in base 3. No random number is drawn for it. */
+  private BlockProduction production(int side) {
+    if (Math.floorMod(seed, ON_DEMAND_ONE_IN) != ON_DEMAND_ONE_IN - 1) {
+      return BlockProduction.REGULAR;
+    }
+    List<BlockProduction> choices =
+        List.of(
+            BlockProduction.ON_DEMAND,
+            BlockProduction.ON_DEMAND_UNDETECTED,
+            BlockProduction.REGULAR);
+    long digits = seed / ON_DEMAND_ONE_IN;
+    for (int before = 0; before < side; before++) {
+      digits /= choices.size();
+    }
+    return choices.get(Math.floorMod(digits, choices.size()));
   }
 
   private C3bParameters c3b() {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -35,6 +36,10 @@ public final class PlanFile {
               visibility -> visibility.withIsGetterVisibility(JsonAutoDetect.Visibility.NONE))
           .addMixIn(Fault.class, ByName.class)
           .build();
+
+  /** The start of a chain's profile, a flat object, that does not name its block production. */
+  private static final Pattern NO_PRODUCTION =
+      Pattern.compile("\"blocks\"\\s*:\\s*\\{(?=\\s*\")(?![^}]*\"production\")");
 
   /** The kind of a fault is the name of its record. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "fault")
@@ -108,7 +113,7 @@ public final class PlanFile {
    */
   public static SimPlan read(String text) throws PlanException {
     try {
-      Content content = JSON.readValue(text, Content.class);
+      Content content = JSON.readValue(withDefaults(text), Content.class);
       SimPlan plan =
           new SimPlan(
               content.seed(),
@@ -135,6 +140,11 @@ public final class PlanFile {
     } catch (IllegalArgumentException unsound) {
       throw new PlanException(String.valueOf(unsound.getMessage()));
     }
+  }
+
+  /** Adds what a file may omit. It edits the text, so that errors keep their line numbers. */
+  private static String withDefaults(String text) {
+    return NO_PRODUCTION.matcher(text).replaceAll("$0\"production\": \"REGULAR\", ");
   }
 
   private static SimPlan.Side side(int side, Chain chain) {

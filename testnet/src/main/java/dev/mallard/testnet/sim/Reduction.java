@@ -1,6 +1,5 @@
 package dev.mallard.testnet.sim;
 
-import dev.mallard.testnet.sim.chain.ChainProfile;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -178,7 +177,6 @@ enum Reduction {
   }
 
   private static SimPlan.Side calm(SimPlan.Side side) {
-    return new SimPlan.Side(
-        side.table(), ChainProfile.calm(side.chain().blockMillis(), side.chain().finalityBlocks()));
+    return new SimPlan.Side(side.table(), side.chain().calmed());
   }
 }

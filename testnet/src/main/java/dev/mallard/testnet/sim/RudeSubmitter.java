@@ -32,4 +32,9 @@ final class RudeSubmitter implements DeliverySubmitter {
   public SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException {
     return chain.check(sent);
   }
+
+  @Override
+  public boolean hasEmptyBlocks() {
+    return chain.hasEmptyBlocks();
+  }
 }

@@ -170,7 +170,7 @@ public record SimPlan(
   /** Whether a side's chain keeps its blocks and its pool does what it should. */
   public boolean isCalm(int side) {
     ChainProfile chain = sides.get(side).chain();
-    return chain.equals(ChainProfile.calm(chain.blockMillis(), chain.finalityBlocks()));
+    return chain.equals(chain.calmed());
   }
 
   /**

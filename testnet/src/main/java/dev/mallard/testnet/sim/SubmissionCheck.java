@@ -1,8 +1,11 @@
 package dev.mallard.testnet.sim;
 
 import dev.mallard.chain.Delivery;
+import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.store.RecoveredDestination;
 import dev.mallard.store.RecoveredSource;
+import dev.mallard.testnet.sim.chain.BlockProduction;
+import dev.mallard.testnet.sim.chain.ChainProfile;
 
 /**
  * A crash between the sending of a transaction and the news of it is no reason to pay twice
@@ -16,6 +19,7 @@ final class SubmissionCheck extends PairCheck {
     long sentEarlier;
     long sent;
     long startBlock;
+    long startMillis;
     long acceptedAtStart;
   }
 
@@ -35,6 +39,7 @@ final class SubmissionCheck extends PairCheck {
     Account account = accounts[replica.node()];
     account.sentEarlier = account.sent;
     account.startBlock = latestBlock(replica);
+    account.startMillis = pair.time().now();
     account.acceptedAtStart = accepted(replica);
   }
 
@@ -50,12 +55,22 @@ final class SubmissionCheck extends PairCheck {
       long waited = latestBlock(replica) - account.startBlock;
       check(
           Clause.DLV_2,
-          waited >= plan.takeoverBlocks(),
+          isWaitOver(replica, waited, pair.time().now() - account.startMillis),
           () ->
               text(
                   "%s had sent entries up to %s before it was killed, and sends them again %s blocks after its start",
                   replica.name(), account.sentEarlier, waited));
     }
+  }
+
+  /** Time replaces blocks only as far as the chain produced none. */
+  private boolean isWaitOver(SimReplica replica, long blocks, long millis) {
+    ChainProfile chain = plan.sides().get(replica.side()).chain();
+    if (chain.production() == BlockProduction.ON_DEMAND) {
+      return blocks + millis / DeliveryLimits.SLOT_MILLIS >= plan.takeoverBlocks();
+    }
+    long gapMillisMax = millis - Math.max(0, blocks - 2) * chain.blockMillis();
+    return blocks >= plan.takeoverBlocks() || gapMillisMax >= DeliveryLimits.STALL_MILLIS;
   }
 
   private long latestBlock(SimReplica replica) {

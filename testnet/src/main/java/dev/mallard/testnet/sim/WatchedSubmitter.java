@@ -31,4 +31,9 @@ final class WatchedSubmitter implements DeliverySubmitter {
   public SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException {
     return chain.check(sent);
   }
+
+  @Override
+  public boolean hasEmptyBlocks() {
+    return chain.hasEmptyBlocks();
+  }
 }

@@ -11,6 +11,7 @@ package dev.mallard.testnet.sim.chain;
  * @param stuckPerMille chance that it stays in the pool until it is replaced
  * @param delayPerMille chance that it waits for some blocks
  * @param delayBlocksMax blocks that it waits at the most
+ * @param production on demand only with instant finality
  */
 public record ChainProfile(
     long blockMillis,
@@ -20,13 +21,17 @@ public record ChainProfile(
     int dropPerMille,
     int stuckPerMille,
     int delayPerMille,
-    int delayBlocksMax) {
+    int delayBlocksMax,
+    BlockProduction production) {
   private static final int PER_MILLE = 1000;
 
   public ChainProfile {
     if (blockMillis < 1 || finalityBlocks < 0 || reorgDepthMax < 0 || delayBlocksMax < 0) {
       throw new IllegalArgumentException(
           "a chain has positive block times and no negative number of blocks");
+    }
+    if (production != BlockProduction.REGULAR && finalityBlocks != 0) {
+      throw new IllegalArgumentException("a chain with blocks on demand needs finalityBlocks 0");
     }
     requireChance(reorgPerMille);
     requireChance(dropPerMille);
@@ -36,7 +41,7 @@ public record ChainProfile(
 
   /** A chain without whims. */
   public static ChainProfile calm(long blockMillis, int finalityBlocks) {
-    return new ChainProfile(blockMillis, finalityBlocks, 0, 0, 0, 0, 0, 0);
+    return new ChainProfile(blockMillis, finalityBlocks, 0, 0, 0, 0, 0, 0, BlockProduction.REGULAR);
   }
 
   /** The same chain, replacing blocks. */
@@ -49,7 +54,8 @@ public record ChainProfile(
         dropPerMille,
         stuckPerMille,
         delayPerMille,
-        delayBlocksMax);
+        delayBlocksMax,
+        production);
   }
 
   /** The same chain, whose pool loses, holds back and delays transactions. */
@@ -62,7 +68,27 @@ public record ChainProfile(
         dropped,
         stuck,
         delayed,
-        delayedBlocksMax);
+        delayedBlocksMax,
+        production);
+  }
+
+  /** The same chain with another block production; blocks on demand are final at once. */
+  public ChainProfile withProduction(BlockProduction other) {
+    return new ChainProfile(
+        blockMillis,
+        other == BlockProduction.REGULAR ? finalityBlocks : 0,
+        reorgPerMille,
+        reorgDepthMax,
+        dropPerMille,
+        stuckPerMille,
+        delayPerMille,
+        delayBlocksMax,
+        other);
+  }
+
+  /** The same chain without reorgs and pool faults. */
+  public ChainProfile calmed() {
+    return calm(blockMillis, finalityBlocks).withProduction(production);
   }
 
   private static void requireChance(int perMille) {

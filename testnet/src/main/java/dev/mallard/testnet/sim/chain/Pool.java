@@ -104,6 +104,11 @@ final class Pool {
     return Optional.ofNullable(byHash.get(hash));
   }
 
+  /** Whether blocks would take a transaction, after its delay if it has one. */
+  boolean hasExecutable() {
+    return waiting.stream().anyMatch(each -> each.isReadyFor(Long.MAX_VALUE) && isNext(each));
+  }
+
   /** Takes out what a block takes up, at most {@code max}. */
   List<Transaction> takeFor(long block, int max) {
     if (waiting.isEmpty() || max == 0) {

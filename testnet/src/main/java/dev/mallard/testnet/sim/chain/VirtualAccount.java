@@ -11,10 +11,11 @@ import java.util.TreeSet;
 
 /**
  * One replica's paying account, as FlightQueue keeps it: all streams into the chain share it. Each
- * delivery gets the next nonce, and all are sent again when blocks pass and take none.
+ * delivery gets the next nonce, and all are sent again when blocks or time pass and none is mined.
  */
 final class VirtualAccount {
   private static final int STILL_BLOCKS_MAX = 3;
+  private static final int STILL_SECONDS_MAX = 20;
   private static final long GAS_USED = 100_000;
 
   private final VirtualChain chain;
@@ -30,6 +31,7 @@ final class VirtualAccount {
   private long nextNonce;
   private long mined;
   private long stillSinceBlock;
+  private long stillSinceSeconds;
 
   private record Flight(VirtualContracts to, Transaction transaction, long firstIndex) {
     boolean isOf(VirtualContracts contracts) {
@@ -41,6 +43,7 @@ final class VirtualAccount {
     this.chain = chain;
     this.rpc = rpc;
     this.replica = replica;
+    this.stillSinceSeconds = chain.nowSeconds();
     this.nextNonce = chain.pool().pendingCount(replica);
   }
 
@@ -92,7 +95,9 @@ final class VirtualAccount {
     if (isFailing) {
       throw rpc.unavailable("the answer to a transaction was lost");
     }
-    stillSinceBlock = nonce == mined ? block : stillSinceBlock;
+    if (nonce == mined) {
+      restartWait();
+    }
     add(new Flight(to, sent, delivery.firstIndex()));
     return current(sent);
   }
@@ -122,7 +127,7 @@ final class VirtualAccount {
     long now = chain.pool().minedCount(replica);
     if (now != mined) {
       mined = now;
-      stillSinceBlock = chain.latest().number();
+      restartWait();
     }
   }
 
@@ -147,10 +152,20 @@ final class VirtualAccount {
       forget(transaction);
       return new SubmissionStatus.Dropped();
     }
-    if (isOurs && chain.latest().number() - stillSinceBlock >= STILL_BLOCKS_MAX) {
+    if (isOurs && isResendDue()) {
       sendAgain();
     }
     return new SubmissionStatus.Pending(current(transaction));
+  }
+
+  private void restartWait() {
+    stillSinceBlock = chain.latest().number();
+    stillSinceSeconds = chain.nowSeconds();
+  }
+
+  private boolean isResendDue() {
+    return chain.latest().number() - stillSinceBlock >= STILL_BLOCKS_MAX
+        || chain.nowSeconds() - stillSinceSeconds >= STILL_SECONDS_MAX;
   }
 
   private void forget(Transaction transaction) {
@@ -158,7 +173,7 @@ final class VirtualAccount {
   }
 
   private void sendAgain() {
-    stillSinceBlock = chain.latest().number();
+    restartWait();
     nextNonce = mined;
     holes.clear();
     for (Flight flight : flights) {

@@ -126,7 +126,8 @@ public final class VirtualChain {
 
   private void tick() {
     time.after(profile.blockMillis(), tick);
-    if (time.now() < haltedUntil) {
+    if (time.now() < haltedUntil
+        || (production() != BlockProduction.REGULAR && !pool.hasExecutable())) {
       return;
     }
     replaceSome();
@@ -231,6 +232,10 @@ public final class VirtualChain {
 
   long finalityBlocks() {
     return profile.finalityBlocks();
+  }
+
+  BlockProduction production() {
+    return profile.production();
   }
 
   Pool pool() {

@@ -57,4 +57,9 @@ final class VirtualSubmitter implements DeliverySubmitter {
   public SubmissionStatus check(Submission.Sent sent) throws ChainUnavailableException {
     return account.check(sent);
   }
+
+  @Override
+  public boolean hasEmptyBlocks() {
+    return contracts.chain().production() != BlockProduction.ON_DEMAND;
+  }
 }

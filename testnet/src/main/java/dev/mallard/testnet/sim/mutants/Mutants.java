@@ -259,6 +259,10 @@ public final class Mutants {
             "nobody submits in another's place",
             ValueMutants.takeover(1_000_000)),
         new Planted(
+            "deadlines-in-blocks",
+            "back-off and takeover wait for blocks, which an idle chain does not produce",
+            ValueMutants.blocksOnly()),
+        new Planted(
             "everybody-submits",
             "every replica submits everything",
             MachineMutants.everybodySubmits()),

@@ -33,6 +33,16 @@ final class ValueMutants {
     return of(v -> Altered.of(v, "delivery", Altered.of(v.delivery(), "takeoverBlocks", blocks)));
   }
 
+  static Mutant blocksOnly() {
+    return of(v ->
+        Altered.of(
+            v,
+            "delivery",
+            Altered.of(
+                v.delivery(),
+                Map.of("slotMillis", Long.MAX_VALUE, "stallMillis", Long.MAX_VALUE))));
+  }
+
   /** Four times what may be in flight. */
   static C3bParameters wideWindow(C3bParameters p) {
     return Altered.of(
