@@ -15,7 +15,6 @@ import dev.mallard.chain.etcd.share.Applier;
 import dev.mallard.chain.etcd.share.Clerk;
 import dev.mallard.chain.evm.EvmConnector;
 import dev.mallard.chain.evm.EvmOptions;
-import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.evm.TransactionSigner;
@@ -26,6 +25,7 @@ import dev.mallard.setup.Ledgers;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
+import dev.mallard.chain.evm.ChainProfile;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -70,7 +70,7 @@ final class Connectors {
   }
 
   private static EvmConnector evm(NodeConfig config, NodeConfig.Contracts chain, BridgeSigner key) {
-    FeeOptions fees = FeeOptions.DEFAULT;
+
     EvmOptions options =
         new EvmOptions(
             config.chain().id(),
@@ -83,14 +83,10 @@ final class Connectors {
             chain.deploymentBlock(),
             Duration.ofSeconds(config.chain().headAgeSecondsMax()),
             RpcLimits.DEFAULT,
-            new FeeOptions(
-                fees.priorityFeeMin(),
-                fees.priorityFeeMax(),
-                fees.feePerGasMax(),
-                fees.bumpAfterBlocks(),
-                config.delivery().gasMax()));
+            chain.profile().fees(config.delivery().gasMax()));
     return new EvmConnector(
         options,
+        chain.profile(),
         finality(config, chain),
         new KeccakAccumulator(),
         new KeySigner(key),
@@ -102,7 +98,8 @@ final class Connectors {
     return switch (config.chain().place()) {
       case NodeConfig.Abci abci -> abci(config, abci, Optional.empty());
       case NodeConfig.Contracts chain ->
-          new RegistryReader(config.chain().id(), chain.registry(), chain.rpcUrls());
+          new RegistryReader(
+              config.chain().id(), chain.registry(), chain.rpcUrls(), chain.profile());
       case NodeConfig.Ledger place -> ledger(config, place, BridgeAddress.ZERO).desk().validators();
     };
   }
@@ -110,7 +107,9 @@ final class Connectors {
   /** Those of another chain. Nothing but addresses is taken from it: any of its nodes may lie. */
   static Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
       throws IOException {
-    return new RegistryReader(chain, registry.address(), registry.rpcUrls()).read();
+    // A hint needs no finality, so the newest block serves under any rule.
+    return new RegistryReader(chain, registry.address(), registry.rpcUrls(), ChainProfile.INSTANT)
+        .read();
   }
 
   private static AbciConnector abci(

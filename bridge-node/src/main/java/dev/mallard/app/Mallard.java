@@ -12,6 +12,7 @@ import dev.mallard.app.cli.LedgerCommand;
 import dev.mallard.app.cli.MessageCommand;
 import dev.mallard.app.cli.MirrorCommand;
 import dev.mallard.app.cli.NodeCommand;
+import dev.mallard.app.cli.ProbeCommand;
 import dev.mallard.app.cli.ReconcileCommand;
 import dev.mallard.app.cli.StatusCommand;
 import dev.mallard.app.cli.Terminal;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "From two chains to a bridge:",
-      "  1. deploy                each chain's administrator brings the contracts",
+      "  1. probe, deploy         each chain's administrator brings the contracts",
       "  2. init, validator join  each validator makes its keys and bonds its stake",
       "  3. connect               the administrators make the chains take each other up",
       "  4. check --live          each validator sees what is not right yet",
@@ -83,6 +84,7 @@ public final class Mallard implements Runnable {
         .addSubcommand(new DoctorCommand(environment))
         .addSubcommand(new TransferCommand(terminal))
         .addSubcommand(new MessageCommand(environment))
+        .addSubcommand(new ProbeCommand())
         .addSubcommand(new DeployCommand(terminal))
         .addSubcommand(new ConnectCommand(terminal))
         .addSubcommand(new LedgerCommand())

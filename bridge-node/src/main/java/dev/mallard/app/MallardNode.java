@@ -119,7 +119,7 @@ public final class MallardNode implements AutoCloseable {
             key.address(),
             chain,
             board,
-            new NodeHealth(board, sharing),
+            new NodeHealth(board, sharing, chain::sendingProblem),
             store,
             NodeVersion.text(),
             System.currentTimeMillis());

@@ -1,6 +1,7 @@
 package dev.mallard.app;
 
 import dev.mallard.api.NodeStatus;
+import dev.mallard.chain.SendingProblem;
 import dev.mallard.net.PeerStatus;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.ReplicaId;
@@ -11,13 +12,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The rows of health of a node that runs. */
 final class NodeHealth {
+  private final Supplier<Optional<SendingProblem>> sending;
   private final ChainBoard board;
   private final ClerkView sharing;
 
-  NodeHealth(ChainBoard board, ClerkView sharing) {
+  NodeHealth(ChainBoard board, ClerkView sharing, Supplier<Optional<SendingProblem>> sending) {
+    this.sending = sending;
     this.sharing = sharing;
     this.board = board;
   }
@@ -27,6 +31,11 @@ final class NodeHealth {
     List<NodeStatus.Health> rows = new ArrayList<>();
     rows.add(board.health(System.currentTimeMillis()));
     board.fundsHealth().ifPresent(rows::add);
+    sending
+        .get()
+        .ifPresent(problem ->
+            rows.add(
+                new NodeStatus.Health("transactions", false, problem.detail(), problem.remedy())));
     node.key()
         .trouble()
         .ifPresent(why ->

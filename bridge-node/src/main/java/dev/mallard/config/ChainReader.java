@@ -2,8 +2,10 @@ package dev.mallard.config;
 
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.cometbft.LightClientOptions;
+import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.chain.evm.ChainProfile;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -22,18 +24,20 @@ final class ChainReader {
 
   /** What a chain without contracts has none of. */
   private static final List<ConfigKey> OF_CONTRACTS =
-      List.of(
-          ConfigKey.CHAIN_RPC_URLS,
-          ConfigKey.CHAIN_WEB_SOCKET_URL,
-          ConfigKey.CHAIN_OUTBOX,
-          ConfigKey.CHAIN_INBOX,
-          ConfigKey.CHAIN_REGISTRY,
-          ConfigKey.CHAIN_BRIDGE,
-          ConfigKey.CHAIN_DEPLOYMENT_BLOCK,
-          ConfigKey.CHAIN_FINALITY,
-          ConfigKey.CHAIN_COMET_URLS,
-          ConfigKey.CHAIN_TRUSTED_BLOCK,
-          ConfigKey.CHAIN_TRUSTING_DAYS);
+      Stream.concat(
+              Stream.of(
+                  ConfigKey.CHAIN_RPC_URLS,
+                  ConfigKey.CHAIN_WEB_SOCKET_URL,
+                  ConfigKey.CHAIN_OUTBOX,
+                  ConfigKey.CHAIN_INBOX,
+                  ConfigKey.CHAIN_REGISTRY,
+                  ConfigKey.CHAIN_BRIDGE,
+                  ConfigKey.CHAIN_DEPLOYMENT_BLOCK,
+                  ConfigKey.CHAIN_COMET_URLS,
+                  ConfigKey.CHAIN_TRUSTED_BLOCK,
+                  ConfigKey.CHAIN_TRUSTING_DAYS),
+              Stream.of(ProfileKey.values()).map(ChainReader::keyOf))
+          .toList();
 
   private final ConfigFields fields;
 
@@ -89,6 +93,8 @@ final class ChainReader {
     Optional<Long> deploymentBlock =
         fields.number(ConfigKey.CHAIN_DEPLOYMENT_BLOCK, 0, Long.MAX_VALUE);
     Optional<LightClientOptions> proofs = new ProofsReader(fields).read();
+    ChainProfile profile =
+        ChainProfile.read(this::valueOf, (key, remedy) -> fields.note(keyOf(key), remedy));
     return rpcUrls.isEmpty()
             || outbox.isEmpty()
             || inbox.isEmpty()
@@ -104,7 +110,20 @@ final class ChainReader {
                 registry.get(),
                 bridge,
                 deploymentBlock.get(),
-                proofs));
+                proofs,
+                profile));
+  }
+
+  /** A node never detects finality. {@link ProofsReader} checks that key's other values. */
+  private Optional<Object> valueOf(ProfileKey key) {
+    Optional<Object> value = fields.value(keyOf(key));
+    return key == ProfileKey.FINALITY
+        ? Optional.of(value.filter(ProofsReader.INSTANT::equals).orElse(ProofsReader.NODE))
+        : value;
+  }
+
+  private static ConfigKey keyOf(ProfileKey key) {
+    return ConfigKey.find("chain." + key).orElseThrow();
   }
 
   private Optional<NodeConfig.Abci> abci(RsmId id) {

@@ -8,6 +8,7 @@ import dev.mallard.chain.cometbft.LightClientOptions;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.chain.evm.ChainProfile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -109,6 +110,7 @@ public record NodeConfig(
    * @param bridge its TokenBridge, so that transfers are known as such; only for people
    * @param deploymentBlock where reading the Outbox starts
    * @param proofs how final blocks are proven; empty if the chain's own node is trusted
+   * @param profile overrides; always names the finality rule
    */
   public record Contracts(
       List<URI> rpcUrls,
@@ -118,7 +120,8 @@ public record NodeConfig(
       BridgeAddress registry,
       Optional<BridgeAddress> bridge,
       long deploymentBlock,
-      Optional<LightClientOptions> proofs)
+      Optional<LightClientOptions> proofs,
+      ChainProfile profile)
       implements Place {
     public Contracts {
       rpcUrls = List.copyOf(rpcUrls);

@@ -13,7 +13,8 @@ final class ProofsReader {
   static final int TRUSTING_DAYS = 14;
 
   private static final int TRUSTING_DAYS_MAX = 365;
-  private static final String NODE = "node";
+  static final String NODE = "node";
+  static final String INSTANT = "instant";
   private static final String VERIFIED = "verified";
 
   private final ConfigFields fields;
@@ -26,7 +27,7 @@ final class ProofsReader {
   Optional<LightClientOptions> read() {
     int trustingDays = trustingDays();
     Optional<String> finality = finality();
-    if (finality.equals(Optional.of(NODE))) {
+    if (finality.filter(word -> !word.equals(VERIFIED)).isPresent()) {
       noteUseless(ConfigKey.CHAIN_COMET_URLS);
       noteUseless(ConfigKey.CHAIN_TRUSTED_BLOCK);
     }
@@ -62,8 +63,8 @@ final class ProofsReader {
     return fields.has(ConfigKey.CHAIN_FINALITY)
         ? fields.text(
             ConfigKey.CHAIN_FINALITY,
-            "write \"node\" or \"verified\"",
-            text -> Optional.of(text).filter(Set.of(NODE, VERIFIED)::contains))
+            "write \"instant\", \"node\" or \"verified\"",
+            text -> Optional.of(text).filter(Set.of(NODE, INSTANT, VERIFIED)::contains))
         : Optional.of(NODE);
   }
 

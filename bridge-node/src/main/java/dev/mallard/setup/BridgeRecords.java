@@ -42,9 +42,9 @@ public final class BridgeRecords implements AutoCloseable {
    * @throws IOException if one doesn't answer
    */
   public static BridgeRecords open(ChainFile source, ChainFile destination) throws IOException {
-    ChainClient here = ChainClient.connect(source.rpc());
+    ChainClient here = ChainClient.connect(source);
     try {
-      ChainClient there = ChainClient.connect(destination.rpc());
+      ChainClient there = ChainClient.connect(destination);
       return new BridgeRecords(source, here, destination, there);
     } catch (IOException away) {
       here.close();

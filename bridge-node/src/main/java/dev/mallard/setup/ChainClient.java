@@ -1,38 +1,45 @@
 package dev.mallard.setup;
 
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.evm.ProbeReport;
+import dev.mallard.chain.evm.TransactionClient;
+import dev.mallard.chain.evm.TransactionTemplate;
+import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.chain.evm.ChainProfile;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.abi.datatypes.Type;
-import org.web3j.crypto.RawTransaction;
-import org.web3j.crypto.TransactionEncoder;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.Response;
-import org.web3j.protocol.core.methods.request.EthFilter;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.protocol.core.methods.response.EthCall;
 import org.web3j.protocol.core.methods.response.EthEstimateGas;
-import org.web3j.protocol.core.methods.response.EthLog;
-import org.web3j.protocol.core.methods.response.EthMaxPriorityFeePerGas;
-import org.web3j.protocol.core.methods.response.EthSendTransaction;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.tx.ReadonlyTransactionManager;
@@ -44,23 +51,13 @@ import org.web3j.utils.Numeric;
  * the user's own or one that the user trusts.
  */
 public final class ChainClient implements AutoCloseable {
-  /** Where a chain suggests none. */
-  private static final BigInteger TIP_WEI = BigInteger.valueOf(1_000_000_000L);
-
-  /** What a price is good for; a new one is asked for then. */
-  private static final long PRICE_NANOS = Duration.ofSeconds(5).toNanos();
-
-  /** Blocks whose logs are asked for at once: many nodes refuse more. */
-  private static final long SEARCHED_BLOCKS = 5_000;
-
-  private static final Pattern NONCE_TAKEN =
-      Pattern.compile("nonce too low|underpriced|already known|invalid nonce");
-
+  private static final Logger LOG = LoggerFactory.getLogger(ChainClient.class);
+  private static final Duration SEARCH_TIMEOUT = Duration.ofMinutes(10);
   private static final Pattern REVERT_DATA = Pattern.compile("0x((?:[0-9a-f]{2}){4,})");
   private static final Pattern REFUSED = Pattern.compile("(?i)revert|out ?of ?gas");
   private static final ContractErrors ERRORS = new ContractErrors();
   private static final Duration RECEIPT_PATIENCE = Duration.ofMinutes(3);
-  private static final long RECEIPT_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
+
   private static final Duration STRANGERS_PATIENCE = Duration.ofSeconds(3);
   private static final int STRANGERS_BYTES_MAX = 1 << 20;
 
@@ -71,20 +68,21 @@ public final class ChainClient implements AutoCloseable {
 
   private final long chainId;
   private final Web3j web3j;
-  private final Map<String, String> substitutes;
-  private volatile @Nullable Price price;
+  private final EvmNode node;
+  private final TransactionClient transactions;
+  private @Nullable ProbeReport probed;
+  private volatile Consumer<String> progress = line -> {};
 
-  /** What gas costs: the tip, and the base fee twice over. */
-  private record Price(BigInteger tip, BigInteger feePerGas, long readAtNanos) {}
-
-  private ChainClient(long chainId, Web3j web3j) {
-    this(chainId, web3j, Map.of());
+  private ChainClient(long chainId, EvmNode node, Web3j web3j) {
+    this.chainId = chainId;
+    this.node = node;
+    this.web3j = web3j;
+    this.transactions = node.transactions(new RsmId(chainId));
   }
 
-  private ChainClient(long chainId, Web3j web3j, Map<String, String> substitutes) {
-    this.chainId = chainId;
-    this.web3j = web3j;
-    this.substitutes = Map.copyOf(substitutes);
+  /** The chain of a chain file, with the file's overrides. */
+  public static ChainClient connect(ChainFile file) throws IOException {
+    return connect(file.rpc(), file.profile());
   }
 
   /**
@@ -93,9 +91,14 @@ public final class ChainClient implements AutoCloseable {
    * @throws IOException if it doesn't answer
    */
   public static ChainClient connect(URI rpc) throws IOException {
-    EvmNode node = new EvmNode(rpc);
+    return connect(rpc, ChainProfile.NONE);
+  }
+
+  /** The same with overrides. */
+  public static ChainClient connect(URI rpc, ChainProfile overrides) throws IOException {
+    EvmNode node = new EvmNode(rpc, overrides);
     try {
-      return new ChainClient(node.chainId(), node.web3j());
+      return new ChainClient(node.chainId(), node, node.web3j());
     } catch (IOException away) {
       throw new IOException(
           "no chain answers at " + node.name() + " (" + away.getMessage() + "): check the address",
@@ -105,22 +108,37 @@ public final class ChainClient implements AutoCloseable {
 
   /** The chain at an RPC address. */
   public static ChainClient open(long chainId, String rpcUrl) {
-    return new ChainClient(chainId, new EvmNode(URI.create(rpcUrl)).web3j());
+    EvmNode node = new EvmNode(URI.create(rpcUrl));
+    return new ChainClient(chainId, node, node.web3j());
   }
 
   /** The same, asked with little patience and for small answers: strangers make a node ask. */
   static ChainClient openForStrangers(long chainId, URI rpc) {
-    return new ChainClient(
-        chainId, new EvmNode(rpc, STRANGERS_PATIENCE, STRANGERS_BYTES_MAX).web3jForMany());
+    EvmNode node = new EvmNode(rpc, STRANGERS_PATIENCE, STRANGERS_BYTES_MAX);
+    return new ChainClient(chainId, node, node.web3jForMany());
   }
 
-  /**
-   * The same connection, for a chain with older rules than the contracts are compiled for.
-   *
-   * @param code what {@link #deploy} sends, by the code that it is given
-   */
-  public ChainClient deployingInstead(Map<String, String> code) {
-    return new ChainClient(chainId, web3j, code);
+  /** From now on tells the hash of each transaction before it is sent, and what is waited for. */
+  public void reportTo(Consumer<String> lines) {
+    progress = lines;
+  }
+
+  /** Probes the chain, the first time only. */
+  public synchronized ProbeReport probe() throws IOException {
+    if (probed == null) {
+      try {
+        probed = node.probe(false);
+      } catch (IOException failed) {
+        throw new IOException(
+            "could not probe " + node.name() + ": " + failed.getMessage(), failed);
+      }
+    }
+    return probed;
+  }
+
+  /** As probed, with the overrides on top. */
+  public ChainProfile profile() throws IOException {
+    return probe().profile();
   }
 
   /** For generated wrappers. */
@@ -142,42 +160,46 @@ public final class ChainClient implements AutoCloseable {
   /** Sends a transaction and does not wait for it; its hash. */
   public String send(Wallet from, String to, BigInteger valueWei, String data, long gas)
       throws IOException {
-    Price now = price();
-    RawTransaction transaction =
-        RawTransaction.createTransaction(
-            chainId,
-            from.nonce(),
-            BigInteger.valueOf(gas),
-            to,
-            valueWei,
-            data,
-            now.tip(),
-            now.feePerGas());
-    byte[] signed = TransactionEncoder.signMessage(transaction, from.credentials());
-    EthSendTransaction answer = web3j.ethSendRawTransaction(Numeric.toHexString(signed)).send();
-    if (answer.hasError() && NONCE_TAKEN.matcher(answer.getError().getMessage()).find()) {
-      throw new IOException(
-          "account "
-              + from.address()
-              + " sends something else just now, perhaps by its own node: try again");
-    }
-    String hash = ok(answer).getTransactionHash();
+    Hash32 hash =
+        transactions.send(
+            from.signer(),
+            from.nonce().longValueExact(),
+            new TransactionTemplate(to, valueWei, data, gas));
     from.onSent();
-    return hash;
+    return hash.toHex();
   }
 
   /** Deploys a contract and waits until it is there; its address. */
   @SuppressWarnings("rawtypes") // web3j's encoder takes raw types
   public String deploy(Wallet from, String binary, List<Type> arguments) throws IOException {
     String code =
-        substitutes.getOrDefault(binary, binary) + FunctionEncoder.encodeConstructor(arguments);
+        ContractBuild.code(profile().evmVersion(), binary)
+            + FunctionEncoder.encodeConstructor(arguments);
     return transact(from, "", BigInteger.ZERO, code).getContractAddress();
   }
 
-  /** Calls a contract and waits until it is done. */
+  /**
+   * Calls a contract and waits until it is done.
+   *
+   * @throws UnconfirmedException if it may still be mined
+   */
   public TransactionReceipt transact(Wallet from, String to, BigInteger valueWei, String data)
       throws IOException {
-    return awaitReceipt(send(from, to, valueWei, data, gasFor(from, to, valueWei, data)));
+    TransactionTemplate template =
+        new TransactionTemplate(to, valueWei, data, gasFor(from, to, valueWei, data));
+    SubmissionStatus.Mined mined =
+        transactions.transact(
+            from.signer(),
+            from.nonce().longValueExact(),
+            template,
+            hash -> progress.accept("sending transaction " + hash.toHex()),
+            receiptWait());
+    from.onSent();
+    return awaitReceipt(mined.transaction().toHex());
+  }
+
+  private TimedWait receiptWait() {
+    return new TimedWait(RECEIPT_PATIENCE, progress, InstantSource.system());
   }
 
   /** What the chain says that it takes, and a quarter more: the next block may differ. */
@@ -188,28 +210,13 @@ public final class ChainClient implements AutoCloseable {
     if (answer.hasError()) {
       throw new IOException(reason(answer));
     }
-    return answer.getAmountUsed().longValueExact() / 4 * 5;
+    long needed = answer.getAmountUsed().longValueExact();
+    return Math.max(needed, Math.min(needed / 4 * 5, transactions.gasMax()));
   }
 
   /** Wei for a unit of gas at the most, at present. */
   public BigInteger feePerGas() throws IOException {
-    return price().feePerGas();
-  }
-
-  private Price price() throws IOException {
-    Price known = price;
-    long now = System.nanoTime();
-    if (known == null || now - known.readAtNanos() > PRICE_NANOS) {
-      EthMaxPriorityFeePerGas suggested = web3j.ethMaxPriorityFeePerGas().send();
-      BigInteger tip = suggested.hasError() ? TIP_WEI : suggested.getMaxPriorityFeePerGas();
-      BigInteger base =
-          ok(web3j.ethGetBlockByNumber(DefaultBlockParameterName.LATEST, false).send())
-              .getBlock()
-              .getBaseFeePerGas();
-      known = new Price(tip, base.shiftLeft(1).add(tip), now);
-      price = known;
-    }
-    return known;
+    return transactions.feePerGas();
   }
 
   /** For generated wrappers, which then encode and read but don't send. */
@@ -235,28 +242,17 @@ public final class ChainClient implements AutoCloseable {
    * @throws IOException if it is in no block after {@link #RECEIPT_PATIENCE}, or reverted
    */
   public TransactionReceipt awaitReceipt(String hash) throws IOException {
-    long deadline = System.nanoTime() + RECEIPT_PATIENCE.toNanos();
+    TimedWait wait = receiptWait();
     Optional<TransactionReceipt> found = Optional.empty();
     while (found.isEmpty()) {
-      boolean isOver = System.nanoTime() > deadline || Thread.currentThread().isInterrupted();
+      String status = "waiting for its receipt on chain " + chainId;
       try {
         found = receipt(hash);
-      } catch (IOException away) {
-        if (isOver) {
-          throw new IOException(
-              "transaction "
-                  + hash
-                  + " was sent, and perhaps done: look before you send it again ("
-                  + away.getMessage()
-                  + ")",
-              away);
-        }
+      } catch (IOException unreachable) {
+        status = String.valueOf(unreachable.getMessage());
       }
-      if (found.isEmpty()) {
-        if (isOver) {
-          throw new IOException("chain " + chainId + ": no block took transaction " + hash);
-        }
-        LockSupport.parkNanos(RECEIPT_PAUSE_NANOS);
+      if (found.isEmpty() && !wait.pause(status)) {
+        throw new UnconfirmedException(hash, status);
       }
     }
     if (!found.get().isStatusOK()) {
@@ -382,17 +378,11 @@ public final class ChainClient implements AutoCloseable {
 
   /** All logs of a contract with a first topic, in order. */
   public List<Log> logs(String contract, String topic, long fromBlock) throws IOException {
-    EthFilter filter =
-        new EthFilter(
-            DefaultBlockParameter.valueOf(BigInteger.valueOf(fromBlock)),
-            DefaultBlockParameterName.LATEST,
-            contract);
-    filter.addSingleTopic(topic);
-    return logs(filter);
+    return node.logs(BridgeAddress.fromHex(contract), List.of(topic)).all(fromBlock, latestBlock());
   }
 
   /**
-   * The newest log of one kind that fits, searched backwards in ranges that every node answers.
+   * The newest log of one kind that fits, searched backwards in ranges that the node serves.
    *
    * @param topics numbers behind the kind, as the event declares them
    * @param fromBlock before which there is nothing to find
@@ -400,31 +390,11 @@ public final class ChainClient implements AutoCloseable {
   public Optional<Log> newestLog(
       String contract, Event event, List<BigInteger> topics, long fromBlock, Predicate<Log> fits)
       throws IOException {
-    for (long to = latestBlock(); to >= fromBlock; to -= SEARCHED_BLOCKS) {
-      EthFilter filter = filter(contract, Math.max(fromBlock, to - SEARCHED_BLOCKS + 1), to);
-      filter.addSingleTopic(EventEncoder.encode(event));
-      topics.forEach(
-          topic -> filter.addSingleTopic(Numeric.toHexStringWithPrefixZeroPadded(topic, 64)));
-      for (Log log : logs(filter).reversed()) {
-        if (fits.test(log)) {
-          return Optional.of(log);
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static EthFilter filter(String contract, long from, long to) {
-    return new EthFilter(
-        DefaultBlockParameter.valueOf(BigInteger.valueOf(from)),
-        DefaultBlockParameter.valueOf(BigInteger.valueOf(to)),
-        contract);
-  }
-
-  private List<Log> logs(EthFilter filter) throws IOException {
-    return ok(web3j.ethGetLogs(filter).send()).getLogs().stream()
-        .map(result -> ((EthLog.LogObject) result).get())
-        .toList();
+    List<String> words = new ArrayList<>(List.of(EventEncoder.encode(event)));
+    topics.forEach(topic -> words.add(Numeric.toHexStringWithPrefixZeroPadded(topic, 64)));
+    TimedWait wait = new TimedWait(SEARCH_TIMEOUT, LOG::info, InstantSource.system());
+    return node.logs(BridgeAddress.fromHex(contract), words)
+        .newest(fromBlock, latestBlock(), fits, wait);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.mallard.setup;
 
+import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.stake.BridgeAddress;
@@ -41,7 +42,30 @@ public record ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
 
   /** The present epoch in the last final block. */
   Registry finalRegistry() throws IOException {
-    return new RegistryReader(file.id(), file.registry(), List.of(file.rpc())).read();
+    return new RegistryReader(file.id(), file.registry(), List.of(file.rpc()), chain.profile())
+        .read();
+  }
+
+  /**
+   * Waits until the first epoch has begun in a final block, from where other chains register it.
+   *
+   * @throws IOException at the timeout, with the last response
+   */
+  public void awaitFinalEpoch(TimedWait wait) throws IOException {
+    while (true) {
+      try {
+        Registry _ = finalRegistry();
+        return;
+      } catch (IOException notYet) {
+        if (!wait.pause("waiting until the first epoch of chain " + file.id() + " is final")) {
+          throw new IOException(
+              "the first epoch is still not final ("
+                  + notYet.getMessage()
+                  + "): check that the chain finalizes blocks, then repeat this command",
+              notYet);
+        }
+      }
+    }
   }
 
   /** Whether it has begun in a final block, from where other chains take it up. */

@@ -1,10 +1,12 @@
 package dev.mallard.setup;
 
 import dev.mallard.chain.Mistake;
+import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.config.TomlFields;
 import dev.mallard.config.TomlText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.chain.evm.ChainProfile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.tuweni.toml.TomlArray;
 import org.apache.tuweni.toml.TomlParseResult;
 
@@ -29,6 +32,7 @@ import org.apache.tuweni.toml.TomlParseResult;
  * @param rpc a node of the chain
  * @param deploymentBlock in which the Outbox was deployed
  * @param tokens of this chain that may leave it, beside its coin
+ * @param profile overrides what a probe detects
  */
 public record ChainFile(
     RsmId id,
@@ -38,18 +42,50 @@ public record ChainFile(
     BridgeAddress registry,
     BridgeAddress bridge,
     long deploymentBlock,
-    List<BridgeAddress> tokens) {
+    List<BridgeAddress> tokens,
+    ChainProfile profile) {
   private static final Set<String> KEYS =
-      Set.of("id", "rpc", "outbox", "inbox", "registry", "bridge", "deployment-block", "tokens");
+      Stream.concat(
+              Stream.of(
+                  "id",
+                  "rpc",
+                  "outbox",
+                  "inbox",
+                  "registry",
+                  "bridge",
+                  "deployment-block",
+                  "tokens"),
+              Stream.of(ProfileKey.values()).map(ProfileKey::toString))
+          .collect(Collectors.toUnmodifiableSet());
   private static final String ADDRESS = "write the address that `mallard deploy` has written there";
 
   public ChainFile {
     tokens = List.copyOf(tokens);
   }
 
+  /** Without overrides. */
+  public ChainFile(
+      RsmId id,
+      URI rpc,
+      BridgeAddress outbox,
+      BridgeAddress inbox,
+      BridgeAddress registry,
+      BridgeAddress bridge,
+      long deploymentBlock,
+      List<BridgeAddress> tokens) {
+    this(id, rpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, ChainProfile.NONE);
+  }
+
   /** The same by way of another node. */
   public ChainFile at(URI otherRpc) {
-    return new ChainFile(id, otherRpc, outbox, inbox, registry, bridge, deploymentBlock, tokens);
+    return new ChainFile(
+        id, otherRpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, profile);
+  }
+
+  /** The same with other overrides. */
+  public ChainFile with(ChainProfile overrides) {
+    return new ChainFile(
+        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, overrides);
   }
 
   /**
@@ -88,6 +124,10 @@ public record ChainFile(
     Optional<BridgeAddress> bridge = fields.text("bridge", ADDRESS, ChainFile::addressOf);
     Optional<Long> block = fields.positive("deployment-block", "write the Outbox's first block");
     Optional<List<BridgeAddress>> tokens = tokens(fields);
+    ChainProfile profile =
+        ChainProfile.read(
+            key -> fields.raw(key.toString()),
+            (key, remedy) -> fields.note(key.toString(), remedy));
     fields.noteUnknownKeys(KEYS);
     if (!mistakes.isEmpty()) {
       return Optional.empty();
@@ -101,7 +141,8 @@ public record ChainFile(
             registry.orElseThrow(),
             bridge.orElseThrow(),
             block.orElseThrow(),
-            tokens.orElseThrow()));
+            tokens.orElseThrow(),
+            profile));
   }
 
   private static Optional<List<BridgeAddress>> tokens(TomlFields fields) {
@@ -134,34 +175,37 @@ public record ChainFile(
   /** The text that {@link #read} reads. */
   public String toToml() {
     return String.format(
-        Locale.ROOT,
-        """
-        # Mallard's contracts on chain %d, written by `mallard deploy`. Nothing here is secret: hand it to the chain's
-        # validators, to the other chain's administrator, and to dapps.
-        id = %d
+            Locale.ROOT,
+            """
+            # Mallard's contracts on chain %d, written by `mallard deploy`. Nothing here is secret: hand it to the chain's
+            # validators, to the other chain's administrator, and to dapps.
+            id = %d
 
-        # A node of the chain; write the one that you trust.
-        rpc = "%s"
+            # A node of the chain; write the one that you trust.
+            rpc = "%s"
 
-        outbox = "%s"
-        inbox = "%s"
-        registry = "%s"
-        bridge = "%s"
+            outbox = "%s"
+            inbox = "%s"
+            registry = "%s"
+            bridge = "%s"
 
-        # In which the Outbox was deployed: there is nothing to read before it.
-        deployment-block = %d
+            # In which the Outbox was deployed: there is nothing to read before it.
+            deployment-block = %d
 
-        # ERC-20 tokens that may leave the chain, beside its coin.
-        tokens = [%s]
-        """,
-        id.value(),
-        id.value(),
-        rpc,
-        outbox.toHex(),
-        inbox.toHex(),
-        registry.toHex(),
-        bridge.toHex(),
-        deploymentBlock,
-        tokens.stream().map(t -> '"' + t.toHex() + '"').collect(Collectors.joining(", ")));
+            # ERC-20 tokens that may leave the chain, beside its coin.
+            tokens = [%s]
+            """,
+            id.value(),
+            id.value(),
+            rpc,
+            outbox.toHex(),
+            inbox.toHex(),
+            registry.toHex(),
+            bridge.toHex(),
+            deploymentBlock,
+            tokens.stream().map(t -> '"' + t.toHex() + '"').collect(Collectors.joining(", ")))
+        + (profile.settings().isEmpty()
+            ? ""
+            : "# The chain's profile; `mallard probe` shows all settings.\n" + profile.toToml());
   }
 }

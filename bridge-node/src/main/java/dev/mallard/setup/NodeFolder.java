@@ -91,7 +91,7 @@ public final class NodeFolder {
             registry = "%5$s"
             bridge = "%12$s"
             deployment-block = %6$d
-
+            %13$s
             # Where the other validators of all these chains reach this node.
             [net]
             endpoint = "%7$s"
@@ -112,7 +112,8 @@ public final class NodeFolder {
             endpoint.port(),
             apiPort,
             data.toString().replace("\\", "\\\\"),
-            local.bridge().toHex())
+            local.bridge().toHex(),
+            local.profile().toToml())
         + (remotes.isEmpty() ? "" : chainFilesOf(local, remotes))
         + remotes.stream().map(NodeFolder::remoteOf).collect(Collectors.joining());
   }

@@ -1,6 +1,8 @@
 package dev.mallard.setup;
 
 import dev.mallard.certify.BridgeKey;
+import dev.mallard.chain.evm.CredentialsSigner;
+import dev.mallard.chain.evm.TransactionSigner;
 import java.math.BigInteger;
 import org.web3j.crypto.Bip32ECKeyPair;
 import org.web3j.crypto.Credentials;
@@ -67,8 +69,8 @@ public final class Wallet {
     return credentials.getAddress();
   }
 
-  Credentials credentials() {
-    return credentials;
+  TransactionSigner signer() {
+    return new CredentialsSigner(credentials);
   }
 
   /** Of its next transaction. */

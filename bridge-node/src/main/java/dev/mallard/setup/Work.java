@@ -1,5 +1,6 @@
 package dev.mallard.setup;
 
+import dev.mallard.chain.evm.UnconfirmedException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -43,6 +44,8 @@ public record Work(ChainClient chain, Wallet payer, BigInteger value, List<Step>
     for (Step step : steps) {
       try {
         step.act().carryOut();
+      } catch (UnconfirmedException pending) {
+        throw pending; // "could not" would invite a second payment
       } catch (IOException failure) {
         throw new IOException("could not " + step.what() + ": " + failure.getMessage(), failure);
       }

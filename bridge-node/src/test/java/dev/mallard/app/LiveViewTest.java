@@ -43,7 +43,8 @@ class LiveViewTest {
             KEY,
             new FakeChain(Blocks.STREAM.source()),
             new ChainBoard(30, 600),
-            new NodeHealth(new ChainBoard(30, 600), new ClerkView(Optional.empty())),
+            new NodeHealth(
+                new ChainBoard(30, 600), new ClerkView(Optional.empty()), Optional::empty),
             store,
             "test",
             7);

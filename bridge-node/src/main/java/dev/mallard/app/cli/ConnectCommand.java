@@ -1,6 +1,7 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
+import dev.mallard.chain.TimedWait;
 import dev.mallard.config.Eip55;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainConnection;
@@ -19,6 +20,8 @@ import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -48,7 +51,8 @@ import picocli.CommandLine.Spec;
       "Each chain's administrator does its part. If that isn't one account, run this with each key in turn until it says that the chains are connected, always with the chains in the same order."
     })
 public final class ConnectCommand implements Callable<Integer> {
-  private static final long POLL_MILLIS = 500;
+  /** Ethereum finalizes in 13 to 19 minutes. */
+  private static final Duration FINALITY_TIMEOUT = Duration.ofMinutes(45);
 
   private final Terminal terminal;
 
@@ -100,7 +104,7 @@ public final class ConnectCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     if (coinValue.signum() <= 0) {
       throw new ParameterException(
@@ -116,8 +120,10 @@ public final class ConnectCommand implements Callable<Integer> {
     ChainFile left = ChainFile.read(files.getFirst());
     ChainFile right = ChainFile.read(files.getLast());
     BridgeKey key = options.open(terminal);
-    try (ChainClient leftChain = ChainClient.connect(left.rpc());
-        ChainClient rightChain = ChainClient.connect(right.rpc())) {
+    try (ChainClient leftChain = ChainClient.connect(left);
+        ChainClient rightChain = ChainClient.connect(right)) {
+      Preflight.require(leftChain, out);
+      Preflight.require(rightChain, out);
       return connect(
           new ChainEnd(left, leftChain, Wallet.open(leftChain, key)),
           new ChainEnd(right, rightChain, Wallet.open(rightChain, key)),
@@ -141,8 +147,9 @@ public final class ConnectCommand implements Callable<Integer> {
   /** The half of the chain with contracts; the ledger's owner does the other one. */
   private int connect(
       ChainFile file, LedgerFile ledger, Set<BridgeAddress> leftOut, PrintWriter out)
-      throws IOException, InterruptedException {
-    try (ChainClient chain = ChainClient.connect(file.rpc())) {
+      throws IOException {
+    try (ChainClient chain = ChainClient.connect(file)) {
+      Preflight.require(chain, out);
       ChainEnd here = new ChainEnd(file, chain, Wallet.open(chain, options.open(terminal)));
       if (!here.isAdmin()) {
         throw new IOException(
@@ -179,7 +186,7 @@ public final class ConnectCommand implements Callable<Integer> {
   }
 
   private int connect(ChainEnd left, ChainEnd right, Set<BridgeAddress> leftOut, PrintWriter out)
-      throws IOException, InterruptedException {
+      throws IOException {
     List<ChainEnd> mine = new ArrayList<>();
     for (ChainEnd end : List.of(left, right)) {
       if (end.isAdmin()) {
@@ -250,8 +257,7 @@ public final class ConnectCommand implements Callable<Integer> {
   }
 
   /** A chain is taken up as it stands in a final block. */
-  private static void awaitEpochs(List<ChainEnd> ends, PrintWriter out)
-      throws IOException, InterruptedException {
+  private static void awaitEpochs(List<ChainEnd> ends, PrintWriter out) throws IOException {
     for (ChainEnd end : ends) {
       if (!end.hasEpoch()) {
         throw new IOException(
@@ -262,9 +268,8 @@ public final class ConnectCommand implements Callable<Integer> {
       if (!end.hasFinalEpoch()) {
         out.println("Waiting until the first epoch of chain " + end.file().id() + " is final …");
         out.flush();
-        while (!end.hasFinalEpoch()) {
-          Thread.sleep(POLL_MILLIS);
-        }
+        end.awaitFinalEpoch(
+            new TimedWait(FINALITY_TIMEOUT, WorkOptions.progress(out), InstantSource.system()));
       }
     }
   }

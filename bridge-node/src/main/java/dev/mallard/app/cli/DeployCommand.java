@@ -1,11 +1,13 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.ContractDeployment;
 import dev.mallard.setup.RegistryRules;
 import dev.mallard.setup.Wallet;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.chain.evm.ChainProfile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -14,8 +16,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -106,6 +110,8 @@ public final class DeployCommand implements Callable<Integer> {
     }
   }
 
+  @Mixin private ProfileOptions profile = new ProfileOptions();
+
   @Mixin private WorkOptions options = new WorkOptions();
 
   /**
@@ -119,9 +125,16 @@ public final class DeployCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     RegistryRules rules = rules();
-    try (ChainClient chain = ChainClient.connect(rpc)) {
+    Optional<ChainFile> begun =
+        Files.exists(file) ? Optional.of(ChainFile.read(file)) : Optional.empty();
+    ChainProfile overrides =
+        profile.over(begun.map(ChainFile::profile).orElse(ChainProfile.NONE), spec.commandLine());
+    try (ChainClient chain =
+        ChainClient.connect(Preflight.requireHttp(rpc, spec.commandLine()), overrides)) {
+      Preflight.require(chain, out);
+      out.println("Profile: " + chain.profile().toToml().strip().replace("\n", ", "));
       Wallet admin = Wallet.open(chain, options.open(terminal));
-      ChainFile plan = plan(chain, admin);
+      ChainFile plan = plan(chain, admin, begun, overrides);
       ContractDeployment deployment =
           new ContractDeployment(
               plan, chain, admin, guardian == null ? admin.address() : guardian, rules);
@@ -155,26 +168,28 @@ public final class DeployCommand implements Callable<Integer> {
   }
 
   /** Before the first transaction it is on disk: by it an interrupted run goes on. */
-  private ChainFile plan(ChainClient chain, Wallet admin) throws IOException {
-    if (Files.exists(file)) {
-      ChainFile begun = ChainFile.read(file);
-      if (begun.id().value() != chain.chainId()) {
-        throw new IOException(
-            file
-                + " is of chain "
-                + begun.id()
-                + ", and "
-                + rpc
-                + " serves "
-                + chain.chainId()
-                + ": name another file");
-      }
-      return begun;
+  private ChainFile plan(
+      ChainClient chain, Wallet admin, Optional<ChainFile> begun, ChainProfile overrides)
+      throws IOException {
+    if (begun.isPresent() && begun.get().id().value() != chain.chainId()) {
+      throw new IOException(
+          file
+              + " is of chain "
+              + begun.get().id()
+              + ", and "
+              + HttpEndpoint.name(rpc)
+              + " serves "
+              + chain.chainId()
+              + ": name another file");
     }
     List<BridgeAddress> leaving = tokens.stream().map(BridgeAddress::fromHex).toList();
-    ChainFile plan = ContractDeployment.plan(chain, rpc, admin, leaving);
-    if (!options.isDryRun()) {
-      Files.writeString(file, plan.toToml(), StandardCharsets.UTF_8);
+    ChainFile plan =
+        (begun.isPresent() ? begun.get() : ContractDeployment.plan(chain, rpc, admin, leaving))
+            .with(chain.probe().toRecord().overriddenBy(overrides));
+    if (!options.isDryRun() && !begun.equals(Optional.of(plan))) {
+      Path next = file.resolveSibling(file.getFileName() + ".new");
+      Files.writeString(next, plan.toToml(), StandardCharsets.UTF_8);
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
     return plan;
   }

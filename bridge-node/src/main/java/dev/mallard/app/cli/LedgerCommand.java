@@ -168,7 +168,7 @@ public final class LedgerCommand implements Runnable {
   }
 
   private static NamedTable validatorsOf(ChainFile file) throws IOException {
-    try (ChainClient chain = ChainClient.connect(file.rpc())) {
+    try (ChainClient chain = ChainClient.connect(file)) {
       return NamedTable.read(file.id(), Bytes.wrap(CouncilDesk.validatorsOf(file, chain)))
           .orElseThrow(() ->
               new IOException(

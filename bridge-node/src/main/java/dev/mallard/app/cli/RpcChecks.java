@@ -2,6 +2,7 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class RpcChecks {
   List<CheckRow> run() {
     List<CheckRow> rows = new ArrayList<>();
     for (URI url : contracts.rpcUrls()) {
-      check(new EvmNode(url), rows);
+      check(new EvmNode(url, contracts.profile()), rows);
     }
     return rows;
   }
@@ -38,8 +39,12 @@ final class RpcChecks {
     String part = "rpc " + node.name();
     try {
       rows.add(chainId(part, node.chainId()));
-      rows.add(head(part, node.block("latest")));
-      rows.add(finalized(part, node.block("finalized")));
+      ProbeReport report = node.probe(false);
+      rows.add(head(part, node.block("latest"), report));
+      rows.addAll(profile(part, report));
+      if (report.problems().isEmpty()) {
+        rows.add(finalized(part, node.block("finalized")));
+      }
       rows.add(code(part, "outbox", contracts.outbox(), node));
       rows.add(code(part, "inbox", contracts.inbox(), node));
       rows.add(code(part, "registry", contracts.registry(), node));
@@ -64,19 +69,33 @@ final class RpcChecks {
             "correct chain.rpc-urls or chain.id");
   }
 
-  private CheckRow head(String part, Optional<BlockHead> head) {
+  private static List<CheckRow> profile(String part, ProbeReport report) {
+    List<CheckRow> rows = new ArrayList<>();
+    Preflight.problems(report)
+        .forEach(problem -> rows.add(CheckRow.fail(part, "fails the probe", problem)));
+    if (rows.isEmpty()) {
+      rows.add(CheckRow.ok(part, "passes the probe"));
+    }
+    report.warnings().forEach(warning -> rows.add(CheckRow.ok(part, "warning: " + warning)));
+    return rows;
+  }
+
+  private CheckRow head(String part, Optional<BlockHead> head, ProbeReport report) {
     if (head.isEmpty()) {
       return CheckRow.fail(part, "has no block", "wait until the chain's node has synchronised");
     }
     long age = Math.max(0, wallClock.getAsLong() / 1_000 - head.get().timestampSeconds());
     String detail =
         String.format(Locale.ROOT, "newest block %d is %d s old", head.get().ref().number(), age);
+    if (!report.profile().hasEmptyBlocks().orElse(true)) {
+      return CheckRow.ok(part, detail + "; the chain builds no empty blocks");
+    }
     return age <= chain.headAgeSecondsMax()
         ? CheckRow.ok(part, detail)
         : CheckRow.fail(
             part,
             detail + ", more than chain.head-age-seconds-max = " + chain.headAgeSecondsMax(),
-            "look whether the chain's node is synchronised and this machine's clock is right");
+            "look whether the chain's node is synchronised and this machine's clock is right; if the chain builds blocks only for transactions, set chain.empty-blocks = false");
   }
 
   private static CheckRow finalized(String part, Optional<BlockHead> finalized) {

@@ -3,6 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.TimedWait;
 import dev.mallard.config.Eip55;
 import dev.mallard.setup.BridgeRecords;
 import dev.mallard.setup.BridgeRecords.Arrival;
@@ -20,6 +21,7 @@ import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,8 +45,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 public final class TransferCommand implements Callable<Integer> {
   private static final String COIN = "native";
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
-  private static final long POLL_MILLIS = 500;
+
   private static final long MILLIS = 1000;
   private static final long CALL_GAS = 150_000;
 
@@ -95,6 +96,12 @@ public final class TransferCommand implements Callable<Integer> {
   private boolean wait;
 
   @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description = "How long --wait waits (default: ${DEFAULT-VALUE}).")
+  private int timeoutSeconds = 600;
+
+  @Option(
       names = "--from",
       paramLabel = "CHAIN",
       description = "Chain id to send from (default: the first chain).")
@@ -117,11 +124,12 @@ public final class TransferCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
+    require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " is not above 0");
     List<ChainFile> chains = ordered(bridge.chains());
     BridgeKey key = options.open(terminal, bridge.user());
-    try (ChainClient source = ChainClient.connect(chains.getFirst().rpc())) {
+    try (ChainClient source = ChainClient.connect(chains.getFirst())) {
       ChainEnd here = new ChainEnd(chains.getFirst(), source, Wallet.open(source, key));
       TransferRequest request = request(here, key);
       Transfer transfer = new Transfer(here, chains.getLast(), request);
@@ -234,15 +242,17 @@ public final class TransferCommand implements Callable<Integer> {
   }
 
   /** A chain that does not answer delays the answer; the transfer goes on without it. */
-  private static int awaitOutcome(List<ChainFile> chains, MessageId id, PrintWriter out)
-      throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+  private int awaitOutcome(List<ChainFile> chains, MessageId id, PrintWriter out) {
+    TimedWait waiting =
+        new TimedWait(
+            Duration.ofSeconds(timeoutSeconds), WorkOptions.progress(out), InstantSource.system());
+    String inFlight = "waiting for chain " + chains.getLast().id() + " to execute it";
+    String status = inFlight;
     boolean isTold = false;
-    while (System.nanoTime() < deadline) {
+    while (waiting.pause(status)) {
       try (BridgeRecords records = BridgeRecords.open(chains.getFirst(), chains.getLast())) {
         Optional<Arrival> arrival = records.arrival(id);
-        while (arrival.isEmpty() && System.nanoTime() < deadline) {
-          Thread.sleep(POLL_MILLIS);
+        while (arrival.isEmpty() && waiting.pause(inFlight)) {
           arrival = records.arrival(id);
         }
         if (arrival.isPresent()) {
@@ -256,10 +266,10 @@ public final class TransferCommand implements Callable<Integer> {
               "  It is sent and not lost: don't send it again. Waiting until the chain answers …");
           out.flush();
         }
-        Thread.sleep(POLL_MILLIS);
+        status = String.valueOf(away.getMessage());
       }
     }
-    out.println("not there after " + PATIENCE.toMinutes() + " minutes; it is not lost");
+    out.println("not there after " + timeoutSeconds + " s; it is not lost");
     out.println("Where it is:  mallard message " + id);
     out.flush();
     return ExitCode.FAILED;

@@ -101,6 +101,7 @@ public final class ValidatorCommand implements Runnable {
         config,
         options,
         owned -> {
+          Preflight.require(owned.chain(), spec.commandLine().getOut());
           Endpoint endpoint =
               owned
                   .node()
@@ -269,7 +270,8 @@ public final class ValidatorCommand implements Runnable {
     NodeConfig node = read.get();
     BridgeSigner key = node.identity().key().open(SignatureSchemes.fastest());
     NodeConfig.Contracts contracts = node.chain().requireContracts();
-    try (ChainClient chain = ChainClient.connect(contracts.rpcUrls().getFirst())) {
+    try (ChainClient chain =
+        ChainClient.connect(contracts.rpcUrls().getFirst(), contracts.profile())) {
       Owned owned =
           new Owned(node, contracts, chain, Wallet.open(chain, options.open(terminal)), key);
       WorkOptions.End end = options.carryOut(change.works(owned), terminal, out);

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -124,12 +125,18 @@ final class WorkOptions {
       return End.REFUSED;
     }
     for (Work work : open) {
-      work.carryOut(step -> {
-        out.println("  done: " + step.what());
-        out.flush();
-      });
+      work.chain().reportTo(progress(out));
+      work.carryOut(step -> progress(out).accept("done: " + step.what()));
     }
     return End.DONE;
+  }
+
+  /** Shows each line at once. */
+  static Consumer<String> progress(PrintWriter out) {
+    return line -> {
+      out.println("  " + line);
+      out.flush();
+    };
   }
 
   private static boolean isAgreed(Terminal terminal) throws IOException {

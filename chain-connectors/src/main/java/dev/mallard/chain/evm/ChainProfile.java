@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * What differs between EVM chains. A probe detects the settings, and files override them. Where a
@@ -17,11 +19,14 @@ import java.util.Optional;
  * @param settings values in the canonical form of {@link ProfileKey#parse}
  */
 public record ChainProfile(Map<ProfileKey, String> settings) {
+  private static final List<ProfileKey> FEE_BOUNDS =
+      List.of(ProfileKey.TIP_WEI_MIN, ProfileKey.FEE_WEI_MAX);
+
   /** Sets nothing. */
   public static final ChainProfile NONE = new ChainProfile(Map.of());
 
-  private static final List<ProfileKey> FEE_BOUNDS =
-      List.of(ProfileKey.TIP_WEI_MIN, ProfileKey.FEE_WEI_MAX);
+  /** The newest block is final. */
+  public static final ChainProfile INSTANT = NONE.with(ProfileKey.FINALITY, "instant");
 
   /** Throws IllegalArgumentException, with the remedy, for a value that its key does not take. */
   public ChainProfile {
@@ -39,6 +44,25 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
       throw new IllegalArgumentException("keep tip-wei-min at or below fee-wei-max");
     }
     settings = Collections.unmodifiableMap(checked);
+  }
+
+  /**
+   * Reads every key from a file or from flags.
+   *
+   * @param errors receives each key whose value is wrong, with the remedy
+   */
+  public static ChainProfile read(
+      Function<ProfileKey, Optional<Object>> values, BiConsumer<ProfileKey, String> errors) {
+    ChainProfile profile = NONE;
+    for (ProfileKey key : ProfileKey.values()) {
+      Optional<Object> value = values.apply(key);
+      try {
+        profile = value.isPresent() ? profile.with(key, value.get()) : profile;
+      } catch (IllegalArgumentException wrong) {
+        errors.accept(key, String.valueOf(wrong.getMessage()));
+      }
+    }
+    return profile;
   }
 
   /** The same with one setting replaced. */

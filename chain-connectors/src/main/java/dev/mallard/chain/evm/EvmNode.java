@@ -3,9 +3,11 @@ package dev.mallard.chain.evm;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.web3j.protocol.Web3j;
@@ -20,18 +22,55 @@ public final class EvmNode {
   /** Years of a contract's events are read at once. */
   private static final int ANSWER_BYTES_MAX = 1 << 28;
 
+  /** How long a command's request waits for a rate limit to pass. */
+  private static final Duration THROTTLED_MAX = Duration.ofMinutes(2);
+
+  private final ChainProfile overrides;
+  private final Duration throttledMax;
   private final HttpEndpoint http;
   private final RpcEndpoint endpoint;
 
   /** At an address; asks nothing yet. */
   public EvmNode(URI url) {
-    this(url, PATIENCE, ANSWER_BYTES_MAX);
+    this(url, ChainProfile.NONE);
+  }
+
+  /** The same with overrides. */
+  public EvmNode(URI url, ChainProfile overrides) {
+    this(new HttpEndpoint(url, PATIENCE, ANSWER_BYTES_MAX), THROTTLED_MAX, overrides);
   }
 
   /** The same with other limits for each answer. */
   public EvmNode(URI url, Duration patience, int answerBytesMax) {
-    this.http = new HttpEndpoint(url, patience, answerBytesMax);
-    this.endpoint = new RpcEndpoint(http, new JsonRpcWire(), patience, ChainProfile.NONE);
+    this(new HttpEndpoint(url, patience, answerBytesMax), patience, ChainProfile.NONE);
+  }
+
+  private EvmNode(HttpEndpoint http, Duration throttledMax, ChainProfile overrides) {
+    this.http = http;
+    this.throttledMax = throttledMax;
+    this.overrides = overrides;
+    this.endpoint = new RpcEndpoint(http, JsonRpcWire.unfiltered(), throttledMax, overrides);
+  }
+
+  /**
+   * Detects the chain's profile; sends no transaction.
+   *
+   * @param withRpcLimits also measures the log range and the batch size
+   */
+  public ProbeReport probe(boolean withRpcLimits) throws IOException {
+    ChainProfile tagged = overrides.with(ProfileKey.FINALITY, "node");
+    return new ChainProbe(new RpcEndpoint(http, new JsonRpcWire(), throttledMax, tagged), overrides)
+        .run(Instant.now(), withRpcLimits);
+  }
+
+  /** Sends transactions here. */
+  public TransactionClient transactions(RsmId chain) {
+    return new TransactionClient(chain, endpoint, overrides);
+  }
+
+  /** Finds a contract's logs with these leading topics, in hex. */
+  public LogSearch logs(BridgeAddress contract, List<String> topics) {
+    return new LogSearch(endpoint, contract, topics);
   }
 
   /** Its address without credentials; what its methods throw doesn't repeat it. */
@@ -41,7 +80,7 @@ public final class EvmNode {
 
   /** Of the chain that it serves. */
   public long chainId() throws IOException {
-    return endpoint.ask(RpcCall.chainId()).object("the chain id").asNumber();
+    return RpcRetry.ask(endpoint, RpcCall.chainId()).object("the chain id").asNumber();
   }
 
   /** Number of its newest block. */
@@ -67,7 +106,11 @@ public final class EvmNode {
 
   /** Whether there is a contract at an address. */
   public boolean hasCode(BridgeAddress contract) throws IOException {
-    return endpoint.ask(RpcCall.code(contract, "latest")).object("the code").asData().length > 0;
+    return RpcRetry.ask(endpoint, RpcCall.code(contract, "latest"))
+            .object("the code")
+            .asData()
+            .length
+        > 0;
   }
 
   /** Makes a test chain do something; IOException if it refuses. */
@@ -82,11 +125,12 @@ public final class EvmNode {
 
   /** For generated wrappers of contracts. To be shut down. */
   public Web3j web3j() {
-    return Web3j.build(new PatientService(http));
+    return Web3j.build(new RetryingWeb3jService(endpoint));
   }
 
   /** The same for many who ask at once: their questions go together. */
   public Web3j web3jForMany() {
-    return Web3j.build(new GatheringService(endpoint));
+    return Web3j.build(
+        new GatheringService(new RpcEndpoint(http, new JsonRpcWire(), throttledMax, overrides)));
   }
 }

@@ -64,7 +64,8 @@ final class EvmTrial {
       throws EndpointFaultException {
     Map<String, String> creation =
         Map.of("data", "0x" + opcodes + RETURN_TOP, "gas", RpcCall.quantity(gas));
-    RpcAnswer answer = endpoint.ask(new RpcCall("eth_call", List.of(creation, "latest")));
+    RpcAnswer answer =
+        RpcRetry.run(() -> endpoint.ask(new RpcCall("eth_call", List.of(creation, "latest"))));
     if (answer instanceof RpcAnswer.Failure || answer.value().isNull()) {
       return Optional.empty();
     }

@@ -234,11 +234,7 @@ final class FlightQueue {
         yield Attempt.ended(add(new Flight(offer.parcel(), sent.signed())));
       }
       case CANNOT_PAY -> Attempt.ended(cannotPay(sent.response().toString(), before));
-      default ->
-          new Attempt(
-              Optional.empty(),
-              sent.response() + "; " + sent.remedy(),
-              sent.verdict().isTooLarge());
+      default -> new Attempt(Optional.empty(), sent.refusal(), sent.verdict().isTooLarge());
     };
   }
 

@@ -1,13 +1,10 @@
 package dev.mallard.chain.evm;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -16,14 +13,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.web3j.protocol.Service;
-import tools.jackson.databind.JsonNode;
 
 /**
  * web3j's way to a node that many ask at once. While one request is under way the questions of all
  * others gather, and go together in the next: so a crowd waits hardly longer than one.
  */
-final class GatheringService extends Service {
+final class GatheringService extends EndpointWeb3jService {
   private static final int WAITING_MAX = 4_096;
 
   /** From a question to its answer. */
@@ -46,23 +41,18 @@ final class GatheringService extends Service {
   private record Question(RpcCall call, CompletableFuture<RpcAnswer> answer) {}
 
   GatheringService(RpcEndpoint node) {
-    super(false);
+
     this.node = node;
   }
 
   @Override
-  protected InputStream performIO(String payload) throws IOException {
-    JsonNode request = objectMapper.readTree(payload);
-    List<Object> params = new ArrayList<>();
-    request.path("params").forEach(params::add);
-    Question question =
-        new Question(
-            new RpcCall(request.path("method").asString(""), params), new CompletableFuture<>());
+  RpcAnswer ask(RpcCall call) throws IOException {
+    Question question = new Question(call, new CompletableFuture<>());
     if (!waiting.offer(question)) {
       throw new IOException(node.name() + ": too many questions wait for it");
     }
     rounds.execute(this::askAll);
-    return new ByteArrayInputStream(objectMapper.writeValueAsBytes(json(await(question))));
+    return await(question);
   }
 
   private void askAll() {
@@ -93,22 +83,6 @@ final class GatheringService extends Service {
     } catch (TimeoutException | ExecutionException failed) {
       throw new IOException(node.name() + ": " + failed.getMessage(), failed);
     }
-  }
-
-  private static Map<String, Object> json(RpcAnswer answer) {
-    return switch (answer) {
-      case RpcAnswer.Result result -> Map.of("result", result.value());
-      case RpcAnswer.Failure failure ->
-          Map.of(
-              "error",
-              Map.of(
-                  "code",
-                  Math.clamp(failure.code(), Integer.MIN_VALUE, Integer.MAX_VALUE),
-                  "message",
-                  failure.message(),
-                  "data",
-                  failure.data()));
-    };
   }
 
   @Override

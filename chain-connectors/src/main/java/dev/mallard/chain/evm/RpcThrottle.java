@@ -2,6 +2,7 @@ package dev.mallard.chain.evm;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -45,7 +46,8 @@ final class RpcThrottle {
           "rate limited for another "
               + (TimeUnit.NANOSECONDS.toSeconds(left) + 1)
               + " s: "
-              + reason);
+              + reason,
+          new TimeoutException());
     }
     return left;
   }

@@ -34,6 +34,11 @@ final class TransactionSender {
 
   /** The last transaction that was offered, and the endpoint's response. */
   record Broadcast(SenderAccount.Signed signed, SendVerdict verdict, RpcAnswer response) {
+    /** Quotes the endpoint, with the remedy. */
+    String refusal() {
+      return "the chain node says " + response + "; " + remedy();
+    }
+
     /** What an operator can do about a refusal. */
     String remedy() {
       return switch (verdict) {

@@ -1,7 +1,6 @@
 package dev.mallard.testnet.localnet;
 
 import dev.mallard.chain.evm.EvmNode;
-import dev.mallard.setup.ChainClient;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;
@@ -162,11 +161,6 @@ final class EthChain implements LocalChain {
   @Override
   public List<NetworkState.ChainNode> nodes() {
     return List.copyOf(nodes);
-  }
-
-  @Override
-  public ChainClient client() {
-    return LocalChain.super.client().deployingInstead(programs.contracts());
   }
 
   @Override

@@ -1,0 +1,49 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.chain.evm.ProbeReport;
+import dev.mallard.setup.ChainClient;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+
+/** The verdict on a probed chain, before a command spends or bonds anything there. */
+final class Preflight {
+  private Preflight() {}
+
+  /** Prints the probe's warnings, and throws its problems. */
+  static void require(ChainClient chain, PrintWriter out) throws IOException {
+    ProbeReport report = chain.probe();
+    report
+        .warnings()
+        .forEach(
+            warning -> out.println("Warning, chain " + chain.chainId() + ": " + warning + "."));
+    out.flush();
+    List<String> problems = problems(report);
+    if (!problems.isEmpty()) {
+      throw new IOException(
+          "chain " + chain.chainId() + ": " + String.join("; ", problems) + ". Nothing was sent");
+    }
+  }
+
+  /** Why a bridge cannot run on the chain, each with its remedy. */
+  static List<String> problems(ProbeReport report) {
+    List<String> problems = new ArrayList<>(report.problems());
+    // CAPACITY
+    return problems;
+  }
+
+  /** The value of {@code --rpc}, if it is an HTTP URL. It is not echoed: it may hold a password. */
+  static URI requireHttp(URI rpc, CommandLine command) {
+    if (!Set.of("http", "https").contains(String.valueOf(rpc.getScheme()).toLowerCase(Locale.ROOT))
+        || rpc.getHost() == null) {
+      throw new ParameterException(command, "--rpc takes a URL like http://host:8545");
+    }
+    return rpc;
+  }
+}

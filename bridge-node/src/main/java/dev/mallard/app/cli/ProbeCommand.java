@@ -1,0 +1,86 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.evm.ProbeReport;
+import dev.mallard.chain.evm.ProfileKey;
+import dev.mallard.chain.evm.ChainProfile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code mallard probe}: detects an EVM chain's profile, and says whether a bridge can run there.
+ */
+@Command(
+    name = "probe",
+    description = "Detect an EVM chain's profile and check that it can be bridged.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footer = {"", "Needs no key and spends nothing. Exits with 1 if the chain cannot be bridged."})
+public final class ProbeCommand implements Callable<Integer> {
+  private static final int GWEI_DECIMALS = 9;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Option(
+      names = "--rpc",
+      paramLabel = "URL",
+      required = true,
+      description = "JSON-RPC of a node of the chain.")
+  private URI rpc = URI.create("");
+
+  @Mixin private ProfileOptions overrides = new ProfileOptions();
+
+  @Override
+  public Integer call() throws IOException {
+    CommandLine command = spec.commandLine();
+    EvmNode node =
+        new EvmNode(
+            Preflight.requireHttp(rpc, command), overrides.over(ChainProfile.NONE, command));
+    try {
+      return show(node.chainId(), node.probe(true), command.getOut());
+    } catch (IOException failed) {
+      throw new IOException("could not probe " + node.name() + ": " + failed.getMessage(), failed);
+    }
+  }
+
+  private static int show(long chainId, ProbeReport report, PrintWriter out) {
+    String gwei =
+        new BigDecimal(report.gasPrice(), GWEI_DECIMALS).stripTrailingZeros().toPlainString();
+    out.println(
+        "Chain "
+            + chainId
+            + (report.client().isEmpty() ? "" : " (" + report.client() + ")")
+            + ", gas at "
+            + gwei
+            + " gwei");
+    for (ProfileKey key : ProfileKey.values()) {
+      out.println(
+          String.format(
+              Locale.ROOT,
+              "  %-21s %-10s %s",
+              key,
+              report.profile().settings().getOrDefault(key, "-"),
+              report.evidence().getOrDefault(key, "not set")));
+    }
+    List<String> problems = Preflight.problems(report);
+    report.warnings().forEach(warning -> out.println("Warning: " + warning + "."));
+    problems.forEach(problem -> out.println("Problem: " + problem + "."));
+    out.println(
+        problems.isEmpty()
+            ? "Verdict: this chain can be bridged. Next: mallard deploy"
+            : "Verdict: this chain cannot be bridged as it is.");
+    out.flush();
+    return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+  }
+}

@@ -1,0 +1,53 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.chain.evm.ProfileKey;
+import dev.mallard.chain.evm.ChainProfile;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** Overrides of a chain's profile on the command line. */
+final class ProfileOptions {
+  @Option(
+      names = "--finality",
+      paramLabel = "RULE",
+      description =
+          "Which block is final: 'node', the one that the chain node tags as finalized, or 'instant', the newest (only for consensus without reorgs). Default: detected, or the command refuses.")
+  private @Nullable String finality;
+
+  @Option(
+      names = "--profile",
+      paramLabel = "KEY=VALUE",
+      description = "Override a setting that `mallard probe` shows; may be repeated.")
+  private Map<String, String> settings = new HashMap<>();
+
+  /** The flags on top of a file's overrides; a wrong one is a usage error. */
+  ChainProfile over(ChainProfile base, CommandLine command) {
+    Map<ProfileKey, String> values = new HashMap<>(base.settings());
+    settings.forEach((name, value) -> values.put(key(name, command), value));
+    if (finality != null) {
+      if (settings.containsKey(ProfileKey.FINALITY.toString())) {
+        throw new ParameterException(
+            command, "give --finality or --profile finality=..., not both");
+      }
+      values.put(ProfileKey.FINALITY, finality);
+    }
+    return ChainProfile.read(
+        key -> Optional.ofNullable(values.get(key)),
+        (key, remedy) -> {
+          throw new ParameterException(command, key + " '" + values.get(key) + "': " + remedy);
+        });
+  }
+
+  private static ProfileKey key(String name, CommandLine command) {
+    return ProfileKey.find(name)
+        .orElseThrow(() ->
+            new ParameterException(
+                command, "--profile '" + name + "' is none of " + List.of(ProfileKey.values())));
+  }
+}

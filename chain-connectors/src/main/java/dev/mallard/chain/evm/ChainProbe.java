@@ -1,0 +1,289 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** Detects a chain's {@link ChainProfile} with requests that only read. Used once. */
+final class ChainProbe {
+  /** The mixHash of every IBFT and QBFT block, in Besu and GoQuorum. */
+  private static final Hash32 BFT_DIGEST =
+      Hash32.of("ctical byzantine fault tolerance".getBytes(StandardCharsets.US_ASCII));
+
+  private static final List<String> BFT_METHODS =
+      List.of(
+          "qbft_getValidatorsByBlockNumber",
+          "ibft_getValidatorsByBlockNumber",
+          "istanbul_getValidators");
+
+  /** A tag that still names the genesis block at this height does not advance. */
+  private static final long FIRST_FINALITY_BLOCKS_MAX = 1_024;
+
+  /** EIP-7825. */
+  private static final long OSAKA_TRANSACTION_GAS_MAX = 1 << 24;
+
+  /** GoQuorum's Raft counts nanoseconds. */
+  private static final long TIMESTAMP_SECONDS_MAX = 100_000_000_000L;
+
+  /** By default geth, bor, Besu and reth refuse a transaction that may cost more. */
+  private static final BigInteger USUAL_FEE_CAP_WEI = BigInteger.TEN.pow(18);
+
+  private static final int SAMPLED_BLOCKS = 8;
+  private static final long IDLE_SECONDS = 60;
+
+  private final RpcEndpoint endpoint;
+  private final ChainProfile overrides;
+  private final Map<ProfileKey, String> evidence = new EnumMap<>(ProfileKey.class);
+  private final List<String> problems = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private ChainProfile profile;
+
+  /** {@code endpoint} must pass the tag {@code finalized} on as it is. */
+  ChainProbe(RpcEndpoint endpoint, ChainProfile overrides) {
+    this.endpoint = endpoint;
+    this.overrides = overrides;
+    this.profile = overrides;
+    overrides.settings().keySet().forEach(key -> evidence.put(key, "override"));
+  }
+
+  /** {@code withRpcLimits}: also measures what readers otherwise learn as they go. */
+  ProbeReport run(Instant now, boolean withRpcLimits) throws EndpointFaultException {
+    RpcAnswer latest = ask(RpcCall.block("latest"));
+    BlockHead head = BlockReader.head(latest, "latest");
+    RpcObject header = latest.object("block latest");
+    GasPrice price = GasPrice.read(endpoint, List.of(latest, ask(GasPrice.calls().getLast())));
+    finality(header, head.ref().number());
+    fees(price, header);
+    gasLimit(price, evmVersion());
+    emptyBlocks(header, head, now);
+    requirements(head);
+    if (withRpcLimits) {
+      rpcLimits(head.ref().number());
+    }
+    String client =
+        optional(new RpcCall("web3_clientVersion", List.of()))
+            .map(name -> JsonRpcWire.quotable(name.asString("")))
+            .orElse("");
+    return new ProbeReport(client, profile, evidence, price.total(), problems, warnings);
+  }
+
+  private void finality(RpcObject header, long latest) throws EndpointFaultException {
+    RpcAnswer tagged = ask(RpcCall.block("finalized"));
+    long finalized =
+        tagged instanceof RpcAnswer.Failure || tagged.value().isNull()
+            ? -1
+            : BlockReader.head(tagged, "finalized").ref().number();
+    Optional<String> bft = finalized > 0 ? Optional.empty() : bftEvidence(header, latest);
+    if (overrides.isFinalityInstant()) {
+      if (finalized > 0 && finalized < latest) {
+        problems.add(
+            "finality is not instant here: block "
+                + latest
+                + " exists while only "
+                + finalized
+                + " is finalized, and a reorg would get validators slashed. Use finality \"node\"");
+      }
+    } else if (finalized > 0
+        || (finalized == 0 && bft.isEmpty() && latest < FIRST_FINALITY_BLOCKS_MAX)) {
+      detect(
+          ProfileKey.FINALITY,
+          "node",
+          "the tag \"finalized\" is " + Math.max(0, latest - finalized) + " blocks behind");
+    } else if (bft.isPresent() && !overrides.has(ProfileKey.FINALITY)) {
+      detect(ProfileKey.FINALITY, "instant", bft.get());
+    } else {
+      problems.add(
+          "the chain node names no finalized block"
+              + (tagged instanceof RpcAnswer.Failure failure ? " (" + failure + ")" : "")
+              + bft.map(shown -> ", but " + shown + ": give")
+                  .orElse(
+                      " and shows no BFT consensus. If the chain is new or syncing, wait. Only if it never reorgs, as under QBFT or IBFT, give")
+              + " `deploy --finality instant`, or write finality = \"instant\" in the chain file and below [chain] in node.toml");
+    }
+  }
+
+  /** A genesis block proves nothing: its mixHash is whatever its author copied. */
+  private Optional<String> bftEvidence(RpcObject header, long latest)
+      throws EndpointFaultException {
+    if (latest > 0 && header.has("mixHash") && header.hash("mixHash").equals(BFT_DIGEST)) {
+      return Optional.of("block headers carry the IBFT/QBFT digest");
+    }
+    for (String method : BFT_METHODS) {
+      if (optional(new RpcCall(method, List.of("latest")))
+          .filter(list -> list.isArray() && !list.isEmpty())
+          .isPresent()) {
+        return Optional.of(method + " lists validators");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void fees(GasPrice price, RpcObject header) {
+    detect(
+        ProfileKey.TRANSACTION_TYPE,
+        price.hasBaseFee() ? "eip1559" : "legacy",
+        price.hasBaseFee() ? "blocks have a base fee" : "blocks have no base fee");
+    BigInteger bound = overrides.fees(Long.MAX_VALUE).feePerGasMax();
+    if (price.total().compareTo(bound) > 0) {
+      warnings.add(
+          "gas costs "
+              + price.total()
+              + " wei, above fee-wei-max = "
+              + bound
+              + ": transactions may wait until you raise it");
+    }
+    long gas = Math.min(price.blockGasMax(), FeeOptions.DEFAULT.gasMax());
+    if (!BlockReader.isAvalanche(header)
+        && price.total().multiply(BigInteger.valueOf(gas)).compareTo(USUAL_FEE_CAP_WEI) > 0) {
+      warnings.add(
+          "a large transaction costs more than 1 native token, the default fee cap of most chain nodes: raise rpc.txfeecap or rpc-tx-feecap there");
+    }
+  }
+
+  /** A trial that fails for another cause gives an older version, whose build runs everywhere. */
+  private EvmVersion evmVersion() throws EndpointFaultException {
+    Optional<EvmVersion> version = EvmTrial.version(endpoint);
+    if (version.isPresent()) {
+      detect(ProfileKey.EVM_VERSION, version.get(), "its opcodes run");
+      if (profile.evmVersion().compareTo(version.get()) > 0) {
+        problems.add(
+            "evm-version is "
+                + profile.evmVersion()
+                + ", but the chain runs only "
+                + version.get()
+                + ": remove the override");
+      }
+    } else if (EvmTrial.isPossible(endpoint) && EvmTrial.version(endpoint).isEmpty()) {
+      problems.add("the EVM lacks CHAINID: activate the Istanbul hard fork or a later one");
+    } else {
+      detect(
+          ProfileKey.EVM_VERSION, EvmVersion.ISTANBUL, "assumed: eth_call runs no creation code");
+    }
+    return version.orElse(EvmVersion.ISTANBUL);
+  }
+
+  /** An override only lowers it: bundles that are cut for a wrong limit block their stream. */
+  private void gasLimit(GasPrice price, EvmVersion version) throws EndpointFaultException {
+    boolean isCapped =
+        price.blockGasMax() > OSAKA_TRANSACTION_GAS_MAX
+            && version == EvmVersion.CANCUN
+            && EvmTrial.isOsaka(endpoint);
+    long limit = isCapped ? OSAKA_TRANSACTION_GAS_MAX : price.blockGasMax();
+    if (ProfileKey.TRANSACTION_GAS_MAX.parse(Long.toString(limit)).isEmpty()) {
+      problems.add("blocks hold only " + limit + " gas: raise the block gas limit");
+    } else if (limit <= overrides.transactionGasMax()) {
+      set(
+          ProfileKey.TRANSACTION_GAS_MAX,
+          limit,
+          isCapped ? "Osaka's cap, EIP-7825" : "the block gas limit");
+    }
+  }
+
+  private void emptyBlocks(RpcObject header, BlockHead head, Instant now)
+      throws EndpointFaultException {
+    if (BlockReader.isAvalanche(header)) {
+      detect(ProfileKey.EMPTY_BLOCKS, false, "block headers are Avalanche's");
+      return;
+    }
+    long number = head.ref().number();
+    boolean isOnDemand =
+        number > SAMPLED_BLOCKS && now.getEpochSecond() - head.timestampSeconds() > IDLE_SECONDS;
+    for (int back = 0; isOnDemand && back < SAMPLED_BLOCKS; back++) {
+      RpcObject block = ask(RpcCall.block(number - back)).object("a recent block");
+      isOnDemand = block.has("gasUsed") && block.number("gasUsed") > 0;
+    }
+    detect(ProfileKey.EMPTY_BLOCKS, true, isOnDemand ? "assumed" : "no sign of blocks on demand");
+    if (isOnDemand && !overrides.has(ProfileKey.EMPTY_BLOCKS)) { // a halted chain looks the same
+      warnings.add(
+          "the newest block is old and no recent one is empty: unless the chain is halted or its node is syncing, set empty-blocks to false");
+    }
+  }
+
+  private void requirements(BlockHead head) throws EndpointFaultException {
+    if (head.timestampSeconds() > TIMESTAMP_SECONDS_MAX) {
+      problems.add(
+          "block timestamps are not in seconds, so epochs and deadlines would be wrong: use QBFT or IBFT in place of Raft");
+    }
+    if (head.ref().number() > 0) {
+      require(
+          "logs by block hash (EIP-234)", RpcCall.logs(BridgeAddress.ZERO, List.of(), head.ref()));
+      require("calls by block hash (EIP-1898)", RpcCall.view(BridgeAddress.ZERO, "0x", head.ref()));
+    }
+  }
+
+  /** An unknown block is no refusal: the newest one may have been reorged away. */
+  private void require(String feature, RpcCall call) throws EndpointFaultException {
+    if (ask(call) instanceof RpcAnswer.Failure failure
+        && (failure.isUnexplained() || failure.code() == RpcAnswer.NO_SUCH_METHOD)) {
+      problems.add("the RPC refuses " + feature + ", with " + failure + ": use another chain node");
+    }
+  }
+
+  private void rpcLimits(long latest) {
+    try {
+      List<RpcAnswer> _ =
+          endpoint.ask(Collections.nCopies(RpcEndpoint.BATCH_CALLS_MAX, RpcCall.chainId()));
+      detect(
+          ProfileKey.BATCH_CALLS_MAX,
+          endpoint.batchCallsMax(),
+          "the largest batch that was served");
+      LogReader.Page<RpcObject> page =
+          endpoint
+              .logs()
+              .newest(
+                  Math.min(1, latest),
+                  latest,
+                  (from, to) ->
+                      endpoint
+                          .ask(RpcCall.logs(BridgeAddress.ZERO, List.of(), from, to))
+                          .object("logs")
+                          .elements());
+      boolean isWhole = page.from() <= 1;
+      detect(
+          ProfileKey.LOG_RANGE_BLOCKS_MAX,
+          isWhole ? RpcLimits.DEFAULT.logRangeBlocksMax() : page.to() - page.from() + 1,
+          isWhole
+              ? "the default: the whole chain fits one query"
+              : "the widest range that was served");
+    } catch (EndpointFaultException refusal) {
+      problems.add(
+          "the RPC serves no batch or no log range ("
+              + refusal.getMessage()
+              + "): use another chain node");
+    }
+  }
+
+  private void detect(ProfileKey key, Object value, String how) {
+    if (!overrides.has(key)) {
+      set(key, value, how);
+    }
+  }
+
+  private void set(ProfileKey key, Object value, String how) {
+    profile = profile.with(key, value);
+    evidence.put(key, how);
+  }
+
+  private RpcAnswer ask(RpcCall call) throws EndpointFaultException {
+    return RpcRetry.ask(endpoint, call);
+  }
+
+  /** The result of a method that an endpoint may lack, or its gateway forbid. */
+  private Optional<JsonNode> optional(RpcCall call) {
+    try {
+      return Optional.of(endpoint.ask(call).value());
+    } catch (EndpointFaultException unavailable) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package dev.mallard.chain.evm;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.web3j.protocol.Service;
+import tools.jackson.databind.JsonNode;
+
+/** Lets web3j's requests take the path of all others, through an {@link RpcEndpoint}. */
+abstract class EndpointWeb3jService extends Service {
+  EndpointWeb3jService() {
+    super(false);
+  }
+
+  /** The response to one call; an exception names the endpoint. */
+  abstract RpcAnswer ask(RpcCall call) throws IOException;
+
+  @Override
+  protected InputStream performIO(String payload) throws IOException {
+    JsonNode request = objectMapper.readTree(payload);
+    List<Map<String, Object>> responses = new ArrayList<>();
+    for (JsonNode call : request.isArray() ? request : List.of(request)) {
+      List<Object> params = new ArrayList<>();
+      call.path("params")
+          .forEach(param -> params.add(param.isString() ? param.stringValue() : param));
+      responses.add(
+          json(call.path("id"), ask(new RpcCall(call.path("method").asString(""), params))));
+    }
+    return new ByteArrayInputStream(
+        objectMapper.writeValueAsBytes(request.isArray() ? responses : responses.getFirst()));
+  }
+
+  private static Map<String, Object> json(JsonNode id, RpcAnswer answer) {
+    return switch (answer) {
+      case RpcAnswer.Result result -> Map.of("id", id, "result", result.value());
+      case RpcAnswer.Failure failure -> {
+        int code = Math.clamp(failure.code(), Integer.MIN_VALUE, Integer.MAX_VALUE);
+        yield Map.of(
+            "id",
+            id,
+            "error",
+            Map.of("code", code, "message", failure.message(), "data", failure.data()));
+      }
+    };
+  }
+}

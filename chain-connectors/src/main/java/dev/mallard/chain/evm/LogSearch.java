@@ -1,0 +1,64 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.TimedWait;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.web3j.protocol.ObjectMapperFactory;
+import org.web3j.protocol.core.methods.response.Log;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/** A command's query for the logs of one contract, split by the endpoint's {@link LogReader}. */
+public final class LogSearch {
+  private final RpcEndpoint endpoint;
+  private final BridgeAddress contract;
+  private final List<Object> topics;
+
+  LogSearch(RpcEndpoint endpoint, BridgeAddress contract, List<String> topics) {
+    this.endpoint = endpoint;
+    this.contract = contract;
+    this.topics = List.copyOf(topics);
+  }
+
+  /** Those of blocks {@code from..to}, in order. */
+  public List<Log> all(long from, long to) throws IOException {
+    return RpcRetry.run(() -> endpoint.logs().all(from, to, this::query));
+  }
+
+  /** The newest one in blocks {@code from..to} that fits; IOException when the wait times out. */
+  public Optional<Log> newest(long from, long to, Predicate<Log> fits, TimedWait wait)
+      throws IOException {
+    long next = to;
+    while (next >= from) {
+      long end = next;
+      if (!wait.goesOn("searching the logs of blocks " + from + ".." + end)) {
+        throw new IOException(
+            endpoint.name()
+                + ": the search for logs timed out at block "
+                + end
+                + "; use an RPC that serves wider ranges, and raise log-range-blocks-max");
+      }
+      LogReader.Page<Log> page = RpcRetry.run(() -> endpoint.logs().newest(from, end, this::query));
+      Optional<Log> found = page.logs().reversed().stream().filter(fits).findFirst();
+      if (found.isPresent()) {
+        return found;
+      }
+      next = page.from() - 1;
+    }
+    return Optional.empty();
+  }
+
+  private List<Log> query(long from, long to) throws EndpointFaultException {
+    JsonNode logs = endpoint.ask(RpcCall.logs(contract, topics, from, to)).value();
+    try {
+      return logs.isNull()
+          ? List.of()
+          : List.of(ObjectMapperFactory.getObjectMapper().treeToValue(logs, Log[].class));
+    } catch (JacksonException malformed) {
+      throw new EndpointFaultException("malformed answer: no list of logs", malformed);
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.TimedWait;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * One transaction of a command, from its first broadcast to its receipt. Unlike a delivery it must
+ * not run twice, so it never moves to another nonce.
+ */
+final class PendingTransaction {
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+
+  /** Refusals of a transaction that no pool shows, after which waiting ends. */
+  private static final int REFUSALS_MAX = 5;
+
+  private final TransactionSender sender;
+  private final SenderAccount account;
+  private final long nonce;
+  private final TransactionTemplate template;
+  private final Consumer<Hash32> beforeSending;
+
+  /** Of all versions; the timeout bounds their number. */
+  private final Set<Hash32> hashes = new LinkedHashSet<>();
+
+  private GasPrice price;
+  private Fees fees;
+  private State state = State.UNSENT;
+  private int refusals;
+  private String status = "";
+
+  private enum State {
+    /** Nothing has left this program. */
+    UNSENT,
+    /** It has left, and no pool is known to hold it. */
+    IN_DOUBT,
+    /** A pool has taken one of its versions. */
+    ACCEPTED
+  }
+
+  PendingTransaction(
+      TransactionSender sender,
+      SenderAccount account,
+      long nonce,
+      TransactionTemplate template,
+      GasPrice price,
+      Consumer<Hash32> beforeSending) {
+    this.sender = sender;
+    this.account = account;
+    this.nonce = nonce;
+    this.template = template;
+    this.price = price;
+    this.fees = sender.suggest(price);
+    this.beforeSending = beforeSending;
+  }
+
+  /** As {@link TransactionClient#transact}. */
+  SubmissionStatus.Mined await(FlightCheck check, TimedWait wait) throws IOException {
+    Duration sentAt = Duration.ZERO;
+    do {
+      Duration interval = state == State.ACCEPTED ? FlightQueue.BLOCKS_TIMEOUT : RETRY_INTERVAL;
+      Optional<String> rejection = Optional.empty();
+      if (state == State.UNSENT || wait.elapsed().minus(sentAt).compareTo(interval) >= 0) {
+        rejection = broadcast();
+        sentAt = wait.elapsed();
+      }
+      try {
+        FlightCheck.Sight sight = check.look(List.copyOf(hashes));
+        if (sight.mined().isPresent()) {
+          return sight.mined().get();
+        }
+        state = sight.isPooled() ? State.ACCEPTED : state;
+        if (rejection.isPresent() && !sight.isPooled()) {
+          throw new IOException(rejection.get());
+        }
+      } catch (ChainUnavailableException unreachable) {
+        status = String.valueOf(unreachable.getMessage());
+      }
+    } while ((state == State.ACCEPTED || refusals < REFUSALS_MAX) && wait.pause(status));
+    if (hashes.isEmpty()) {
+      throw new IOException(status);
+    }
+    throw new UnconfirmedException(
+        hashes.stream().map(Hash32::toHex).collect(Collectors.joining(" or ")), status);
+  }
+
+  /** Returns the refusal if it is the response to the first broadcast, and leaves no doubt. */
+  private Optional<String> broadcast() {
+    boolean isFirst = state == State.UNSENT;
+    try {
+      if (state == State.ACCEPTED) {
+        price = sender.price();
+        fees = sender.raiseAfterTimeout(fees, price).orElse(fees);
+      }
+      TransactionSender.Broadcast sent =
+          sender.send(account, template, nonce, fees, price, this::onSigned);
+      if (sent.verdict() == SendVerdict.ACCEPTED) {
+        state = State.ACCEPTED;
+        status = "waiting for a block to include it";
+        return Optional.empty();
+      }
+      refusals++;
+      boolean isClear =
+          isFirst && (sent.verdict().isRejection() || sent.verdict() == SendVerdict.OUTBID);
+      status = "the chain node says " + sent.response();
+      return isClear ? Optional.of(sent.refusal()) : Optional.empty();
+    } catch (ChainUnavailableException noResponse) {
+      status = String.valueOf(noResponse.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private void onSigned(SenderAccount.Signed signed) {
+    fees = signed.fees();
+    state = state == State.UNSENT ? State.IN_DOUBT : state;
+    if (hashes.add(signed.hash())) {
+      beforeSending.accept(signed.hash());
+    }
+  }
+}

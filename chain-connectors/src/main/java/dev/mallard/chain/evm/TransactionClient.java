@@ -1,0 +1,96 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.SendingProblem;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.TimedWait;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the transactions of commands, through the node's {@link TransactionSender}. */
+public final class TransactionClient {
+  /** How long a price is used before it is read again. */
+  private static final Duration PRICE_LIFETIME = Duration.ofSeconds(5);
+
+  private final RsmId chain;
+  private final RpcEndpoint endpoint;
+  private final RpcPool pool;
+  private final TransactionSender sender;
+  private @Nullable GasPrice price;
+  private long priceReadAtNanos;
+
+  TransactionClient(RsmId chain, RpcEndpoint endpoint, ChainProfile profile) {
+    this.chain = chain;
+    this.endpoint = endpoint;
+    this.pool = new RpcPool(chain, List.of(endpoint), RpcLimits.DEFAULT, InstantSource.system());
+    this.sender = new TransactionSender(pool, profile.fees(Long.MAX_VALUE), profile);
+  }
+
+  /** The most that a new transaction offers for a unit of gas, in wei. */
+  public BigInteger feePerGas() throws IOException {
+    return sender.suggest(price()).feePerGas();
+  }
+
+  /** The highest gas limit of a transaction. */
+  public long gasMax() throws IOException {
+    return sender.gasMax(price());
+  }
+
+  /** Broadcasts once and returns the hash, for load generators; others use {@link #transact}. */
+  public Hash32 send(TransactionSigner signer, long nonce, TransactionTemplate template)
+      throws IOException {
+    GasPrice now = price();
+    TransactionSender.Broadcast sent =
+        sender.send(account(signer), template, nonce, sender.suggest(now), now, signed -> {});
+    if (sent.verdict() != SendVerdict.ACCEPTED) {
+      throw new IOException(sent.refusal());
+    }
+    return sent.signed().hash();
+  }
+
+  /**
+   * Sends a transaction and waits until a block holds it. Every version has the same nonce, so at
+   * most one is mined.
+   *
+   * @param beforeSending receives the hash of each version before it leaves
+   * @throws UnconfirmedException if it may still be mined; after any other exception it cannot
+   */
+  public SubmissionStatus.Mined transact(
+      TransactionSigner signer,
+      long nonce,
+      TransactionTemplate template,
+      Consumer<Hash32> beforeSending,
+      TimedWait wait)
+      throws IOException {
+    GasPrice now = price();
+    Optional<SendingProblem> bound = sender.boundProblem(now);
+    if (bound.isPresent()) {
+      throw new IOException(bound.get().detail() + ": " + bound.get().remedy());
+    }
+    return new PendingTransaction(sender, account(signer), nonce, template, now, beforeSending)
+        .await(new FlightCheck(pool), wait);
+  }
+
+  private SenderAccount account(TransactionSigner signer) {
+    return new SenderAccount(chain.value(), signer);
+  }
+
+  private synchronized GasPrice price() throws IOException {
+    if (price == null || System.nanoTime() - priceReadAtNanos > PRICE_LIFETIME.toNanos()) {
+      try {
+        price = RpcRetry.run(() -> GasPrice.read(endpoint));
+      } catch (EndpointFaultException fault) {
+        throw new IOException(endpoint.name() + ": " + fault.getMessage(), fault);
+      }
+      priceReadAtNanos = System.nanoTime();
+    }
+    return price;
+  }
+}
