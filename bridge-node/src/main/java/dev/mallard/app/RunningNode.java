@@ -5,6 +5,7 @@ import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Claimant;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SigningDomain;
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.OutboxCursor;
@@ -169,8 +170,10 @@ final class RunningNode implements AutoCloseable {
    *
    * @param first who certified the first bundles that go there
    * @param present by whom the Inbox has certificates signed now
+   * @param limits of the bundles that go there
    */
-  void connect(NodeConfig.Remote remote, StakeTable first, BelievedTable present)
+  void connect(
+      NodeConfig.Remote remote, StakeTable first, BelievedTable present, BundleLimits limits)
       throws StoreException {
     ReplicaValues values =
         new ReplicaValues(
@@ -183,7 +186,8 @@ final class RunningNode implements AutoCloseable {
                 config.delivery().takeoverBlocks()),
             config.chain().inbox(),
             remote.inbox(),
-            config.delivery().retentionBundles());
+            config.delivery().retentionBundles(),
+            limits);
     LoopLimits pace = pace(config.c3b());
     network.expect(first); // who left may still have to hear from this node
     network.expect(present.start().table());

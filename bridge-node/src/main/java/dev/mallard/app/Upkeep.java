@@ -82,8 +82,9 @@ final class Upkeep {
     requireRightContracts(remote.id());
     // First the Inbox: once it knows the other chain, the Outbox knows its first epoch.
     BelievedTable present = present(remote.id());
-    Epoch first = chain.firstEpoch(new StreamId(config.chain().id(), remote.id()));
-    node.connect(remote, registry.table(first), present);
+    StreamId outgoing = new StreamId(config.chain().id(), remote.id());
+    Epoch first = chain.firstEpoch(outgoing);
+    node.connect(remote, registry.table(first), present, chain.bundleLimits(outgoing));
     LOG.info("chain {} is connected", remote.id());
   }
 

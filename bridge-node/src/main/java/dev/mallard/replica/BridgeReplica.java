@@ -6,7 +6,6 @@ import dev.mallard.certify.AttestationDigest;
 import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.certify.Certifier;
 import dev.mallard.certify.SignerCheck;
-import dev.mallard.chain.BundleLimits;
 import dev.mallard.deliver.DeliveryPlan;
 import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.StreamId;
@@ -80,7 +79,7 @@ public final class BridgeReplica implements AutoCloseable {
             new BundleBuilder(
                 stream,
                 topology.locals().at(recovered.lastSequence() + 1).epoch(),
-                BundleLimits.V1,
+                values.bundleLimits(),
                 machines.accumulator()),
             window,
             recovered),

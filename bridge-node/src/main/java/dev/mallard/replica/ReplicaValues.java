@@ -1,6 +1,7 @@
 package dev.mallard.replica;
 
 import dev.mallard.c3b.C3bParameters;
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
@@ -12,6 +13,7 @@ import dev.mallard.stake.StreamId;
  * @param localInbox the Inbox of the local chain, which incoming certificates are bound to
  * @param remoteInbox that of the other chain
  * @param retentionBundles executed bundles kept for peers that lag ([GC-1])
+ * @param bundleLimits of the outgoing stream, as its source chain records them ([OUT-3])
  */
 public record ReplicaValues(
     Topology topology,
@@ -19,7 +21,18 @@ public record ReplicaValues(
     DeliveryLimits delivery,
     BridgeAddress localInbox,
     BridgeAddress remoteInbox,
-    int retentionBundles) {
+    int retentionBundles,
+    BundleLimits bundleLimits) {
+  /** With the bundle limits of protocol version 1. */
+  public ReplicaValues(
+      Topology topology,
+      C3bParameters c3b,
+      DeliveryLimits delivery,
+      BridgeAddress localInbox,
+      BridgeAddress remoteInbox,
+      int retentionBundles) {
+    this(topology, c3b, delivery, localInbox, remoteInbox, retentionBundles, BundleLimits.V1);
+  }
 
   /** From the local chain to the other one. */
   public StreamId outgoing() {

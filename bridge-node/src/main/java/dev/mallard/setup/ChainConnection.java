@@ -1,5 +1,6 @@
 package dev.mallard.setup;
 
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.stake.BridgeAddress;
@@ -12,6 +13,7 @@ import java.math.BigInteger;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 import org.web3j.utils.Convert;
@@ -51,7 +53,7 @@ public final class ChainConnection {
   }
 
   private boolean isKnown() throws IOException {
-    return ChainContracts.ask(contracts.inbox().stream(remote)).component3().signum() > 0;
+    return ChainCapacity.isConnected(contracts, remote);
   }
 
   private boolean isBound() throws IOException {
@@ -64,12 +66,20 @@ public final class ChainConnection {
    * @param weiPerGas coins of this chain that a message pays for a unit of gas, there and here
    */
   public Work work(ChainEnd there, BigInteger weiPerGas) throws IOException {
-    List<Step> steps =
-        new ArrayList<>(
-            messages(
-                there.finalRegistry().table(),
-                CouncilDesk.validatorsOf(there.file(), there.chain()),
-                weiPerGas));
+    Optional<ChainCapacity.Choice> limits =
+        ChainCapacity.choose(here.file(), here.chain(), there.chain());
+    List<Step> steps = new ArrayList<>();
+    limits
+        .filter(choice -> !choice.isRecorded())
+        .ifPresent(choice -> steps.add(lowering(choice.fitting())));
+    steps.addAll(
+        messages(
+            there.finalRegistry().table(),
+            CouncilDesk.validatorsOf(there.file(), there.chain()),
+            weiPerGas,
+            limits
+                .map(choice -> ", and fix bundles to it at " + choice.fitting().gasMax() + " gas")
+                .orElse("")));
     steps.add(
         new Step(
             "bind the bridge of chain " + remote,
@@ -91,18 +101,42 @@ public final class ChainConnection {
 
   /** The same for a chain without contracts, which has no tokens. */
   public Work work(NamedTable there, BigInteger weiPerGas) throws IOException {
+    ChainCapacity.requireConnectable(here, there.table().rsm());
     return new Work(
         here.chain(),
         here.admin(),
         BigInteger.ZERO,
-        messages(there.table(), there.toUpdate().toArray(), weiPerGas));
+        messages(there.table(), there.toUpdate().toArray(), weiPerGas, ""));
   }
 
-  private List<Step> messages(StakeTable validators, byte[] update, BigInteger weiPerGas)
+  /** Must precede {@code addSource}, which fixes the limits. */
+  private Step lowering(BundleLimits limits) {
+    BigInteger gas = BigInteger.valueOf(limits.gasMax());
+    return new Step(
+        "limit bundles to chain "
+            + remote
+            + " to "
+            + gas
+            + " gas (every validator here needs a node that reads bundle limits)",
+        60_000,
+        () -> ChainContracts.ask(contracts.outbox().limits(remote)).component1().equals(gas),
+        transaction(
+            contracts.outbox(),
+            contracts
+                .outbox()
+                .setBundleLimits(
+                    remote,
+                    gas,
+                    BigInteger.valueOf(limits.entriesMax()),
+                    BigInteger.valueOf(limits.payloadBytesMax()))));
+  }
+
+  private List<Step> messages(
+      StakeTable validators, byte[] update, BigInteger weiPerGas, String limitsNote)
       throws IOException {
     return List.of(
         new Step(
-            "take up " + validators(validators.size()) + " of chain " + remote,
+            "take up " + validators(validators.size()) + " of chain " + remote + limitsNote,
             200_000 + 9_000L * validators.size(),
             this::isKnown,
             transaction(contracts.inbox(), contracts.inbox().addSource(remote, update))),

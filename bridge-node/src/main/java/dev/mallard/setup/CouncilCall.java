@@ -44,6 +44,7 @@ public record CouncilCall(
       Inbox.setGuardian address account : says who may pause the Inbox for a while
       Outbox.prolongPause uint64 chain : sends nothing to that chain for as long again
       Outbox.setAdmin address account : gives the Outbox another administrator, for good
+      Outbox.setBundleLimits uint64 chain, uint64 gas, uint32 entries, uint32 payloadBytes : limits each bundle to that chain, so that it fits one transaction there; only before Inbox.addSource
       Outbox.setGuardian address account : says who may pause the Outbox for a while
       Outbox.setPrice uint64 chain, uint56 weiPerGas, uint32 messageGas : a message there costs WEIPERGAS for each unit of gas: its own, and MESSAGEGAS more
       TokenBridge.bindPeer uint64 chain, address bridge : connects that chain's TokenBridge, for good

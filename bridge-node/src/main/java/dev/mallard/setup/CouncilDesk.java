@@ -1,5 +1,6 @@
 package dev.mallard.setup;
 
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -180,7 +182,7 @@ public final class CouncilDesk {
     Council.Proposal said = ChainContracts.ask(council.proposal(BigInteger.valueOf(id)));
     var support = ChainContracts.ask(council.support(BigInteger.valueOf(id)));
     BigInteger total = total();
-    BigInteger now = chain.block(chain.latestBlock()).getTimestamp();
+    BigInteger now = ChainTime.now(chain);
     return new Proposal(
         id,
         CouncilCall.describe(nameOf(said.target), said.data),
@@ -245,7 +247,7 @@ public final class CouncilDesk {
    * people read of it says only which chain: whoever proposed keys of his own could make up all
    * that arrives from there.
    *
-   * @throws IOException if it names others
+   * @throws IOException if it names others, or fails {@link #checkBundleLimits}
    */
   public void checkTable(long id, Chains chains) throws IOException {
     Council.Proposal said = ChainContracts.ask(council.proposal(BigInteger.valueOf(id)));
@@ -254,7 +256,7 @@ public final class CouncilDesk {
       return;
     }
     ChainFile other = chains.find(given.arguments().getFirst());
-    try (ChainClient there = ChainClient.connect(other.rpc())) {
+    try (ChainClient there = ChainClient.connect(other)) {
       BigInteger epoch = given.epoch();
       StakeRegistry registry = ChainContracts.registry(other.registry(), there);
       boolean isEpoch =
@@ -268,6 +270,37 @@ public final class CouncilDesk {
                 + " names others than validate chain "
                 + other.id()
                 + ": whoever proposed it wants to speak for that chain. Don't agree");
+      }
+    }
+    checkBundleLimits(given.call(), given.arguments(), chains);
+  }
+
+  /**
+   * Refuses a call that would connect a chain with bundle limits that do not fit ([OUT-3]); they
+   * could never be corrected.
+   *
+   * @param arguments as {@link CouncilCall#encode} has accepted them
+   */
+  public void checkBundleLimits(CouncilCall call, List<String> arguments, Chains chains)
+      throws IOException {
+    if (!call.name().equals("Inbox.addSource")) {
+      return;
+    }
+    ChainFile other = chains.find(arguments.getFirst());
+    try (ChainClient there = ChainClient.connect(other)) {
+      var _ = ChainCapacity.choose(other, there, chain); // receipts must fit on their way back
+      Optional<ChainCapacity.Choice> choice = ChainCapacity.choose(file, chain, there);
+      if (choice.isPresent() && !choice.get().isRecorded()) {
+        BundleLimits limits = choice.get().fitting();
+        throw new IOException(
+            String.format(
+                Locale.ROOT,
+                "bundles would not fit a transaction on chain %1$s: first propose and carry out"
+                    + " `Outbox.setBundleLimits %1$s %2$d %3$d %4$d`",
+                other.id(),
+                limits.gasMax(),
+                limits.entriesMax(),
+                limits.payloadBytesMax()));
       }
     }
   }
@@ -315,12 +348,19 @@ public final class CouncilDesk {
 
   /** Carries out what is decided and has waited. */
   public Work making(Wallet payer, long id) throws IOException {
-    return work(
+    Work making =
+        work(
+            payer,
+            "carry out " + proposal(id).text(),
+            1_500_000,
+            () -> proposal(id).isMade(),
+            council.make(BigInteger.valueOf(id)));
+    BigInteger readyAt = ChainContracts.ask(council.proposal(BigInteger.valueOf(id))).readyAt;
+    return new Work(
+        chain,
         payer,
-        "carry out " + proposal(id).text(),
-        1_500_000,
-        () -> proposal(id).isMade(),
-        council.make(BigInteger.valueOf(id)));
+        BigInteger.ZERO,
+        List.of(ChainTime.reaching(chain, payer, readyAt), making.steps().getFirst()));
   }
 
   private Work work(
@@ -347,7 +387,7 @@ public final class CouncilDesk {
   /** Who validates a chain in its present epoch, as others take it up; from a final block. */
   public static byte[] validatorsOf(ChainFile file, ChainClient chain) throws IOException {
     long epoch =
-        new RegistryReader(file.id(), file.registry(), List.of(file.rpc()))
+        new RegistryReader(file.id(), file.registry(), List.of(file.rpc()), chain.profile())
             .read()
             .table()
             .epoch()

@@ -89,6 +89,14 @@ public interface ChainConnector extends AutoCloseable {
     return Epoch.FIRST;
   }
 
+  /**
+   * Where an outgoing stream is cut into bundles ([OUT-3]), from finalized state. The result never
+   * changes; a connector that cannot establish it throws.
+   */
+  default BundleLimits bundleLimits(StreamId outgoing) throws ChainUnavailableException {
+    return BundleLimits.V1;
+  }
+
   /** What this node owes the list of this chain's validators. */
   default ValidatorDuties duties() {
     return before -> {};

@@ -3,6 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.config.Eip55;
+import dev.mallard.setup.ChainCapacity;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainConnection;
 import dev.mallard.setup.ChainEnd;
@@ -159,6 +160,7 @@ public final class ConnectCommand implements Callable<Integer> {
                 + file.id()
                 + ": give the key that deployed the contracts, or see `mallard council`");
       }
+      ChainCapacity.requireConnectable(here, ledger.id());
       out.println(
           "Chain "
               + ledger.id()
@@ -200,6 +202,7 @@ public final class ConnectCommand implements Callable<Integer> {
               + " is the administrator of neither chain: give the key that deployed the contracts, or"
               + " see `mallard council` if the validators administer it");
     }
+    ChainCapacity.requireConnectable(left, right);
     WorkOptions.End end = options.carryOut(activations(mine, leftOut, out), terminal, out);
     if (end == WorkOptions.End.DONE) {
       awaitEpochs(List.of(left, right), out);

@@ -113,7 +113,7 @@ public final class CouncilCommand implements Runnable {
       throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     ChainFile file = at.chain();
-    try (ChainClient chain = ChainClient.connect(file.rpc())) {
+    try (ChainClient chain = ChainClient.connect(file)) {
       CouncilDesk desk = CouncilDesk.open(file, chain);
       if (id != null) {
         show(desk, desk.proposal(id));
@@ -195,7 +195,13 @@ public final class CouncilCommand implements Runnable {
     } catch (IllegalArgumentException misfit) {
       throw mistake(String.valueOf(misfit.getMessage()));
     }
-    return decide(at, options, (desk, wallet) -> desk.proposing(wallet, call, data));
+    return decide(
+        at,
+        options,
+        (desk, wallet) -> {
+          desk.checkBundleLimits(call, arguments, at::other);
+          return desk.proposing(wallet, call, data);
+        });
   }
 
   private ParameterException mistake(String text) {
@@ -207,7 +213,7 @@ public final class CouncilCommand implements Runnable {
       return new byte[0];
     }
     ChainFile other = at.other(arguments.getFirst());
-    try (ChainClient chain = ChainClient.connect(other.rpc())) {
+    try (ChainClient chain = ChainClient.connect(other)) {
       return CouncilDesk.validatorsOf(other, chain);
     }
   }
@@ -254,7 +260,7 @@ public final class CouncilCommand implements Runnable {
   private int decide(At at, WorkOptions options, Act act) throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     ChainFile file = at.chain();
-    try (ChainClient chain = ChainClient.connect(file.rpc())) {
+    try (ChainClient chain = ChainClient.connect(file)) {
       CouncilDesk desk = CouncilDesk.open(file, chain);
       Wallet wallet = Wallet.open(chain, options.open(terminal));
       WorkOptions.End end = options.carryOut(List.of(act.work(desk, wallet)), terminal, out);

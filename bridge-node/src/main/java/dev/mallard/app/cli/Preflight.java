@@ -1,6 +1,7 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.chain.evm.ProbeReport;
+import dev.mallard.setup.ChainCapacity;
 import dev.mallard.setup.ChainClient;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -34,7 +35,7 @@ final class Preflight {
   /** Why a bridge cannot run on the chain, each with its remedy. */
   static List<String> problems(ProbeReport report) {
     List<String> problems = new ArrayList<>(report.problems());
-    // CAPACITY
+    ChainCapacity.problem(report.profile().transactionGasMax()).ifPresent(problems::add);
     return problems;
   }
 

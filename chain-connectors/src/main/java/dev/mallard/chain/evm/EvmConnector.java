@@ -3,6 +3,7 @@ package dev.mallard.chain.evm;
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
@@ -210,6 +211,12 @@ public final class EvmConnector implements ChainConnector {
         endpoint ->
             new Epoch(
                 Math.max(1, new AbiReader(endpoint.ask(call).object("it").asData()).number(0))));
+  }
+
+  @Override
+  public BundleLimits bundleLimits(StreamId outgoing) throws ChainUnavailableException {
+    requireSource(outgoing);
+    return BundleLimitsReader.read(pool, options.outbox(), outgoing, heads().finalized().ref());
   }
 
   @Override
