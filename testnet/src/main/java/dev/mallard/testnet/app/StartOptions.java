@@ -22,7 +22,8 @@ final class StartOptions {
             + " ${DEFAULT-VALUE}). Each is connected to every other one.",
         "evm: anvil, one process. bft: proof of stake with CometBFT and an EVM, a chain node for"
             + " each validator; built from Go sources on first use.",
-        "eth: Ethereum's proof of stake with geth and Lodestar; built and installed on first use."
+        "eth: Ethereum's proof of stake with geth and Lodestar; built and installed on first use.",
+        "avalanche: an Avalanche L1 of four validators with avalanchego and subnet-evm; built on first use."
       })
   private String chains = ChainFamily.DEFAULT;
 

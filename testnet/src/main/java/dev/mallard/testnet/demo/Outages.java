@@ -62,9 +62,7 @@ final class Outages {
   }
 
   private boolean hasOwnChainNode(Victim victim) {
-    NetworkState.Side side = network.state().sides().get(victim.side());
-    return victim.index() < side.chainNodes().size()
-        && side.chainNodeOf(victim.index()).home().isPresent();
+    return network.state().sides().get(victim.side()).hasOwnChainNode(victim.index());
   }
 
   /** Starts again what was killed. */

@@ -16,7 +16,10 @@ public enum ChainFamily {
   BFT(71_001),
 
   /** Ethereum's proof of stake, by geth and Lodestar: a block is final after 16 s or more. */
-  ETH(81_001);
+  ETH(81_001),
+
+  /** An Avalanche L1, by avalanchego and subnet-evm: a block only for a transaction. */
+  AVALANCHE(91_001);
 
   /** What a network has unless told otherwise. */
   public static final String DEFAULT = "evm";
@@ -55,7 +58,7 @@ public enum ChainFamily {
   }
 
   private static String choice() {
-    return "write eth, evm or bft for two of a kind, or a word for each of 2 to "
+    return "write avalanche, eth, evm or bft for two of a kind, or a word for each of 2 to "
         + NetworkPlan.CHAINS_MAX
         + " chains, as in bft,bft,evm";
   }

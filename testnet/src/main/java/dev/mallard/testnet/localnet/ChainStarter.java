@@ -26,7 +26,7 @@ final class ChainStarter {
     this.progress = progress;
   }
 
-  /** The chains, when all of them make blocks. */
+  /** The chains, when all of them take transactions. */
   List<LocalChain> run() throws StartFailedException, IOException {
     Optional<Path> program = Optional.empty();
     if (plan.chains().contains(ChainFamily.BFT)) {
@@ -36,6 +36,10 @@ final class ChainStarter {
     Optional<EthPrograms> ethereum = Optional.empty();
     if (plan.chains().contains(ChainFamily.ETH)) {
       ethereum = Optional.of(EthPrograms.ready(progress, network::onStarted));
+    }
+    Optional<AvalanchePrograms> avalanche = Optional.empty();
+    if (plan.chains().contains(ChainFamily.AVALANCHE)) {
+      avalanche = Optional.of(AvalanchePrograms.ready(progress, network::onStarted));
     }
     progress.onStep(
         "starting chains "
@@ -50,6 +54,9 @@ final class ChainStarter {
             case ETH ->
                 EthChain.launch(
                     ethereum.orElseThrow(), plan.id(side), plan.folder(), network::onStarted);
+            case AVALANCHE ->
+                AvalancheChain.launch(
+                    avalanche.orElseThrow(), plan.id(side), plan.folder(), network::onStarted);
             case BFT ->
                 BftChain.launch(
                     program.orElseThrow(),

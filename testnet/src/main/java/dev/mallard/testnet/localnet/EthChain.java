@@ -7,11 +7,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -26,8 +24,6 @@ final class EthChain implements LocalChain {
   static final int WAIT_SECONDS_MAX = 60;
 
   private static final List<String> HALVES = List.of("0..3", "4..7");
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
-  private static final Duration LOOK_PAUSE = Duration.ofMillis(500);
   private static final String LOOPBACK = "http://127.0.0.1:";
 
   /** With slots of one second a busy machine finalizes nothing. */
@@ -200,15 +196,6 @@ final class EthChain implements LocalChain {
   }
 
   private void await(String otherwise, BooleanSupplier condition) throws StartFailedException {
-    boolean held =
-        Await.until(PATIENCE, LOOK_PAUSE, () -> ended().isPresent() || condition.getAsBoolean());
-    Optional<NetworkState.Running> ended = ended();
-    if (ended.isPresent()) {
-      throw BftChain.failure(ended.get(), "ended while starting");
-    }
-    if (!held) {
-      throw new StartFailedException(
-          "chain " + id + " " + otherwise + "; its logs are in " + folder.logs());
-    }
+    StartupWait.until(this, folder, otherwise, condition);
   }
 }

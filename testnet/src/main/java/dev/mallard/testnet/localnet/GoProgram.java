@@ -34,8 +34,14 @@ public final class GoProgram {
    * @param title for people: "the BFT chain"
    * @param takes how long its first build takes: "1 to 8 minutes"
    * @param main the package that is the program
+   * @param name of the program's file; the programs of one module share a cache folder
    */
-  public record Recipe(String folder, String title, String takes, String main) {
+  public record Recipe(String folder, String title, String takes, String main, String name) {
+    /** Of a module's only program. */
+    public Recipe(String folder, String title, String takes, String main) {
+      this(folder, title, takes, main, "mallard-" + folder);
+    }
+
     /** Of a module that is the program itself. */
     public Recipe(String folder, String title, String takes) {
       this(folder, title, takes, ".");
@@ -43,10 +49,6 @@ public final class GoProgram {
 
     String sources() {
       return "testnet/src/main/" + folder;
-    }
-
-    private String name() {
-      return "mallard-" + folder;
     }
   }
 
@@ -213,7 +215,7 @@ public final class GoProgram {
 
   /** Of all that the program is made from. */
   private String hash() throws IOException {
-    try (Stream<Path> all = Files.list(sources)) {
+    try (Stream<Path> all = Files.walk(sources)) {
       return hash(all.filter(GoProgram::isSource).sorted().toList());
     }
   }

@@ -51,6 +51,16 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       return chainNodes.get(validator % chainNodes.size());
     }
 
+    /** Whether a validator's chain node serves no other bridge node, and can fail with it. */
+    public boolean hasOwnChainNode(int validator) {
+      if (validator >= chainNodes.size()) {
+        return false;
+      }
+      return ChainFamily.AVALANCHE.has(chainId)
+          ? validator + chainNodes.size() >= nodes.size()
+          : chainNodeOf(validator).home().isPresent();
+    }
+
     Side withContracts(Contracts deployed) {
       return new Side(chainId, chainNodes, Optional.of(deployed), nodes);
     }

@@ -51,7 +51,7 @@ final class MallardTestnetTest {
         err.toString().contains("--stakes '1,2' has the stakes of 1 chain, and there are 2"),
         err::toString);
     assertEquals(2, run("demo", "--chains", "geth"));
-    assertTrue(err.toString().contains("write eth, evm or bft"), err::toString);
+    assertTrue(err.toString().contains("write avalanche, eth, evm or bft"), err::toString);
     assertEquals(2, run("demo", "--chains", "etcd,bft"));
     assertTrue(err.toString().contains("write etcd,etcd or etcd,evm"), err::toString);
     assertEquals(2, run("demo", "--app", "reconcile"));

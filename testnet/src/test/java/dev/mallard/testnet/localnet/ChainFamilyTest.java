@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +22,20 @@ final class ChainFamilyTest {
     assertEquals(
         List.of(ChainFamily.BFT, ChainFamily.BFT, ChainFamily.EVM),
         ChainFamily.parse("bft,bft,evm"));
+  }
+
+  @Test
+  void anAvalancheNodeFailsWithItsBridgeNodeUnlessItIsShared() {
+    NetworkState.Running none = NetworkState.Running.none("none", Path.of("none"));
+    NetworkState.Side side =
+        new NetworkState.Side(
+            ChainFamily.parse("avalanche,evm").getFirst().id(0).value(),
+            Collections.nCopies(
+                4, new NetworkState.ChainNode("", "", List.of("avalanchego"), none)),
+            Optional.empty(),
+            Collections.nCopies(5, new NetworkState.Node(0, "1", "", 0, 0, "", none)));
+    assertEquals(
+        List.of(1, 2, 3), IntStream.range(0, 5).filter(side::hasOwnChainNode).boxed().toList());
   }
 
   @ParameterizedTest

@@ -52,6 +52,25 @@ final class GoProgramTest {
   }
 
   @Test
+  void theProgramsOfOneModuleAreBuiltSideBySide() throws IOException, StartFailedException {
+    assumeTrue(GoProgram.canBuild(), "no Go");
+    GoProgram root = program(HELLO);
+    Path sources = temp.resolve("sources");
+    Files.writeString(
+        Files.createDirectory(sources.resolve("other")).resolve("main.go"),
+        HELLO.replace("hello", "other"));
+    GoProgram.Recipe recipe =
+        new GoProgram.Recipe("chain", "other", "a second", "./other", "other");
+    Path first = ready(root);
+    Path second = ready(new GoProgram(recipe, sources, temp.resolve("cache"), Errand::run));
+    assertEquals(first.resolveSibling("other"), second);
+    assertEquals("hello", Errand.run(List.of(first.toString())).output());
+    assertEquals("other", Errand.run(List.of(second.toString())).output());
+    Files.writeString(sources.resolve("other/main.go"), HELLO);
+    assertFalse(root.isBuilt(), "the hash covers all packages");
+  }
+
+  @Test
   void whatDoesNotCompileIsShown() throws IOException {
     assumeTrue(GoTools.missing(Errand::run).isEmpty(), "no Go");
     GoProgram broken = program(HELLO.replace("println", "printnl"));

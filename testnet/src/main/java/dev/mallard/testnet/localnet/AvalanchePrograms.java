@@ -1,0 +1,39 @@
+package dev.mallard.testnet.localnet;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * The programs of an {@link AvalancheChain}. They come from one Go module, so their builds share
+ * compiled packages.
+ *
+ * @param node unmodified avalanchego
+ * @param plugin the unmodified subnet-evm VM behind an entry point of ours
+ * @param setup ours: writes the nodes' folders and creates the L1
+ */
+record AvalanchePrograms(Path node, Path plugin, Path setup) {
+  private static final String MODULE = "avalanche";
+
+  static final GoProgram.Recipe NODE =
+      new GoProgram.Recipe(
+          MODULE,
+          "avalanchego",
+          "3 to 10 minutes",
+          "github.com/ava-labs/avalanchego/main",
+          "avalanchego");
+
+  static final GoProgram.Recipe PLUGIN =
+      new GoProgram.Recipe(MODULE, "subnet-evm", "1 to 5 minutes", "./plugin", "subnet-evm");
+
+  static final GoProgram.Recipe SETUP =
+      new GoProgram.Recipe(MODULE, "the Avalanche L1 set-up tool", "about a minute");
+
+  /** Builds the programs that are not in the cache, which takes minutes. */
+  static AvalanchePrograms ready(Progress progress, LocalChain.OnStarted onStarted)
+      throws IOException, StartFailedException {
+    return new AvalanchePrograms(
+        GoProgram.ofCheckout(NODE).ready(progress, onStarted),
+        GoProgram.ofCheckout(PLUGIN).ready(progress, onStarted),
+        GoProgram.ofCheckout(SETUP).ready(progress, onStarted));
+  }
+}

@@ -1,0 +1,79 @@
+package dev.mallard.testnet.localnet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.setup.ChainClient;
+import dev.mallard.testnet.demo.BridgeDesk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An L1 on avalanchego and subnet-evm, connected with an EVM chain. */
+@EnabledIfSystemProperty(
+    named = "mallard.avalanche",
+    matches = "true",
+    disabledReason = "takes minutes: -Dmallard.avalanche=true")
+final class AvalancheNetworkTest {
+  @TempDir private Path temp = Path.of("");
+
+  @Test
+  void theSetUpToolPassesItsOwnTests() {
+    String sources = Checkout.find(AvalanchePrograms.SETUP.sources()).orElseThrow().toString();
+    Errand tests = Errand.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
+    assertTrue(tests.isDone(), tests.output());
+  }
+
+  @Test
+  void transfersSurviveAKilledValidatorAndAHalt() throws IOException, StartFailedException {
+    NetworkPlan plan =
+        new NetworkPlan(
+            new NetworkFolder(temp.resolve("net")),
+            StakeSpec.parse("1/1", 2),
+            ChainFamily.parse("avalanche,evm"));
+    try (LocalNetwork network = NetworkStarter.start(plan, BftChainTest::tell, begun -> {});
+        BridgeDesk desk = BridgeDesk.open(network.state())) {
+      BftChainTest.tell("one of four validators is killed");
+      network.killChainNode(0, 3);
+      awaitPlugins(3);
+      BftNetworkTest.send(desk, 0, 1);
+      BftNetworkTest.send(desk, 1, 1);
+      BftNetworkTest.awaitArrival(desk);
+
+      BftChainTest.tell("the whole chain is halted and resumed");
+      network.haltChain(0);
+      awaitPlugins(0);
+      BftNetworkTest.send(desk, 1, 1);
+      network.resumeChain(0);
+      BftNetworkTest.awaitArrival(desk);
+      assertDefaultBlocks(network.state().sides().getFirst());
+    }
+    awaitPlugins(0);
+  }
+
+  private static void assertDefaultBlocks(NetworkState.Side side) throws IOException {
+    try (ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl())) {
+      for (long number = chain.latestBlock(); number > 0; number--) {
+        var block = chain.block(number);
+        assertEquals(8_000_000, block.getGasLimit().longValueExact());
+        assertTrue(block.getGasUsed().signum() > 0, "block " + number + " is empty");
+      }
+    }
+  }
+
+  /** A plugin exits with its node. */
+  private void awaitPlugins(int count) throws IOException {
+    String folder = temp.toRealPath().toString();
+    assertTrue(Await.until(Duration.ofSeconds(30), () -> processesFrom(folder) == count));
+  }
+
+  private static long processesFrom(String folder) {
+    return ProcessHandle.allProcesses()
+        .filter(process -> process.info().command().orElse("").startsWith(folder))
+        .count();
+  }
+}
