@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntConsumer;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
@@ -55,6 +56,20 @@ public final class BridgeDesk implements Teller, ChainTruth, AutoCloseable {
   record Counter(NetworkState.Side side, ChainClient chain, Wallet wallet, ContractLogs logs) {
     Contracts contracts() {
       return side.contracts().orElseThrow();
+    }
+
+    /** Waits for a transaction's receipt, also for that of a reverted one. */
+    TransactionReceipt mined(String transaction) throws IOException {
+      try {
+        return chain.awaitReceipt(transaction);
+      } catch (IOException failed) {
+        return chain
+            .web3j()
+            .ethGetTransactionReceipt(transaction)
+            .send()
+            .getTransactionReceipt()
+            .orElseThrow(() -> failed);
+      }
     }
 
     TokenBridge bridge() {
@@ -197,6 +212,16 @@ public final class BridgeDesk implements Teller, ChainTruth, AutoCloseable {
 
   private BigInteger destination(DemoSend request) {
     return BigInteger.valueOf(counters.get(request.route().to()).side().chainId());
+  }
+
+  @Override
+  public boolean isMinedTooLate(Order order, String transaction, long deadlineSeconds)
+      throws IOException {
+    Counter counter = counters.get(order.route().from());
+    TransactionReceipt receipt = counter.mined(transaction);
+    long block = receipt.getBlockNumber().longValueExact();
+    return !receipt.isStatusOK()
+        && counter.chain().block(block).getTimestamp().longValueExact() > deadlineSeconds;
   }
 
   @Override

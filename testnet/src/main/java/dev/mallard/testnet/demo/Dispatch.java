@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -25,6 +26,8 @@ final class Dispatch {
    * Of a transfer that should come too late: where finality takes two blocks of a second, it does.
    */
   private static final long DEADLINE_SECONDS = 2;
+
+  private static final long DEADLINE_SECONDS_MAX = 16;
 
   private final Teller teller;
   private final TransferBook book;
@@ -63,11 +66,7 @@ final class Dispatch {
     try (ExecutorService waiting = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Order order : orders) {
         long next = System.nanoTime() + pace.toNanos();
-        long sentMillis = System.currentTimeMillis();
-        long deadline =
-            order.purpose() == Purpose.EXPIRE ? sentMillis / 1000 + DEADLINE_SECONDS : 0;
-        String transaction = teller.send(order, deadline);
-        underWay.add(waiting.submit(() -> transfer(order, transaction, sentMillis, deadline)));
+        underWay.add(waiting.submit(submit(order)));
         enterDone(underWay);
         if (++sent % LOOK_EVERY == 0) {
           between.look();
@@ -77,6 +76,23 @@ final class Dispatch {
       while (!underWay.isEmpty()) {
         enter(underWay.removeFirst());
         between.look();
+      }
+    }
+  }
+
+  /**
+   * Sends a transfer; the result waits for its block. One that misses its deadline on the source
+   * chain makes no entry, and is sent again with twice the time.
+   */
+  private Callable<DemoTransfer> submit(Order order) throws IOException {
+    for (long seconds = DEADLINE_SECONDS; ; seconds *= 2) {
+      long sentMillis = System.currentTimeMillis();
+      long deadline = order.purpose() == Purpose.EXPIRE ? sentMillis / 1000 + seconds : 0;
+      String transaction = teller.send(order, deadline);
+      if (deadline == 0
+          || seconds >= DEADLINE_SECONDS_MAX
+          || !teller.isMinedTooLate(order, transaction, deadline)) {
+        return () -> transfer(order, transaction, sentMillis, deadline);
       }
     }
   }

@@ -101,7 +101,7 @@ final class SupplyBooks {
   private BigInteger gasPaid(int side) throws IOException {
     BigInteger sum = BigInteger.ZERO;
     for (String transaction : paid.get(side)) {
-      TransactionReceipt receipt = counters.get(side).chain().awaitReceipt(transaction);
+      TransactionReceipt receipt = counters.get(side).mined(transaction);
       BigInteger price = new BigInteger(receipt.getEffectiveGasPrice().substring(2), 16);
       sum = sum.add(receipt.getGasUsed().multiply(price));
     }

@@ -12,6 +12,9 @@ public interface Teller {
    */
   String send(Order order, long deadlineSeconds) throws IOException;
 
+  /** Waits for its block; true if that came after the deadline, so that the Outbox refused it. */
+  boolean isMinedTooLate(Order order, String transaction, long deadlineSeconds) throws IOException;
+
   /** The entry that a transaction made, once it is in a block. */
   long awaitIndex(Order order, String transaction) throws IOException;
 

@@ -1,0 +1,68 @@
+package dev.mallard.testnet.demo;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.demo.DemoTransfer.Asset;
+import dev.mallard.testnet.demo.DemoTransfer.Phase;
+import dev.mallard.testnet.demo.DemoTransfer.Purpose;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class DispatchTest {
+  @Test
+  void aTransferThatExpiresBeforeItsSourceBlockIsSentAgainWithMoreTime() throws IOException {
+    List<DemoTransfer> sent = sendExpiring(new SlowChain(2));
+    assertEquals(List.of("3"), sent.stream().map(DemoTransfer::transaction).toList());
+    assertEquals(8, sent.getFirst().deadlineSeconds() - sent.getFirst().sentMillis() / 1000);
+  }
+
+  @Test
+  void aChainThatMissesEveryDeadlineFailsTheDemo() {
+    assertThrows(IOException.class, () -> sendExpiring(new SlowChain(100)));
+  }
+
+  private static List<DemoTransfer> sendExpiring(Teller teller) throws IOException {
+    TransferBook book = new TransferBook(null);
+    Order order =
+        new Order(new Route(0, 1), Asset.NATIVE, BigInteger.ONE, Purpose.EXPIRE, Phase.FAULT_FREE);
+    new Dispatch(teller, book, route -> new StreamId(new RsmId(1), new RsmId(2)))
+        .send(List.of(order), () -> {});
+    return book.transfers();
+  }
+
+  /** Mines its first transactions after their deadlines. */
+  private static final class SlowChain implements Teller {
+    private final int late;
+    private int sent;
+
+    SlowChain(int late) {
+      this.late = late;
+    }
+
+    @Override
+    public String send(Order order, long deadlineSeconds) {
+      return Integer.toString(++sent);
+    }
+
+    @Override
+    public boolean isMinedTooLate(Order order, String transaction, long deadlineSeconds) {
+      return sent <= late;
+    }
+
+    @Override
+    public long awaitIndex(Order order, String transaction) throws IOException {
+      if (sent <= late) {
+        throw new IOException("reverted");
+      }
+      return 1;
+    }
+
+    @Override
+    public void approve(List<Asset> assets) {}
+  }
+}
