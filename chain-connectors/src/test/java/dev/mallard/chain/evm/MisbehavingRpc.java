@@ -11,13 +11,17 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.web3j.crypto.RawTransaction;
+import org.web3j.crypto.TransactionDecoder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,6 +37,8 @@ final class MisbehavingRpc implements AutoCloseable {
   private final HttpServer server;
   private final URI target;
   private volatile Fault fault = Fault.NONE;
+  private volatile Predicate<RawTransaction> isRefused = transaction -> false;
+  private volatile String refusal = "";
   private volatile Lie lie = (method, params, answer) -> {};
 
   /** What goes wrong with whole requests. */
@@ -94,7 +100,14 @@ final class MisbehavingRpc implements AutoCloseable {
     lie = now;
   }
 
+  /** These transactions never reach the chain. */
+  void refuse(Predicate<RawTransaction> which, String message) {
+    refusal = message;
+    isRefused = which;
+  }
+
   void honest() {
+    isRefused = transaction -> false;
     fault = Fault.NONE;
     lie = (method, params, answer) -> {};
   }
@@ -160,6 +173,11 @@ final class MisbehavingRpc implements AutoCloseable {
 
   private byte[] relay(byte[] request) throws IOException {
     try {
+      JsonNode call = json.readTree(request);
+      if (call.path("method").asString("").equals("eth_sendRawTransaction")
+          && isRefused.test(TransactionDecoder.decode(call.at("/params/0").stringValue()))) {
+        return json.writeValueAsBytes(Map.of("error", Map.of("code", -32000, "message", refusal)));
+      }
       HttpRequest onwards =
           HttpRequest.newBuilder(target)
               .header("content-type", "application/json")

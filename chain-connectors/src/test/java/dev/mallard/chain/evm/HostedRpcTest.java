@@ -1,0 +1,174 @@
+package dev.mallard.chain.evm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.web3j.protocol.core.methods.response.Log;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Limits of hosted endpoints, in each form in which they are reported. */
+final class HostedRpcTest {
+  private final JsonMapper json = JsonMapper.builder().build();
+  private final AtomicInteger requests = new AtomicInteger();
+  private volatile Function<JsonNode, Response> responder;
+  private HttpServer server;
+  private URI url;
+  private RpcEndpoint endpoint;
+
+  private record Response(int status, String body, String retryAfter) {}
+
+  @BeforeEach
+  void start() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          requests.incrementAndGet();
+          Response response =
+              responder.apply(json.readTree(exchange.getRequestBody().readAllBytes()));
+          exchange.getResponseHeaders().set("retry-after", response.retryAfter());
+          exchange.getResponseHeaders().set("connection", "close");
+          exchange.sendResponseHeaders(response.status(), 0);
+          exchange.getResponseBody().write(response.body().getBytes(StandardCharsets.UTF_8));
+          exchange.close();
+        });
+    server.start();
+    url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v3/secretkey");
+    Duration timeout = Duration.ofSeconds(30);
+    endpoint =
+        new RpcEndpoint(
+            new HttpEndpoint(url, timeout, 1 << 20), new JsonRpcWire(), timeout, ChainProfile.NONE);
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+  }
+
+  static List<Response> refusals() {
+    return List.of(
+        new Response(200, "{\"error\":{\"code\":-32005,\"message\":\"quota\"}}", ""),
+        new Response(200, "[{\"id\":0,\"error\":{\"message\":\"batch too large\"}}]", ""),
+        new Response(200, "<html>upgrade</html>", ""),
+        new Response(400, "{\"error\":\"too much\"}", ""),
+        new Response(413, "", ""),
+        new Response(503, "busy", ""));
+  }
+
+  /** Returns each call's first parameter, and an error from call {@code served} on. */
+  private Response echo(JsonNode request, int served) {
+    List<Object> all = new ArrayList<>();
+    for (JsonNode call : request.isArray() ? request : List.of(request)) {
+      all.add(
+          all.size() < served
+              ? Map.of("id", call.get("id"), "result", call.at("/params/0"))
+              : Map.of("id", call.get("id"), "error", Map.of("message", "quota")));
+    }
+    return new Response(200, json.writeValueAsString(request.isArray() ? all : all.getFirst()), "");
+  }
+
+  private void assertSplitAndRemembered() throws IOException {
+    List<RpcCall> calls = LongStream.range(0, 20).mapToObj(RpcCall::block).toList();
+    for (int round = 0; round < 2; round++) {
+      requests.set(0);
+      List<RpcAnswer> answers = endpoint.ask(calls);
+      for (int i = 0; i < calls.size(); i++) {
+        assertEquals(i, answers.get(i).object("it").asNumber());
+      }
+    }
+    assertEquals(2, requests.get());
+  }
+
+  @ParameterizedTest
+  @MethodSource("refusals")
+  void aRefusedBatchIsSplit(Response refusal) throws IOException {
+    responder = request -> request.size() > 10 ? refusal : echo(request, 10);
+    assertSplitAndRemembered();
+  }
+
+  @Test
+  void aBatchOverARateLimitIsSplit() throws IOException {
+    aRefusedBatchIsSplit(new Response(429, "", ""));
+  }
+
+  @Test
+  void aBatchWhoseLastCallsFailIsSplit() throws IOException {
+    responder = request -> echo(request, 10);
+    assertSplitAndRemembered();
+  }
+
+  @ParameterizedTest
+  @MethodSource("refusals")
+  void aRefusedRangeShrinksAndLosesNoBlock(Response refusal) throws IOException {
+    responder =
+        request -> {
+          long from = Long.decode(request.at("/params/0/fromBlock").stringValue());
+          long to = Long.decode(request.at("/params/0/toBlock").stringValue());
+          var logs =
+              LongStream.rangeClosed(from, to)
+                  .mapToObj(block -> Map.of("blockNumber", RpcCall.quantity(block)))
+                  .toList();
+          return logs.size() > 300
+              ? refusal
+              : new Response(200, json.writeValueAsString(Map.of("result", logs)), "");
+        };
+    List<Log> logs = new EvmNode(url).logs(BridgeAddress.ZERO, List.of()).all(1, 1_000);
+    assertEquals(
+        LongStream.rangeClosed(1, 1_000).boxed().toList(),
+        logs.stream().map(log -> log.getBlockNumber().longValue()).toList());
+    assertEquals(7, requests.get(), "two refusals, one block, four ranges");
+  }
+
+  @ParameterizedTest
+  @MethodSource("refusals")
+  void aCommandRepeatsARefusedRequest(Response refusal) throws IOException {
+    responder =
+        request -> requests.get() == 1 ? refusal : new Response(200, "{\"result\":\"0x7\"}", "");
+    assertEquals(7, new EvmNode(url).chainId());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3000", "Fri, 1 Jan 2100 00:00:00 GMT"})
+  void nothingIsSentBeforeRetryAfter(String retryAfter) {
+    responder = request -> new Response(429, "slow down, /v3/secretkey", retryAfter);
+    for (int i = 0; i < 3; i++) {
+      String told =
+          assertThrows(IOException.class, () -> endpoint.ask(RpcCall.chainId())).getMessage();
+      assertTrue(told.endsWith("HTTP status 429: slow down, /v3/…"), told);
+    }
+    assertEquals(1, requests.get());
+  }
+
+  @Test
+  void aContractsReasonIsNoRateLimit() throws IOException {
+    responder =
+        request ->
+            new Response(
+                200, "{\"error\":{\"message\":\"rate limit\",\"data\":\"Reverted 0x1234\"}}", "");
+    assertEquals(new RpcAnswer.Failure(0, "rate limit", "0x1234"), endpoint.ask(RpcCall.chainId()));
+    assertEquals(1, requests.get());
+  }
+}

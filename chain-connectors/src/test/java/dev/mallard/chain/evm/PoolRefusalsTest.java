@@ -1,0 +1,221 @@
+package dev.mallard.chain.evm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.DeliveryCost;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.FinalityProof;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.TimedWait;
+import dev.mallard.chain.kit.Submissions;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.web3j.crypto.RawTransaction;
+import org.web3j.crypto.transaction.type.Transaction1559;
+
+/** Each refusal of a pool leads to progress, or to a message that quotes it. */
+final class PoolRefusalsTest {
+  private static final long GWEI = 1_000_000_000;
+  private static final TransactionTemplate PAYMENT =
+      new TransactionTemplate(TestBridge.OTHER_ADDRESS.toHex(), BigInteger.ONE, "0x", 21_000);
+
+  private final List<Hash32> printed = new ArrayList<>();
+  private final List<String> progress = new ArrayList<>();
+  private Instant now = Instant.now();
+  @AutoClose private Anvil anvil;
+  @AutoClose private MisbehavingRpc proxy;
+  @AutoClose private ChainConnector chain;
+  private TestBridge bridge;
+  private DeliverySubmitter submitter;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws Exception {
+    anvil = Anvil.start(folder, 7001);
+    bridge = new TestBridge(anvil);
+    proxy = MisbehavingRpc.before(anvil);
+    connect(ChainProfile.NONE);
+  }
+
+  private void connect(ChainProfile profile) {
+    if (chain != null) {
+      chain.close();
+    }
+    EvmOptions options =
+        new EvmOptions(
+            new RsmId(7001),
+            List.of(proxy.url()),
+            Optional.empty(),
+            bridge.outbox(),
+            bridge.inbox(),
+            TestBridge.OTHER_ADDRESS,
+            Optional.empty(),
+            0,
+            Duration.ofHours(1),
+            RpcLimits.DEFAULT,
+            profile.fees(12_000_000));
+    chain =
+        new EvmConnector(
+            options,
+            profile,
+            FinalityProof.NODE_IS_TRUSTED,
+            new KeccakAccumulator(),
+            new CredentialsSigner(TestBridge.KEY),
+            () -> now);
+    submitter = chain.submitter(bridge.incoming());
+  }
+
+  private static Transaction1559 typed(RawTransaction transaction) {
+    return (Transaction1559) transaction.getTransaction();
+  }
+
+  private long field(Hash32 transaction, String name) {
+    return Long.decode(
+        anvil.rpc("eth_getTransactionByHash", transaction.toHex()).get(name).stringValue());
+  }
+
+  private Hash32 deliver(long entry) throws Exception {
+    SubmissionStatus.Mined mined = new Submissions(submitter).mined(bridge.delivery(entry, entry));
+    assertTrue(mined.success());
+    assertEquals(Optional.empty(), chain.sendingProblem());
+    return mined.transaction();
+  }
+
+  private String problem() {
+    assertThrows(ChainUnavailableException.class, () -> submitter.submit(bridge.delivery(1, 1)));
+    return chain.sendingProblem().orElseThrow().toString();
+  }
+
+  /** As a command does, on a clock that advances whenever it is read. */
+  private Hash32 pay() throws IOException {
+    TimedWait wait =
+        new TimedWait(Duration.ofSeconds(30), progress::add, () -> now = now.plusSeconds(3));
+    return new EvmNode(proxy.url())
+        .transactions(chain.rsm())
+        .transact(new CredentialsSigner(TestBridge.KEY), 0, PAYMENT, printed::add, wait)
+        .transaction();
+  }
+
+  @Test
+  void aMinimumTipAboveTheSuggestionIsFoundWithinTheBound() throws Exception {
+    proxy.refuse(
+        sent -> typed(sent).getMaxPriorityFeePerGas().longValue() < 25 * GWEI,
+        "transaction underpriced");
+    connect(ChainProfile.NONE.with(ProfileKey.FEE_WEI_MAX, 20 * GWEI));
+    assertTrue(problem().contains("raise fee-wei-max above 20000000000"));
+    connect(ChainProfile.NONE);
+    assertTrue(field(pay(), "maxPriorityFeePerGas") < 50 * GWEI);
+    assertTrue(field(deliver(1), "maxPriorityFeePerGas") < 50 * GWEI);
+  }
+
+  @Test
+  void anUnknownRefusalIsQuotedAndDoesNotDriveUpTheFee() throws Exception {
+    proxy.refuse(any -> true, "not on the\nallow list");
+    assertTrue(problem().contains("not on the allow list"));
+    for (int last = 2; last < 22; last++) {
+      Delivery growing = bridge.delivery(1, last);
+      assertThrows(ChainUnavailableException.class, () -> submitter.submit(growing));
+    }
+    proxy.honest();
+    assertTrue(field(deliver(1), "maxFeePerGas") <= 6 * GWEI);
+  }
+
+  @Test
+  void aRefusedTypeFallsBackToLegacy() throws Exception {
+    proxy.refuse(sent -> sent.getType().isEip1559(), "Invalid transaction type");
+    Hash32 legacy = deliver(1);
+    assertEquals(0, field(legacy, "type"));
+    assertEquals(7001, field(legacy, "chainId"));
+  }
+
+  @Test
+  void theFeeCapOfAnRpcTakesTheHeadroomAndThenSplitsTheDelivery() throws Exception {
+    String capped = "tx fee (4.80 ether) exceeds the configured cap (1.00 ether)";
+    proxy.refuse(any -> true, capped);
+    assertInstanceOf(Submission.TooLarge.class, submitter.submit(bridge.delivery(1, 2)));
+    assertTrue(problem().contains("rpc.txfeecap"));
+    anvil.rpc("anvil_setNextBlockBaseFeePerGas", RpcCall.quantity(600 * GWEI));
+    anvil.mine(1);
+    proxy.refuse(sent -> typed(sent).getMaxFeePerGas().longValue() > 700 * GWEI, capped);
+    assertTrue(field(deliver(1), "maxFeePerGas") > 600 * GWEI);
+  }
+
+  @Test
+  void aBundleThatTheRpcCannotSimulateGetsTheGasOfTheModel() throws Exception {
+    proxy.with((method, params, answer) -> {
+      if (method.equals("eth_estimateGas")) {
+        answer.putObject("error").put("message", "gas required exceeds allowance (100000)");
+      } else if (method.equals("eth_call") && !params.get(0).has("to")) {
+        answer.put("result", BridgeAbi.word(46_000));
+      }
+    });
+    assertEquals(DeliveryCost.gas(bridge.delivery(1, 1)), field(deliver(1), "gas"));
+  }
+
+  @Test
+  void withoutBlocksALostDeliveryIsResentAndItsFeeAtMostDoubles() throws Exception {
+    anvil.stopMining();
+    Submission.Sent sent = new Submissions(submitter).sent(bridge.delivery(1, 1));
+    long first = field(sent.transaction(), "maxFeePerGas");
+    for (int round = 0; round < 12; round++) {
+      anvil.rpc("anvil_dropAllTransactions");
+      now = now.plus(FlightQueue.BLOCKS_TIMEOUT);
+      sent = assertInstanceOf(SubmissionStatus.Pending.class, submitter.check(sent)).current();
+    }
+    long last = field(sent.transaction(), "maxFeePerGas");
+    assertTrue(last > first && last <= 2 * first, first + " to " + last);
+    assertTrue(chain.sendingProblem().orElseThrow().detail().contains("has been pending"));
+    anvil.mine(1);
+    assertTrue(new Submissions(submitter).mined(sent).success());
+    assertEquals(Optional.empty(), chain.sendingProblem());
+  }
+
+  /** A gateway that repeats a request reports the response to the second one. */
+  @ParameterizedTest
+  @ValueSource(strings = {"nonce too low", "insufficient funds", "upstream timed out"})
+  void aCommandFindsItsTransactionBehindAnError(String error) throws Exception {
+    proxy.with((method, params, answer) -> {
+      if (method.equals("eth_sendRawTransaction")) {
+        answer.putObject("error").put("message", error);
+      }
+    });
+    assertEquals(List.of(pay()), printed);
+  }
+
+  @Test
+  void aCommandTellsARejectionFromATimeout() {
+    proxy.refuse(any -> true, "Upfront cost exceeds account balance");
+    assertEquals(IOException.class, assertThrows(IOException.class, this::pay).getClass());
+    proxy.honest();
+    printed.clear();
+    anvil.stopMining();
+    String told = assertThrows(UnconfirmedException.class, this::pay).getMessage();
+    assertEquals(2, printed.size(), "one fee bump");
+    printed.forEach(hash -> assertTrue(told.contains(hash.toHex()), told));
+    assertFalse(progress.isEmpty());
+    anvil.mine(2);
+    assertEquals("0x1", anvil.rpc("eth_getBalance", PAYMENT.to(), "latest").stringValue());
+  }
+}
