@@ -4,6 +4,7 @@ import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.EpochStart;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
@@ -40,6 +41,19 @@ public interface ChainConnector extends AutoCloseable {
    */
   OutboxRead readOutbox(StreamId stream, OutboxCursor cursor, BlockHead finalized, int blocksMax)
       throws ChainUnavailableException;
+
+  /**
+   * A cursor after entry {@code count}, which a checkpoint places in {@code block} with accumulator
+   * {@code acc} ([CATCH-2]). That block may be pruned. The claim is proved only once {@link
+   * #readOutbox} has led from the cursor to a finalized head, or if the cursor is at that head.
+   *
+   * @throws ChainUnavailableException also if the chain contradicts it, or the next entry is pruned
+   */
+  default OutboxCursor resume(
+      StreamId stream, BlockRef block, long count, Hash32 acc, BlockHead finalized)
+      throws ChainUnavailableException {
+    throw new ChainUnavailableException("chain " + rsm() + " does not support checkpoints");
+  }
 
   /** The Inbox's state of an incoming stream at a block, read by hash. */
   InboxState inbox(StreamId stream, BlockRef at) throws ChainUnavailableException;

@@ -121,7 +121,12 @@ public final class EvmConnector implements ChainConnector {
             accumulator,
             profile.logRangeBlocksMax(options.limits()),
             states);
-    this.outboxStart = new OutboxStart(pool, options.outbox(), options.deploymentBlock());
+    this.outboxStart =
+        new OutboxStart(
+            pool,
+            options.outbox(),
+            options.deploymentBlock(),
+            options.limits().logRangeBlocksMax());
     this.inboxReader = new InboxReader(pool, options.inbox(), options.tokenBridge(), states);
     this.unfinalReader =
         new UnfinalReader(options.chain(), options.outbox(), options.rpcUrls().getFirst(), http);
@@ -151,7 +156,15 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public OutboxCursor start(StreamId stream) throws ChainUnavailableException {
     requireSource(stream);
-    return outboxStart.find();
+    return outboxStart.find(stream);
+  }
+
+  @Override
+  public OutboxCursor resume(
+      StreamId stream, BlockRef block, long count, Hash32 acc, BlockHead finalized)
+      throws ChainUnavailableException {
+    requireSource(stream);
+    return outboxReader.resume(stream, block, count, acc, finalized);
   }
 
   @Override

@@ -136,34 +136,29 @@ final class InboxReader {
         List.of(InboxEventDecoder.EVENTS.stream().map(Hash32::toHex).toList(), other.toHex());
     return pool.read(
         "events of the Inbox in blocks " + from + ".." + to,
-        endpoint -> events(endpoint, logs(endpoint, topics, other, from, to), from, to));
+        endpoint ->
+            events(
+                endpoint,
+                endpoint
+                    .logs()
+                    .all(from, to, (first, last) -> logs(endpoint, topics, other, first, last)),
+                from,
+                to));
   }
 
-  /** In one request, or in halves if that is too much. */
   private List<LogRecord> logs(
       RpcEndpoint endpoint, List<Object> topics, Hash32 other, long from, long to)
       throws EndpointFaultException {
-    try {
-      List<RpcCall> calls = new ArrayList<>(List.of(RpcCall.logs(inbox, topics, from, to)));
-      payouts.ifPresent(events -> calls.add(events.call(from, to)));
-      List<RpcAnswer> answers = endpoint.ask(calls);
-      List<LogRecord> logs =
-          new ArrayList<>(
-              LogRecord.read(answers.getFirst(), inbox, InboxEventDecoder.EVENTS, other));
-      if (payouts.isPresent()) {
-        logs.addAll(payouts.get().read(answers.getLast(), other));
-        logs.sort(LogRecord.ORDER);
-      }
-      return logs;
-    } catch (EndpointFaultException.TooMuch e) {
-      if (from == to) {
-        throw e;
-      }
-      long middle = from + (to - from) / 2;
-      List<LogRecord> logs = new ArrayList<>(logs(endpoint, topics, other, from, middle));
-      logs.addAll(logs(endpoint, topics, other, middle + 1, to));
-      return logs;
+    List<RpcCall> calls = new ArrayList<>(List.of(RpcCall.logs(inbox, topics, from, to)));
+    payouts.ifPresent(events -> calls.add(events.call(from, to)));
+    List<RpcAnswer> answers = endpoint.ask(calls);
+    List<LogRecord> logs =
+        new ArrayList<>(LogRecord.read(answers.getFirst(), inbox, InboxEventDecoder.EVENTS, other));
+    if (payouts.isPresent()) {
+      logs.addAll(payouts.get().read(answers.getLast(), other));
+      logs.sort(LogRecord.ORDER);
     }
+    return logs;
   }
 
   private static List<InboxEvent> events(

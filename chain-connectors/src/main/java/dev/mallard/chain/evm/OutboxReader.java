@@ -7,6 +7,7 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,22 @@ final class OutboxReader {
                 instanceof OutboxRead.Progress found
         ? found
         : read;
+  }
+
+  /** As ChainConnector.resume. */
+  OutboxCursor resume(StreamId stream, BlockRef block, long count, Hash32 acc, BlockHead finalized)
+      throws ChainUnavailableException {
+    return pool.read(
+        "stream " + stream + " after entry " + count,
+        endpoint -> {
+          RpcAnswer header = endpoint.ask(RpcCall.block(block.number()));
+          if (OutboxHistory.isRetained(header)
+              && !BlockReader.head(header, block.number()).ref().equals(block)) {
+            throw new EndpointFaultException.Suspect("block " + block + " is not on its chain");
+          }
+          return new OutboxHistory(logs(endpoint, stream))
+              .cursorAfter(new OutboxLogs.Tally(count, acc), block.number(), finalized.ref());
+        });
   }
 
   private OutboxCursor stoodStillFrom(StreamId stream, OutboxCursor cursor) {

@@ -42,6 +42,9 @@ final class OutboxScan {
   private final int blocksMax;
   private final Optional<OutboxLogs.Tally> told;
 
+  /** Without the header of its block, only the accumulator ties the cursor to this chain. */
+  private boolean isCursorPruned;
+
   /**
    * A reading that has not begun.
    *
@@ -106,7 +109,13 @@ final class OutboxScan {
       throws EndpointFaultException {
     long last = Math.min(target.count(), cursor.count() + entriesMax);
     OutboxLogs.Wanted wanted = new OutboxLogs.Wanted(cursor.count() + 1, last);
-    Entries read = verified(candidates(wanted), wanted);
+    Entries read;
+    try {
+      read = verified(candidates(wanted), wanted);
+    } catch (EndpointFaultException.Pruned e) {
+      read =
+          verified(located(cursor.block().number() + 1, finalized.ref().number(), wanted), wanted);
+    }
     requireContractAgrees(read, target);
     return progress(read, target);
   }
@@ -120,9 +129,17 @@ final class OutboxScan {
                     RpcCall.block(cursor.block().number()),
                     RpcCall.block(finalized.ref().number()),
                     logs.tallyCall(finalized.ref())));
-    requireOnChain(cursor.block(), answers.getFirst());
+    isCursorPruned = !OutboxHistory.isRetained(answers.getFirst()) && isPruned(cursor.block());
+    if (!isCursorPruned) {
+      requireOnChain(cursor.block(), answers.getFirst());
+    }
     requireOnChain(finalized.ref(), answers.get(1));
     return logs.tally(answers.get(2));
+  }
+
+  /** A single refusal may be transient and must not waive the check for a reorg. */
+  private boolean isPruned(BlockRef block) throws EndpointFaultException {
+    return !OutboxHistory.isRetained(logs.endpoint().ask(RpcCall.block(block.number())));
   }
 
   private void requireOnChain(BlockRef expected, RpcAnswer answer) throws EndpointFaultException {
@@ -135,7 +152,7 @@ final class OutboxScan {
   private Candidates candidates(OutboxLogs.Wanted wanted) throws EndpointFaultException {
     long from = cursor.block().number() + 1;
     long to = finalized.ref().number();
-    if (to - from >= LINKED_BLOCKS_MAX) {
+    if (isCursorPruned || to - from >= LINKED_BLOCKS_MAX) {
       return located(from, to, wanted);
     }
     List<BlockHead> heads =
@@ -151,16 +168,28 @@ final class OutboxScan {
   /** After a long absence: only blocks that an index names, each linked to its parent. */
   private Candidates located(long from, long to, OutboxLogs.Wanted wanted)
       throws EndpointFaultException {
-    List<OutboxLogs.Located> index = logs.locate(from, to, wanted, blocksMax);
+    List<OutboxLogs.Located> index = new OutboxHistory(logs).locate(from, to, wanted, blocksMax);
     if (index.isEmpty()) {
       throw missing(cursor.count(), wanted.last());
     }
     List<BlockHead> heads = new ArrayList<>();
     for (OutboxLogs.Located located : index) {
-      long number = located.block();
-      heads.add(BlockReader.linked(logs.endpoint(), number - 1, number).getLast());
+      heads.add(linkedHead(located.block()));
     }
     return new Candidates(heads, index.getLast().lastIndex());
+  }
+
+  /** The oldest retained block has no parent to compare with, unless that is the cursor's. */
+  private BlockHead linkedHead(long number) throws EndpointFaultException {
+    List<RpcAnswer> answers =
+        logs.endpoint().ask(List.of(RpcCall.block(number - 1), RpcCall.block(number)));
+    BlockHead head = BlockReader.head(answers.getLast(), number);
+    if (number - 1 == cursor.block().number()) {
+      BlockReader.checkLink(cursor.block(), head);
+    } else if (!isCursorPruned || OutboxHistory.isRetained(answers.getFirst())) {
+      BlockReader.checkLink(BlockReader.head(answers.getFirst(), number - 1).ref(), head);
+    }
+    return head;
   }
 
   /** The entries of the candidates, which must extend the cursor without a gap. */

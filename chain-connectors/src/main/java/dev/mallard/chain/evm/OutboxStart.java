@@ -1,44 +1,57 @@
 package dev.mallard.chain.evm;
 
-import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
 
-/** Where reading begins: the block before the one that holds the Outbox's deployment. */
+/**
+ * Where reading begins: the block before the Outbox's deployment or, where that is pruned, before
+ * the stream's first entry ([CATCH-2]).
+ */
 final class OutboxStart {
   private final RpcPool pool;
   private final BridgeAddress outbox;
   private final long deploymentBlock;
+  private final int logRangeBlocksMax;
 
   /** {@code deploymentBlock}: 0 to search for it, which asks for old state. */
-  OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock) {
+  OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock, int logRangeBlocksMax) {
     this.pool = pool;
     this.outbox = outbox;
     this.deploymentBlock = deploymentBlock;
+    this.logRangeBlocksMax = logRangeBlocksMax;
   }
 
-  OutboxCursor find() throws ChainUnavailableException {
-    return pool.read("the Outbox's deployment block", this::find);
+  OutboxCursor find(StreamId stream) throws ChainUnavailableException {
+    return pool.read("the Outbox's deployment block", endpoint -> find(endpoint, stream));
   }
 
-  private OutboxCursor find(RpcEndpoint endpoint) throws EndpointFaultException {
-    long finalized =
-        BlockReader.head(endpoint.ask(RpcCall.block("finalized")), "finalized").ref().number();
-    long deployed = deploymentBlock == 0 ? search(endpoint, finalized) : deploymentBlock;
-    if (deployed > finalized) {
+  private OutboxCursor find(RpcEndpoint endpoint, StreamId stream) throws EndpointFaultException {
+    BlockRef finalized =
+        BlockReader.head(endpoint.ask(RpcCall.block("finalized")), "finalized").ref();
+    long deployed = deploymentBlock == 0 ? search(endpoint, finalized.number()) : deploymentBlock;
+    if (deployed > finalized.number()) {
       throw new EndpointFaultException(
           "block " + deployed + ", where the Outbox is deployed, is not finalized yet: wait");
     }
     long number = Math.max(0, deployed - 1);
-    BlockHead head = BlockReader.head(endpoint.ask(RpcCall.block(number)), number);
-    return new OutboxCursor(head.ref(), 0, Hash32.ZERO);
+    RpcAnswer header = endpoint.ask(RpcCall.block(number));
+    if (deployed > 0 && OutboxHistory.isRetained(header)) {
+      return new OutboxCursor(BlockReader.head(header, number).ref(), 0, Hash32.ZERO);
+    }
+    return new OutboxHistory(new OutboxLogs(endpoint, outbox, stream, logRangeBlocksMax))
+        .cursorAfter(new OutboxLogs.Tally(0, Hash32.ZERO), number + 1, finalized);
   }
 
-  /** The first block at which the contract has code: bisection, a few dozen calls. */
+  /**
+   * The first block at which the contract has code: bisection, a few dozen calls. 0 if the endpoint
+   * has pruned that state.
+   */
   private long search(RpcEndpoint endpoint, long finalized) throws EndpointFaultException {
-    if (!hasCode(endpoint, finalized)) {
+    if (!hasCode(code(endpoint, finalized))) {
       throw new EndpointFaultException(
           "no contract at "
               + outbox
@@ -50,7 +63,11 @@ final class OutboxStart {
     long with = finalized;
     while (with - without > 1) {
       long middle = without + (with - without) / 2;
-      if (hasCode(endpoint, middle)) {
+      RpcAnswer code = code(endpoint, middle);
+      if (code instanceof RpcAnswer.Failure) {
+        return 0;
+      }
+      if (hasCode(code)) {
         with = middle;
       } else {
         without = middle;
@@ -59,14 +76,11 @@ final class OutboxStart {
     return with;
   }
 
-  private boolean hasCode(RpcEndpoint endpoint, long block) throws EndpointFaultException {
-    RpcAnswer answer = endpoint.ask(RpcCall.code(outbox, RpcCall.quantity(block)));
-    if (answer instanceof RpcAnswer.Failure failure) {
-      throw new EndpointFaultException(
-          "cannot search for the Outbox's deployment ("
-              + failure.message()
-              + "): set the deployment block, or use a node that keeps old state");
-    }
+  private RpcAnswer code(RpcEndpoint endpoint, long block) throws EndpointFaultException {
+    return endpoint.ask(RpcCall.code(outbox, RpcCall.quantity(block)));
+  }
+
+  private static boolean hasCode(RpcAnswer answer) throws EndpointFaultException {
     return answer.object("the Outbox' code").asData().length > 0;
   }
 }

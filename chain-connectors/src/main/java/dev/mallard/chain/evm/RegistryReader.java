@@ -10,7 +10,10 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
@@ -27,6 +30,9 @@ public final class RegistryReader implements ValidatorList {
       BridgeAddress.fromHex("0xffffffffffffffffffffffffffffffffffffffff");
 
   private static final int STAKE_BITS = 96;
+
+  /** Offset of the expiry in a table update, after its kind and epoch. */
+  private static final int END_AT = 1 + Long.BYTES;
 
   private final RpcPool pool;
   private final BridgeAddress contract;
@@ -71,6 +77,22 @@ public final class RegistryReader implements ValidatorList {
     return pool.read(
         "the validators of epoch " + epoch,
         endpoint -> registry(endpoint, finalized(endpoint), epoch.number()).table());
+  }
+
+  @Override
+  public Optional<Instant> trustedUntil(Epoch epoch) throws IOException {
+    Function update = new Function("tableUpdate", List.of(new Uint64(epoch.number())), List.of());
+    return pool.read(
+        "the trusting period of epoch " + epoch,
+        endpoint -> {
+          byte[] payload = call(endpoint, update, finalized(endpoint)).dynamicBytes(0);
+          long end =
+              payload.length < END_AT + Long.BYTES ? -1 : ByteBuffer.wrap(payload).getLong(END_AT);
+          if (end < 0 || end > Instant.MAX.getEpochSecond()) {
+            throw new EndpointFaultException("malformed answer: a validator set without an expiry");
+          }
+          return Optional.of(Instant.ofEpochSecond(end));
+        });
   }
 
   /**

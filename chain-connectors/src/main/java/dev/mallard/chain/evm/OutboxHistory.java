@@ -1,0 +1,100 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.OutboxCursor;
+import java.util.List;
+
+/**
+ * Finds entries on an endpoint that has pruned old blocks or logs ([CATCH-2]). Skipping a block
+ * range hides nothing: entries are numbered, and the reader checks them against the accumulator.
+ */
+final class OutboxHistory {
+  private final OutboxLogs logs;
+
+  OutboxHistory(OutboxLogs logs) {
+    this.logs = logs;
+  }
+
+  /** Like {@link OutboxLogs#locate}, but {@code from} may be older than the retained logs. */
+  List<OutboxLogs.Located> locate(long from, long to, OutboxLogs.Wanted wanted, int blocksMax)
+      throws EndpointFaultException {
+    try {
+      return logs.locate(from, to, wanted, blocksMax);
+    } catch (EndpointFaultException fault) {
+      if (!isRefusal(fault)) {
+        throw fault;
+      }
+      return logs.locate(blockOf(wanted.first(), from, to), to, wanted, blocksMax);
+    }
+  }
+
+  /** As ChainConnector.resume, for a position in block {@code from} or later. */
+  OutboxCursor cursorAfter(OutboxLogs.Tally position, long from, BlockRef finalized)
+      throws EndpointFaultException {
+    OutboxLogs.Tally target = logs.tally(logs.endpoint().ask(logs.tallyCall(finalized)));
+    if (target.equals(position)) {
+      return new OutboxCursor(finalized, position.count(), position.acc());
+    }
+    if (target.count() <= position.count()) {
+      throw new EndpointFaultException.Suspect(
+          "the Outbox has "
+              + target.count()
+              + " entries and accumulator "
+              + target.acc()
+              + " at block "
+              + finalized
+              + ", not "
+              + position.count()
+              + " and "
+              + position.acc());
+    }
+    long number = blockOf(position.count() + 1, from, finalized.number());
+    BlockHead head = BlockReader.head(logs.endpoint().ask(RpcCall.block(number)), number);
+    return new OutboxCursor(
+        new BlockRef(number - 1, head.parentHash()), position.count(), position.acc());
+  }
+
+  /**
+   * Searches from the newest block backwards, so that the pruning horizon need not be known and may
+   * move. The window doubles until the first refusal and halves with each one.
+   */
+  private long blockOf(long index, long from, long to) throws EndpointFaultException {
+    OutboxLogs.Wanted wanted = new OutboxLogs.Wanted(index, index);
+    String refusal = "";
+    long span = OutboxScan.LINKED_BLOCKS_MAX;
+    long end = to;
+    while (end >= from && span > 0) {
+      long start = Math.max(from, end - span + 1);
+      try {
+        List<OutboxLogs.Located> found = logs.locate(start, end, wanted, 1);
+        if (!found.isEmpty()) {
+          return found.getFirst().block();
+        }
+        end = start - 1;
+        span = refusal.isEmpty() ? 2 * span : span;
+      } catch (EndpointFaultException fault) {
+        if (!isRefusal(fault)) {
+          throw fault;
+        }
+        refusal = "; logs of block " + start + " are refused: " + fault.getMessage();
+        span = (end - start + 1) / 2;
+      }
+    }
+    throw new EndpointFaultException(
+        "the log of entry " + index + " is in no block after " + end + refusal);
+  }
+
+  /** Clients word pruning freely, and an unrecognised refusal of logs arrives as TooMuch. */
+  private static boolean isRefusal(EndpointFaultException fault) {
+    return fault instanceof EndpointFaultException.Pruned
+        || fault instanceof EndpointFaultException.BlockUnknown
+        || fault instanceof EndpointFaultException.Refused
+        || fault instanceof EndpointFaultException.TooMuch;
+  }
+
+  /** Whether the endpoint served a header; for a pruned one clients return null or an error. */
+  static boolean isRetained(RpcAnswer header) {
+    return header instanceof RpcAnswer.Result result && !result.value().isNull();
+  }
+}

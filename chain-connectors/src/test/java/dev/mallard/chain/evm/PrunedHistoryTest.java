@@ -1,0 +1,178 @@
+package dev.mallard.chain.evm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads the Outbox through an endpoint that has dropped everything before a horizon. */
+@Tag("CATCH-2")
+final class PrunedHistoryTest {
+  @AutoClose private Anvil anvil;
+  @AutoClose private MisbehavingRpc proxy;
+  @AutoClose private ChainConnector chain;
+  @AutoClose private ChainConnector archive;
+  private TestBridge bridge;
+  private StreamId stream;
+
+  /** How dropped logs are reported; the empty text stands for an empty list. */
+  private static final List<String> REFUSALS =
+      List.of("pruned history unavailable", "computer says no", "");
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws Exception {
+    anvil = Anvil.start(folder, 7001);
+    bridge = new TestBridge(anvil);
+    stream = bridge.outgoing();
+    proxy = MisbehavingRpc.before(anvil);
+    chain = bridge.patientConnector(proxy.url());
+    archive = bridge.patientConnector(anvil.url());
+  }
+
+  private void prune(long horizon, String refusal, boolean isHeaderKept) {
+    proxy.with((method, params, answer) -> {
+      if (method.equals("eth_getLogs") && isBefore(params.get(0).path("fromBlock"), horizon)) {
+        if (refusal.isEmpty()) {
+          ((ArrayNode) answer.get("result"))
+              .removeIf(log -> isBefore(log.get("blockNumber"), horizon));
+        } else {
+          refuse(answer, refusal);
+        }
+      } else if (method.equals("eth_getCode") && isBefore(params.get(1), horizon)) {
+        refuse(answer, "missing trie node");
+      } else if (!isHeaderKept
+          && method.equals("eth_getBlockByNumber")
+          && isBefore(params.get(0), horizon)) {
+        if (refusal.isEmpty()) {
+          answer.putNull("result");
+        } else {
+          refuse(answer, refusal);
+        }
+      }
+    });
+  }
+
+  private static boolean isBefore(JsonNode block, long horizon) {
+    return block.isString()
+        && block.stringValue().startsWith("0x")
+        && Long.decode(block.stringValue()) < horizon;
+  }
+
+  private static void refuse(ObjectNode answer, String message) {
+    answer.remove("result");
+    answer.putObject("error").put("code", -32000).put("message", message);
+  }
+
+  private OutboxRead read(ChainConnector from, OutboxCursor cursor) throws Exception {
+    return from.readOutbox(stream, cursor, from.heads().finalized(), 16);
+  }
+
+  private OutboxRead.Progress all() throws Exception {
+    return (OutboxRead.Progress) read(archive, archive.start(stream));
+  }
+
+  /** Sends after a long idle time, and returns the block. */
+  private long sendLater(int entries) {
+    anvil.mine(40);
+    bridge.send(entries);
+    long block = anvil.blockNumber();
+    anvil.mine(3);
+    return block;
+  }
+
+  @Test
+  void aCursorOlderThanTheHistoryContinuesIfNoEntryIsPruned() throws Exception {
+    sendLater(1);
+    OutboxCursor stored = all().next();
+    long horizon = sendLater(2);
+    for (String refusal : REFUSALS) {
+      for (boolean isHeaderKept : List.of(true, false)) {
+        prune(horizon, refusal, isHeaderKept);
+        assertEquals(read(archive, stored), read(chain, stored), refusal);
+      }
+    }
+  }
+
+  @Test
+  void aStreamStartsWithoutItsDeploymentBlock() throws Exception {
+    anvil.mine(10);
+    prune(anvil.blockNumber() - 3, "", false);
+    assertEquals(all().next(), chain.start(stream));
+    long horizon = sendLater(2);
+    for (String refusal : REFUSALS) {
+      prune(horizon, refusal, false);
+      assertEquals(all(), read(chain, chain.start(stream)), refusal);
+    }
+  }
+
+  @Test
+  void prunedEntriesAreNeverSkippedAndASecondEndpointSuppliesThem() throws Exception {
+    OutboxCursor start = archive.start(stream);
+    sendLater(1);
+    long horizon = sendLater(2);
+    for (String refusal : REFUSALS) {
+      prune(horizon, refusal, false);
+      assertThrows(ChainUnavailableException.class, () -> chain.start(stream));
+      if (refusal.isEmpty()) {
+        assertInstanceOf(OutboxRead.Suspect.class, read(chain, start));
+      } else {
+        String said =
+            assertThrows(ChainUnavailableException.class, () -> read(chain, start)).getMessage();
+        assertTrue(said.contains(refusal), said);
+      }
+      try (ChainConnector both = bridge.connector(proxy.url(), anvil.url())) {
+        assertEquals(all(), read(both, start));
+      }
+    }
+  }
+
+  @Test
+  void resumesInsideABlockAndAfterAPrunedOne() throws Exception {
+    long horizon = sendLater(3);
+    OutboxRead.Progress all = all();
+    BlockRef block = all.blocks().getFirst().block().ref();
+    List<OutboxEntry> entries = all.blocks().getFirst().entries();
+    Hash32 first = new KeccakAccumulator().extend(stream, Hash32.ZERO, entries.getFirst());
+    Hash32 last = all.next().acc();
+    BlockHead head = chain.heads().finalized();
+
+    prune(horizon, REFUSALS.getFirst(), false);
+    OutboxRead.Progress rest =
+        (OutboxRead.Progress) read(chain, chain.resume(stream, block, 1, first, head));
+    assertEquals(entries.subList(1, 3), rest.blocks().getFirst().entries());
+    assertInstanceOf(
+        OutboxRead.Suspect.class, read(chain, chain.resume(stream, block, 1, last, head)));
+    assertThrows(
+        ChainUnavailableException.class,
+        () -> chain.resume(stream, new BlockRef(horizon, first), 3, last, head));
+
+    prune(horizon + 1, REFUSALS.getFirst(), false);
+    assertEquals(all.next(), chain.resume(stream, block, 3, last, head));
+    assertThrows(
+        ChainUnavailableException.class, () -> chain.resume(stream, block, 1, first, head));
+    assertThrows(
+        ChainUnavailableException.class, () -> chain.resume(stream, block, 3, first, head));
+    assertThrows(ChainUnavailableException.class, () -> chain.resume(stream, block, 4, last, head));
+  }
+}
