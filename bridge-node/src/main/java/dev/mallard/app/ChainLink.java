@@ -19,7 +19,8 @@ record ChainLink(
     SigningDomain inbox,
     BridgeReplica replica,
     ThreadWorkers delivery,
-    LinkHealth health)
+    LinkHealth health,
+    PruningHealth pruning)
     implements AutoCloseable {
   RsmId other() {
     return validators().rsm();

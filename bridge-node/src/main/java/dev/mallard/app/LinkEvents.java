@@ -11,6 +11,8 @@ import dev.mallard.replica.DestinationStream;
 import dev.mallard.replica.SourceStream;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.FinalizedState;
 import dev.mallard.store.MessageIndex;
 import dev.mallard.store.MessageStage;
 import dev.mallard.store.StoreException;
@@ -31,6 +33,8 @@ final class LinkEvents implements LinkListener {
   private final StreamId incoming;
   private final MessageIndex index;
   private final ChainBoard board;
+  private final FinalizedState stored;
+  private final PruningHealth pruning;
   private final SourceStream source;
   private final DestinationStream destination;
   private final OpenDelays delays;
@@ -43,13 +47,19 @@ final class LinkEvents implements LinkListener {
    * @throws StoreException if it cannot be read
    */
   LinkEvents(
-      SourceStream source, DestinationStream destination, MessageIndex index, ChainBoard board)
+      SourceStream source,
+      DestinationStream destination,
+      BridgeStore store,
+      ChainBoard board,
+      PruningHealth pruning)
       throws StoreException {
     this.outgoing = source.stream();
     this.incoming = destination.stream();
     this.source = source;
     this.destination = destination;
-    this.index = index;
+    this.index = store.messages();
+    this.stored = store.finalizedState();
+    this.pruning = pruning;
     this.board = board;
     List<StreamId> both = List.of(outgoing, incoming);
     this.delays = new OpenDelays(index, both, /* isFinal= */ false);
@@ -86,7 +96,14 @@ final class LinkEvents implements LinkListener {
 
   @Override
   public void onInbox(InboxState latest, InboxState finalized) {
+    pruning.onFinalizedState("");
     destination.onInbox(latest, finalized);
+  }
+
+  @Override
+  public void onLatestInbox(InboxState latest, String reason) {
+    pruning.onFinalizedState(reason);
+    destination.onLatestInbox(latest);
   }
 
   @Override
@@ -95,6 +112,14 @@ final class LinkEvents implements LinkListener {
         .untilMillis()
         .ifPresent(end -> board.onBelieved(incoming.source(), Instant.ofEpochMilli(end)));
     destination.onInboxEpoch(believed);
+    try {
+      stored.saveTrusted(believed);
+    } catch (StoreException e) {
+      LOG.error(
+          "stream {}: the trusted validator set is not stored. Check the disk: {}",
+          incoming,
+          e.getMessage());
+    }
   }
 
   /** Whoever releases tokens that wait, or runs a message again, does so in any block. */

@@ -49,6 +49,7 @@ final class NodeHealth {
     for (ChainLink link : node.links()) {
       rows.add(peers(node, link));
       board.beliefHealth(link.other(), Instant.now()).ifPresent(rows::add);
+      link.pruning().row().ifPresent(rows::add);
       rows.add(link.health().source(link.replica().source().status(), now));
       rows.add(link.health().destination(link.replica().destination().status(), now));
     }

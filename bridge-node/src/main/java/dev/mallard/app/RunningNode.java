@@ -9,15 +9,18 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.ValidatorList;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.LinkFollower;
+import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.follow.UnfinalFollower;
 import dev.mallard.net.NetLimits;
 import dev.mallard.net.PeerNetwork;
 import dev.mallard.net.PeerNetworkOptions;
 import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.CheckpointSync;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.replica.ReplicaValues;
@@ -171,9 +174,14 @@ final class RunningNode implements AutoCloseable {
    * @param first who certified the first bundles that go there
    * @param present by whom the Inbox has certificates signed now
    * @param limits of the bundles that go there
+   * @param registry of the own chain, by which checkpoints are verified
    */
   void connect(
-      NodeConfig.Remote remote, StakeTable first, BelievedTable present, BundleLimits limits)
+      NodeConfig.Remote remote,
+      StakeTable first,
+      BelievedTable present,
+      BundleLimits limits,
+      ValidatorList registry)
       throws StoreException {
     ReplicaValues values =
         new ReplicaValues(
@@ -207,10 +215,17 @@ final class RunningNode implements AutoCloseable {
             isSigned ? scheme : Claimant.BELIEVED,
             followerThread::wake);
     BridgeReplica replica;
+    Optional<CheckpointSync> checkpoints;
+    PruningHealth pruning;
     LinkEvents events;
     try {
       replica = new BridgeReplica(values, ports);
-      events = new LinkEvents(replica.source(), replica.destination(), store.messages(), board);
+      checkpoints =
+          config.chain().place() instanceof NodeConfig.Contracts
+              ? Optional.of(new CheckpointSync(replica, chain, registry))
+              : Optional.empty();
+      pruning = new PruningHealth(values.outgoing(), checkpoints);
+      events = new LinkEvents(replica.source(), replica.destination(), store, board, pruning);
     } catch (StoreException | RuntimeException e) {
       delivery.close();
       throw e;
@@ -223,12 +238,15 @@ final class RunningNode implements AutoCloseable {
             config.net().protection().named(new SigningDomain(remote.id(), remote.inbox())),
             replica,
             delivery,
-            new LinkHealth(board, config.delivery().waitSecondsMax())));
+            new LinkHealth(board, config.delivery().waitSecondsMax()),
+            pruning));
     router.add(replica);
     replica.start();
     accounts.add(replica.source());
     Optional<OutboxCursor> cursor = replica.recovered().cursor();
-    follower.add(new LinkFollower(chain, values.outgoing(), cursor, eventsFrom(cursor), events));
+    OutboxRecovery recovery = checkpoints.isPresent() ? checkpoints.get() : OutboxRecovery.NONE;
+    follower.add(
+        new LinkFollower(chain, values.outgoing(), cursor, eventsFrom(cursor), events, recovery));
     followerThread.wake();
     if (!remote.contacts().isEmpty()) {
       network.seek(remote.id(), remote.contacts());

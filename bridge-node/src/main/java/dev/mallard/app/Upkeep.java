@@ -1,19 +1,18 @@
 package dev.mallard.app;
 
 import dev.mallard.chain.ChainConnector;
-import dev.mallard.chain.InboxState;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.store.BridgeStore;
+import dev.mallard.store.FinalizedState;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -34,6 +33,7 @@ final class Upkeep {
   private final ChainConnector chain;
   private final BridgeAddress key;
   private final ValidatorList registry;
+  private final StartupState state;
   private final ValidatorDuties duties;
   private final LieReports reports;
 
@@ -44,6 +44,7 @@ final class Upkeep {
     this.key = key;
     // A second light client would be asked so seldom that its trust ran out.
     this.registry = chain instanceof ValidatorList own ? own : Connectors.localValidators(config);
+    this.state = new StartupState(chain, registry, store);
     this.duties = chain.duties();
     this.reports =
         new LieReports(
@@ -60,7 +61,7 @@ final class Upkeep {
    * be, or was.
    */
   Registry local() throws IOException {
-    Registry local = registry.read();
+    Registry local = state.local();
     if (local.table().indexOf(key).isEmpty() && !registry.isBonded(key)) {
       throw new IOException(
           "bridge key "
@@ -81,18 +82,10 @@ final class Upkeep {
   void connect(RunningNode node, NodeConfig.Remote remote) throws IOException {
     requireRightContracts(remote.id());
     // First the Inbox: once it knows the other chain, the Outbox knows its first epoch.
-    BelievedTable present = present(remote.id());
-    StreamId outgoing = new StreamId(config.chain().id(), remote.id());
-    Epoch first = chain.firstEpoch(outgoing);
-    node.connect(remote, registry.table(first), present, chain.bundleLimits(outgoing));
+    BelievedTable present = state.trusted(remote.id());
+    FinalizedState.Origin origin = state.origin(remote.id());
+    node.connect(remote, origin.validators(), present, origin.limits(), registry);
     LOG.info("chain {} is connected", remote.id());
-  }
-
-  /** By whose word the local Inbox goes now: what former validators say must not come first. */
-  private BelievedTable present(RsmId remote) throws IOException {
-    StreamId incoming = new StreamId(remote, config.chain().id());
-    InboxState inbox = chain.inbox(incoming, chain.heads().finalized().ref());
-    return chain.believed(remote, inbox);
   }
 
   /** Before anything is read from them: a wrong contract's answers would be blamed on the RPC. */

@@ -92,6 +92,19 @@ public final class CertificateVerifier {
         new CertifiedBundle(header, offered.body(), certificate), entries.get());
   }
 
+  /** The entries, if body, header and statement belong together. Checks no signature. */
+  public Optional<List<OutboxEntry>> consistentEntries(OfferedBundle offered) {
+    return decode(offered)
+        .filter(entries ->
+            isHashChainWhole(offered.header(), entries)
+                && isAbout(offered.header(), offered.proof().attestation()));
+  }
+
+  /** The same verifier for the certificates of one validator set. */
+  public CertificateVerifier trusting(StakeTable signers) {
+    return new CertificateVerifier(StakeTables.only(signers), digests, scheme, accumulator);
+  }
+
   /** Also if those of a later epoch have said it again ([EPOCH-8]). */
   private boolean isAbout(BundleHeader header, Attestation said) {
     Attestation first = digests.attestation(header);

@@ -5,7 +5,6 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
-import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
@@ -15,20 +14,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Reads what the local chain has of the streams with one other chain: the Outbox up to the
- * finalized head, and the Inbox. Nothing is ever skipped.
+ * finalized head, and the Inbox. Entries are skipped only up to a verified checkpoint.
  */
 public final class LinkFollower {
   private static final Logger LOG = LoggerFactory.getLogger(LinkFollower.class);
   private static final int READ_BLOCKS_MAX = 32;
-  private static final int EVENT_BLOCKS_MAX = 100;
+
   private static final int SEEN_BLOCKS_MAX = 256;
+
+  /** With finality this far behind, unreadable state counts as pruned and causes no back-off. */
+  private static final int PRUNED_LAG_BLOCKS_MIN = 32;
 
   /** A node that was away for longer shows older messages without what became of them. */
   public static final int EVENT_CATCHUP_BLOCKS_MAX = 50_000;
@@ -36,6 +37,7 @@ public final class LinkFollower {
   private final ChainConnector chain;
   private final StreamId outgoing;
   private final LinkListener listener;
+  private final OutboxRecovery recovery;
 
   /** The Inbox at the newest blocks that were looked at. */
   private final Map<BlockRef, InboxState> seen =
@@ -52,8 +54,8 @@ public final class LinkFollower {
   private @Nullable ChainHeads told;
   private @Nullable InboxState lastLatest;
   private @Nullable Epoch epoch;
-  private final EventReader newest;
-  private final EventReader settled;
+  private final InboxEventCursor newest;
+  private final InboxEventCursor settled;
   private boolean finalityBroken;
 
   /**
@@ -68,11 +70,23 @@ public final class LinkFollower {
       Optional<OutboxCursor> cursor,
       long eventsFrom,
       LinkListener listener) {
+    this(chain, outgoing, cursor, eventsFrom, listener, OutboxRecovery.NONE);
+  }
+
+  /** As above, for a chain whose nodes may have pruned the Outbox's history. */
+  public LinkFollower(
+      ChainConnector chain,
+      StreamId outgoing,
+      Optional<OutboxCursor> cursor,
+      long eventsFrom,
+      LinkListener listener,
+      OutboxRecovery recovery) {
+    this.recovery = recovery;
     this.chain = chain;
     this.outgoing = outgoing;
     this.cursor = cursor.orElse(null);
-    this.newest = new EventReader(eventsFrom);
-    this.settled = new EventReader(eventsFrom);
+    this.newest = new InboxEventCursor(chain, outgoing.reverse(), eventsFrom);
+    this.settled = new InboxEventCursor(chain, outgoing.reverse(), eventsFrom);
     this.listener = listener;
   }
 
@@ -84,8 +98,9 @@ public final class LinkFollower {
     @Nullable ChainUnavailableException inboxAway = null;
     if (told == null || !told.latest().ref().equals(now.latest().ref()) || isFinalizedNew(now)) {
       try {
-        readInbox(now);
-        told = now;
+        if (readInbox(now)) {
+          told = now;
+        }
       } catch (ChainUnavailableException e) {
         inboxAway = e;
       }
@@ -101,7 +116,36 @@ public final class LinkFollower {
   }
 
   private void readOutbox(BlockHead finalized) throws ChainUnavailableException {
-    OutboxCursor from = cursor == null ? chain.start(outgoing) : cursor;
+    if (!recovery.isReadDue()) {
+      return;
+    }
+    try {
+      readEntries(finalized);
+    } catch (ChainUnavailableException e) {
+      if (!recover(finalized, String.valueOf(e.getMessage())) && !recovery.isStalled()) {
+        throw e;
+      }
+    }
+  }
+
+  /** Whether the cursor moved to a checkpoint. */
+  private boolean recover(BlockHead finalized, String reason) {
+    Optional<OutboxCursor> adopted =
+        recovery.onFailure(cursor == null ? 0 : cursor.count(), finalized, reason);
+    adopted.ifPresent(next -> {
+      cursor = next;
+      listener.onOutbox(new OutboxRead.Progress(List.of(), next));
+    });
+    return adopted.isPresent();
+  }
+
+  private void readEntries(BlockHead finalized) throws ChainUnavailableException {
+    OutboxCursor from = cursor;
+    if (from == null) {
+      from = chain.start(outgoing);
+      cursor = from;
+      recovery.onRead();
+    }
     if (from.block().number() > finalized.ref().number()) {
       listener.onBehind(from.block());
     }
@@ -110,8 +154,8 @@ public final class LinkFollower {
         && listener.isReadWanted()) {
       switch (chain.readOutbox(outgoing, from, finalized, READ_BLOCKS_MAX)) {
         case OutboxRead.Progress progress -> {
+          recovery.onRead();
           if (progress.next().equals(from)) {
-            cursor = from;
             return;
           }
           listener.onOutbox(progress);
@@ -120,6 +164,7 @@ public final class LinkFollower {
         }
         case OutboxRead.Suspect suspect -> {
           listener.onSuspect(suspect.reason());
+          recover(finalized, suspect.reason());
           return;
         }
         case OutboxRead.FinalityBroken broken -> breakFinality(broken.expected(), broken.found());
@@ -147,16 +192,37 @@ public final class LinkFollower {
     return known == null ? chain.inbox(outgoing.reverse(), finalized) : known;
   }
 
-  private void readInbox(ChainHeads now) throws ChainUnavailableException {
+  /**
+   * Whether the finalized state was read too. Deliveries need only the newest state, which never
+   * stands in for the finalized one ([CATCH-3]).
+   */
+  private boolean readInbox(ChainHeads now) throws ChainUnavailableException {
     InboxState latest = chain.inbox(outgoing.reverse(), now.latest().ref());
-    InboxState finalized = finalizedInbox(now.finalized().ref());
-    seen.put(latest.at(), latest);
-    readEpoch(finalized);
+    InboxState finalized;
+    try {
+      finalized = finalizedInbox(now.finalized().ref());
+      seen.put(latest.at(), latest);
+      readEpoch(finalized);
+    } catch (ChainUnavailableException e) {
+      long head = latest.at().number();
+      lastLatest = null;
+      long lag = head - now.finalized().ref().number();
+      if (lag > 0) {
+        listener.onLatestInbox(latest, String.valueOf(e.getMessage()));
+      }
+      if (lag < PRUNED_LAG_BLOCKS_MIN) {
+        throw e;
+      }
+      seen.put(latest.at(), latest);
+      newest.read(latest, head, listener.isAwaitingEvents(), listener::onInboxEvents);
+      return false;
+    }
     if (!latest.equals(lastLatest) || isFinalizedNew(now)) {
       listener.onInbox(latest, finalized);
     }
     lastLatest = latest;
     readEvents(latest, finalized); // last: deliveries do not wait for it
+    return true;
   }
 
   /**
@@ -174,48 +240,20 @@ public final class LinkFollower {
   private void readEvents(InboxState latest, InboxState finalized)
       throws ChainUnavailableException {
     boolean isAnyAwaited = listener.isAwaitingEvents();
-    if (settled.seenTo == newest.seenTo) {
+    long head = latest.at().number();
+    if (settled.isAt(newest)) {
       settled.read(
           finalized,
+          head,
           isAnyAwaited,
           events -> {
             listener.onInboxEvents(events);
             listener.onFinalEvents(events);
           });
-      newest.seenTo = settled.seenTo;
-      newest.count = settled.count;
+      newest.moveTo(settled);
     } else {
-      settled.read(finalized, isAnyAwaited, listener::onFinalEvents);
+      settled.read(finalized, head, isAnyAwaited, listener::onFinalEvents);
     }
-    newest.read(latest, isAnyAwaited, listener::onInboxEvents);
-  }
-
-  /** How far the Inbox's events were read. */
-  private final class EventReader {
-    private long seenTo;
-    private long count = -1;
-
-    EventReader(long from) {
-      this.seenTo = from - 1;
-    }
-
-    /**
-     * Reads on. Nearly all events come with accepted entries, so blocks in which the count stood
-     * still need no look.
-     */
-    void read(InboxState inbox, boolean isAnyAwaited, Consumer<List<InboxEvent>> sink)
-        throws ChainUnavailableException {
-      long to = inbox.at().number();
-      boolean isMoved = isAnyAwaited || count != inbox.count();
-      long from = seenTo < 0 ? to : Math.max(seenTo + 1, to - EVENT_CATCHUP_BLOCKS_MAX);
-      while (isMoved && from <= to) {
-        long end = Math.min(to, from + EVENT_BLOCKS_MAX - 1);
-        sink.accept(chain.inboxEvents(outgoing.reverse(), from, end));
-        seenTo = end;
-        from = end + 1;
-      }
-      seenTo = Math.max(seenTo, to);
-      count = inbox.count();
-    }
+    newest.read(latest, head, isAnyAwaited, listener::onInboxEvents);
   }
 }

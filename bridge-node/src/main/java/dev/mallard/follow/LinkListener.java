@@ -30,6 +30,9 @@ public interface LinkListener {
    */
   void onInboxEpoch(BelievedTable believed);
 
+  /** The Inbox at the newest block, while its state at the finalized block cannot be read. */
+  default void onLatestInbox(InboxState latest, String reason) {}
+
   // --- for people ---
 
   /** What the RPC said does not fit together; it is read again. */

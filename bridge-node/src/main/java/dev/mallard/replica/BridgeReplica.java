@@ -26,6 +26,7 @@ public final class BridgeReplica implements AutoCloseable {
   private final SourceStream source;
   private final DestinationStream destination;
   private final FactExchange facts;
+  private final CheckpointExchange checkpoints;
 
   /**
    * Reads the disk; blocks.
@@ -56,6 +57,17 @@ public final class BridgeReplica implements AutoCloseable {
     this.destination = newDestination(values.incoming(), held);
     this.facts =
         new FactExchange(topology, ports.index(), ports.peers(), ports.workers(), loop::nowMillis);
+    this.checkpoints =
+        new CheckpointExchange(
+            values.outgoing(),
+            topology,
+            ports,
+            loop,
+            new CertificateVerifier(
+                topology.locals(),
+                machines.attestationDigest(values.outgoing().destination(), values.remoteInbox()),
+                ports.scheme(),
+                machines.accumulator()));
   }
 
   private void loadStakes(StreamId stream, EpochTables tables) throws StoreException {
@@ -160,6 +172,10 @@ public final class BridgeReplica implements AutoCloseable {
   /** Who stands on which side. */
   Topology topology() {
     return values.topology();
+  }
+
+  CheckpointExchange checkpoints() {
+    return checkpoints;
   }
 
   /** The outgoing stream. */

@@ -126,6 +126,33 @@ final class BundleIntake {
     return new Built(bundles, commits(bundles, new OutboxCursor(next.block(), count, acc)));
   }
 
+  /**
+   * Continues after a verified checkpoint ([CATCH-2]). The high-water mark stays as it is, so the
+   * store still refuses a second statement for any count signed before.
+   *
+   * @return the write that makes the new position durable
+   */
+  StoreWrite adopt(Checkpoint checkpoint, OutboxCursor cursor) {
+    BundleHeader header = checkpoint.header();
+    if (header.sequence() <= lastSequence || header.firstIndex() <= count) {
+      throw new IllegalStateException(
+          "checkpoint "
+              + header
+              + " contradicts bundle "
+              + lastSequence
+              + ", built here up to entry "
+              + count);
+    }
+    builder = builder.in(checkpoint.validators().epoch());
+    open = Optional.empty();
+    lastSequence = header.sequence();
+    count = header.lastIndex();
+    acc = header.accAfter();
+    readBlock = cursor.block().number();
+    durableBlock = readBlock;
+    return new StoreWrite.Cursor(stream, cursor, lastSequence);
+  }
+
   private List<BlockEntries> withOpen(List<BlockEntries> read) {
     if (open.isEmpty()) {
       return read;

@@ -93,7 +93,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     this.epochs = epochs;
     this.tables = new TableWatch(topology);
     this.watch = new PeerWatch(topology, peers);
-    this.retentionBundles = retentionBundles;
+    this.retentionBundles = Math.max(1, retentionBundles); // the last one is a checkpoint
     this.server = new BundleServer(stream, loop, peers, journal::readInbound);
     this.status = snapshot();
   }
@@ -155,6 +155,14 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
       renewal.onExecuted(latest.sequence());
       finalCount = finalized.count();
       step(new Input.InboxFinalized(finalized.sequence(), finalized.count()));
+    });
+  }
+
+  /** The local chain moved, and its finalized state is unreadable: nothing more counts as final. */
+  public void onLatestInbox(InboxState latest) {
+    loop.post(() -> {
+      delivery.onInbox(latest);
+      renewal.onExecuted(latest.sequence());
     });
   }
 

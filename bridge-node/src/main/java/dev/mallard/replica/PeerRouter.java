@@ -108,6 +108,12 @@ public final class PeerRouter implements PeerListener {
           destination.onFetch(from, m.from(), m.count(), done);
       case PeerMessage.FetchMessage m when !isFromLocal && isOutgoing ->
           source.onFetch(from, m.from(), m.count(), done);
+      case PeerMessage.BundleMessage m
+          when !isFromLocal && replica.checkpoints().isResponse(m.bundle()) ->
+          replica.checkpoints().onResponse(from, m.bundle(), done);
+      case PeerMessage.AskMessage m
+          when !isFromLocal && !isOutgoing && CheckpointExchange.isRequest(m) ->
+          replica.checkpoints().onRequest(from, m);
       case PeerMessage.AskMessage m when !isFromLocal -> replica.facts().onQuestion(from, m);
       case PeerMessage.FactMessage m when !isFromLocal -> replica.facts().onAnswer(from, m);
       default -> refuse(from);

@@ -12,8 +12,11 @@ import dev.mallard.c3b.stream.EncodedEntries;
 import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.net.PeerTransport;
+import dev.mallard.stake.EpochStart;
+import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
@@ -23,6 +26,7 @@ import dev.mallard.store.MessageStage;
 import dev.mallard.store.RecoveredSource;
 import dev.mallard.store.StoreWrite;
 import dev.mallard.wire.PeerMessage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -50,6 +54,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private final StreamJournal disk;
   private final MessageIndex index;
   private final EpochNews epochs;
+  private final EpochTables locals;
   private final TableWatch tables;
   private final PeerWatch watch;
   private final Runnable wakeReader;
@@ -102,6 +107,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     this.disk = new StreamJournal(journal, loop);
     this.index = index;
     this.epochs = epochs;
+    this.locals = topology.locals();
     this.renewals = renewals;
     this.tables = new TableWatch(topology);
     this.watch = new PeerWatch(topology, peers);
@@ -152,6 +158,10 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     return now.built() > now.certified() && !isReadWanted();
   }
 
+  StreamLoop loop() {
+    return loop;
+  }
+
   // --- inputs from other threads ---
 
   /** Who validates this chain now, by its StakeRegistry at a finalized block. */
@@ -163,6 +173,11 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   public void onOutbox(OutboxRead.Progress progress) {
     intake.onHandedOver();
     loop.post(() -> build(progress));
+  }
+
+  /** The follower skips to a verified checkpoint; its later readings start at {@code cursor}. */
+  void onCheckpoint(Checkpoint checkpoint, OutboxCursor cursor) {
+    loop.post(() -> adopt(checkpoint, cursor));
   }
 
   /** A local peer attests. */
@@ -243,6 +258,29 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     for (BundleIntake.Durable durable : built.commits()) {
       disk.commit(durable.writes(), () -> certification.onBuilt(durable.bundles()));
     }
+  }
+
+  /** Cursor and validator set go into one commit, ahead of any later bundle ([CATCH-2]). */
+  private void adopt(Checkpoint checkpoint, OutboxCursor cursor) {
+    BundleHeader header = checkpoint.header();
+    EpochStart start = new EpochStart(checkpoint.validators(), header.sequence() + 1);
+    int order = start.table().epoch().compareTo(locals.at(start.bundle()).epoch());
+    if (order < 0) {
+      throw new IllegalStateException("checkpoint " + header + " is of an epoch that had ended");
+    }
+    List<StoreWrite> writes = new ArrayList<>(List.of(intake.adopt(checkpoint, cursor)));
+    if (order > 0) {
+      epochs.onStream(start);
+      writes.add(new StoreWrite.Stakes(stream, start));
+    }
+    disk.commit(
+        writes,
+        () ->
+            LOG.info(
+                "stream {}: history is pruned; resumed from the checkpoint at bundle {}, entry {}",
+                stream,
+                header.sequence(),
+                header.lastIndex()));
   }
 
   private void keep(BundleHeader header, EncodedEntries body) {

@@ -144,6 +144,11 @@ public final class BridgeStore implements Journal, AutoCloseable {
     return messages;
   }
 
+  /** Finalized contract state as it was last read. */
+  public FinalizedState finalizedState() {
+    return new FinalizedState(database);
+  }
+
   /** Counters for the metrics page. */
   public StoreMetrics metrics() {
     return metrics;

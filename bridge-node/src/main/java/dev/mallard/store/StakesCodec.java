@@ -4,6 +4,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.FaultModel;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
@@ -21,8 +22,10 @@ final class StakesCodec {
   private StakesCodec() {}
 
   static ByteBuffer encode(RecordWriter out, EpochStart start) {
-    StakeTable table = start.table();
-    out.begin(VERSION).u64(start.bundle());
+    return putTable(out.begin(VERSION).u64(start.bundle()), start.table()).end();
+  }
+
+  static RecordWriter putTable(RecordWriter out, StakeTable table) {
     putStake(out, table.faultModel().u());
     putStake(out, table.faultModel().r());
     out.u16(table.size());
@@ -30,7 +33,7 @@ final class StakesCodec {
       out.raw(validator.key().toBytes());
       putStake(out, validator.stake());
     }
-    return out.end();
+    return out;
   }
 
   static EpochStart decode(StreamId stream, Epoch epoch, RecordReader in) throws StoreException {
@@ -38,17 +41,19 @@ final class StakesCodec {
         VERSION,
         r -> {
           long bundle = r.u64();
-          FaultModel faultModel = new FaultModel(stake(r), stake(r));
-          List<Validator> validators = new ArrayList<>();
-          int size = r.u16();
-          for (int index = 0; index < size; index++) {
-            BridgeAddress key =
-                BridgeAddress.of(r.raw(BridgeAddress.ADDRESS_BYTES).toArrayUnsafe());
-            validators.add(new Validator(index, key, stake(r)));
-          }
-          return new EpochStart(
-              new StakeTable(stream.source(), epoch, validators, faultModel), bundle);
+          return new EpochStart(table(stream.source(), epoch, r), bundle);
         });
+  }
+
+  static StakeTable table(RsmId rsm, Epoch epoch, RecordReader r) throws StoreException {
+    FaultModel faultModel = new FaultModel(stake(r), stake(r));
+    List<Validator> validators = new ArrayList<>();
+    int size = r.u16();
+    for (int index = 0; index < size; index++) {
+      BridgeAddress key = BridgeAddress.of(r.raw(BridgeAddress.ADDRESS_BYTES).toArrayUnsafe());
+      validators.add(new Validator(index, key, stake(r)));
+    }
+    return new StakeTable(rsm, epoch, validators, faultModel);
   }
 
   private static void putStake(RecordWriter out, Stake stake) {

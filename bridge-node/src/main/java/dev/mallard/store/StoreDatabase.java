@@ -3,6 +3,7 @@ package dev.mallard.store;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
@@ -177,6 +178,22 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
       throw new IllegalArgumentException("not a batch of this store: " + batch.getClass());
     }
     write(filled.rocks(), sync);
+  }
+
+  /** Writes one record and syncs, unless it is there already. */
+  void putDurably(Family family, byte[] key, byte[] record) throws StoreException {
+    if (get(family, key).filter(stored -> Arrays.equals(stored, record)).isPresent()) {
+      return;
+    }
+    try (WriteBatch batch = new WriteBatch()) {
+      access(
+          "write " + family.title(),
+          r -> {
+            batch.put(handle(family), key, record);
+            return true;
+          });
+      write(batch, /* sync= */ true);
+    }
   }
 
   /** As for the port's batches; for the message index. */

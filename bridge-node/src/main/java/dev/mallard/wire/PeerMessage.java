@@ -102,7 +102,8 @@ public sealed interface PeerMessage {
 
   /**
    * To the other RSM, because somebody wants to know: what its chain says of an entry. A {@link
-   * FactMessage} answers once that is final.
+   * FactMessage} answers once that is final. Index 2^62 + k requests bundle k as a checkpoint, and
+   * a {@link BundleMessage} answers ([CATCH-2]).
    */
   record AskMessage(StreamId stream, long index) implements PeerMessage {
     @Override

@@ -1,0 +1,11 @@
+package dev.mallard.replica;
+
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.stake.StakeTable;
+
+/**
+ * A bundle header certified by a trusted validator set ([CATCH-2]).
+ *
+ * @param validators certify the next bundle: the new set if this bundle ends an epoch
+ */
+record Checkpoint(BundleHeader header, StakeTable validators) {}

@@ -1,0 +1,154 @@
+package dev.mallard.replica;
+
+import dev.mallard.bundle.EpochEnd;
+import dev.mallard.c3b.Effect;
+import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.c3b.stream.Certificate;
+import dev.mallard.c3b.stream.OfferedBundle;
+import dev.mallard.certify.CertificateVerifier;
+import dev.mallard.stake.EpochStart;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.wire.PeerMessage;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Requests checkpoints of the outgoing stream from the other chain's nodes, and serves theirs
+ * ([CATCH-2]). A request is an Ask for an entry that cannot exist, which nodes without checkpoints
+ * leave unanswered; the response is the bundle. Any thread.
+ */
+final class CheckpointExchange {
+  /** An Ask for this index plus k requests bundle k. */
+  static final long REQUEST_BASE = 1L << 62;
+
+  /** Each peer is served one bundle in this time ([G-4]). */
+  private static final long SERVE_MILLIS = 1_000;
+
+  private final StreamId outgoing;
+  private final Topology topology;
+  private final ReplicaPorts ports;
+  private final StreamLoop loop;
+  private final CertificateVerifier verifier;
+  private final BundleServer server;
+  private final Set<ReplicaId> served = new HashSet<>();
+  private final Set<ReplicaId> awaited = new HashSet<>();
+  private final Map<ReplicaId, Offer> offers = new LinkedHashMap<>();
+  private long servedUntilMillis = Long.MIN_VALUE;
+  private long requested;
+
+  /**
+   * A self-consistent response, whose signatures are unverified.
+   *
+   * @param next the validator set that the bundle's last entry names
+   */
+  record Offer(
+      ReplicaId peer, BundleHeader header, Certificate certificate, Optional<EpochStart> next) {}
+
+  CheckpointExchange(
+      StreamId outgoing,
+      Topology topology,
+      ReplicaPorts ports,
+      StreamLoop loop,
+      CertificateVerifier verifier) {
+    this.outgoing = outgoing;
+    this.topology = topology;
+    this.ports = ports;
+    this.loop = loop;
+    this.verifier = verifier;
+    this.server =
+        new BundleServer(outgoing.reverse(), loop, ports.peers(), ports.journal()::readInbound);
+  }
+
+  static boolean isRequest(PeerMessage.AskMessage message) {
+    return message.index() > REQUEST_BASE;
+  }
+
+  /** Always false: the connection does not wait for the response. */
+  synchronized boolean onRequest(ReplicaId peer, PeerMessage.AskMessage message) {
+    long now = loop.nowMillis();
+    if (now >= servedUntilMillis) {
+      served.clear();
+      servedUntilMillis = now + SERVE_MILLIS;
+    }
+    if (served.add(peer)) {
+      Effect.ServeBundles one = new Effect.ServeBundles(peer, message.index() - REQUEST_BASE, 1);
+      boolean _ = ports.workers().offer(() -> server.serve(one));
+    }
+    return false;
+  }
+
+  /** Starts a round, in which each validator of the other chain may respond once. */
+  void request(long sequence) {
+    List<ReplicaId> remotes = topology.remoteTable().replicas();
+    synchronized (this) {
+      if (sequence != requested) {
+        offers.clear();
+      }
+      offers.keySet().retainAll(remotes);
+      requested = sequence;
+      awaited.clear();
+      awaited.addAll(remotes);
+    }
+    PeerMessage request = new PeerMessage.AskMessage(outgoing, REQUEST_BASE + sequence);
+    remotes.forEach(peer -> ports.peers().send(peer, request));
+  }
+
+  /** Whether a bundle can be a response, perhaps a late one. */
+  synchronized boolean isResponse(OfferedBundle bundle) {
+    return bundle.header().sequence() <= requested;
+  }
+
+  /** Whether the response was taken; then {@code done} runs once it is checked. */
+  synchronized boolean onResponse(ReplicaId peer, OfferedBundle bundle, Runnable done) {
+    return bundle.header().sequence() == requested
+        && awaited.remove(peer)
+        && ports
+            .workers()
+            .offer(
+                () -> {
+                  check(peer, bundle);
+                  done.run();
+                },
+                done);
+  }
+
+  private void check(ReplicaId peer, OfferedBundle bundle) {
+    BundleHeader header = bundle.header();
+    verifier
+        .consistentEntries(bundle)
+        .ifPresentOrElse(
+            entries -> keep(new Offer(peer, header, bundle.proof(), EpochEnd.of(header, entries))),
+            () -> ports.peers().onFault(peer, PeerFault.BROKEN_HASH_CHAIN));
+  }
+
+  private synchronized void keep(Offer offer) {
+    if (offer.header().sequence() == requested) {
+      offers.put(offer.peer(), offer);
+    }
+  }
+
+  synchronized List<Offer> offers() {
+    return List.copyOf(offers.values());
+  }
+
+  /**
+   * Whether {@code signers} certified an offer. A forgery is dropped and counts against its peer.
+   */
+  boolean verify(Offer offer, StakeTable signers) {
+    if (verifier.trusting(signers).isValid(offer.certificate())) {
+      return true;
+    }
+    synchronized (this) {
+      offers.remove(offer.peer(), offer);
+    }
+    ports.peers().onFault(offer.peer(), PeerFault.BAD_CERTIFICATE);
+    return false;
+  }
+}

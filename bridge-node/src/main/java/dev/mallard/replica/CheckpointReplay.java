@@ -1,0 +1,67 @@
+package dev.mallard.replica;
+
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxRead;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a checkpoint against the local chain: all later logs, folded onto its accumulator, must
+ * give the Outbox's finalized count and accumulator ([CATCH-2]). Blocks.
+ */
+final class CheckpointReplay {
+  /** Reads of one step: deliveries share the follower's thread. */
+  private static final int READS_MAX = 64;
+
+  private static final int READ_BLOCKS_MAX = 32;
+
+  private final ChainConnector chain;
+  private final Checkpoint checkpoint;
+  private @Nullable OutboxCursor start;
+  private @Nullable OutboxCursor reached;
+
+  CheckpointReplay(ChainConnector chain, Checkpoint checkpoint) {
+    this.chain = chain;
+    this.checkpoint = checkpoint;
+  }
+
+  Checkpoint checkpoint() {
+    return checkpoint;
+  }
+
+  /**
+   * The cursor just after the checkpoint, once the replay has reached {@code finalized}.
+   *
+   * @throws ChainUnavailableException if logs are missing or contradict the checkpoint
+   */
+  Optional<OutboxCursor> step(BlockHead finalized) throws ChainUnavailableException {
+    BundleHeader header = checkpoint.header();
+    if (header.blockNumber() > finalized.ref().number()) {
+      return Optional.empty();
+    }
+    OutboxCursor at = reached;
+    if (at == null) {
+      BlockRef block = new BlockRef(header.blockNumber(), header.blockHash());
+      at = chain.resume(header.stream(), block, header.lastIndex(), header.accAfter(), finalized);
+      start = at;
+    }
+    for (int reads = 0; reads < READS_MAX && !at.block().equals(finalized.ref()); reads++) {
+      at =
+          switch (chain.readOutbox(header.stream(), at, finalized, READ_BLOCKS_MAX)) {
+            case OutboxRead.Progress progress -> progress.next();
+            case OutboxRead.Suspect suspect ->
+                throw new ChainUnavailableException(suspect.reason());
+            case OutboxRead.FinalityBroken broken ->
+                throw new ChainUnavailableException(
+                    "finalized block " + broken.expected() + " was replaced by " + broken.found());
+          };
+    }
+    reached = at;
+    return at.block().equals(finalized.ref()) ? Optional.ofNullable(start) : Optional.empty();
+  }
+}

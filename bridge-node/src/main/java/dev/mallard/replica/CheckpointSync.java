@@ -1,0 +1,140 @@
+package dev.mallard.replica;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.ValidatorList;
+import dev.mallard.follow.OutboxRecovery;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the outgoing stream to a checkpoint when its Outbox history stays unreadable ([CATCH-2]).
+ * The checkpoint is the bundle at the quack frontier, so the destination holds all that is skipped.
+ * On the follower's thread, except {@link #problem}.
+ */
+public final class CheckpointSync implements OutboxRecovery {
+  /** Consecutive failed reads that count as transient. */
+  private static final int FAILURES_MAX = 2;
+
+  private static final long PAUSE_MILLIS_MIN = 1_000;
+  private static final long ROUND_MILLIS = 5_000;
+
+  private final ChainConnector chain;
+  private final SourceStream source;
+  private final StreamLoop loop;
+  private final CheckpointExchange exchange;
+  private final CheckpointTrust trust;
+  private @Nullable CheckpointReplay replay;
+  private long failures;
+  private long attemptMillis;
+  private long readDueMillis = Long.MIN_VALUE;
+  private long requestDueMillis = Long.MIN_VALUE;
+  private String obstacle = "";
+  private volatile String problem = "";
+
+  /** {@code chain} and {@code registry} are the replica's own. */
+  public CheckpointSync(BridgeReplica replica, ChainConnector chain, ValidatorList registry) {
+    this.chain = chain;
+    this.source = replica.source();
+    this.loop = source.loop();
+    this.exchange = replica.checkpoints();
+    this.trust = new CheckpointTrust(registry, replica.topology(), exchange);
+  }
+
+  /** Why the node attests no new bundle of this stream. Any thread. */
+  public Optional<String> problem() {
+    return Optional.of(problem).filter(text -> !text.isEmpty());
+  }
+
+  @Override
+  public boolean isReadDue() {
+    attemptMillis = loop.nowMillis();
+    return !isStalled() || attemptMillis >= readDueMillis;
+  }
+
+  @Override
+  public boolean isStalled() {
+    return failures > FAILURES_MAX;
+  }
+
+  @Override
+  public void onRead() {
+    failures = 0;
+    replay = null;
+    problem = "";
+  }
+
+  @Override
+  public Optional<OutboxCursor> onFailure(long count, BlockHead finalized, String reason) {
+    failures++;
+    if (!isStalled()) {
+      return Optional.empty();
+    }
+    try {
+      Optional<OutboxCursor> adopted = step(count, finalized);
+      if (adopted.isPresent()) {
+        onRead();
+        return adopted;
+      }
+    } catch (IOException e) {
+      replay = null;
+      obstacle = "the offered one is not confirmed by this chain: " + e.getMessage();
+    }
+    long now = loop.nowMillis();
+    if (replay == null && isBehindDestination() && now >= requestDueMillis) {
+      requestDueMillis = now + ROUND_MILLIS;
+      exchange.request(source.status().quacked());
+    }
+    // A search through pruned history can be slow; it gets half of the follower's time at most.
+    readDueMillis = now + Math.max(PAUSE_MILLIS_MIN, now - attemptMillis);
+    problem =
+        "this node signs no new bundle: it cannot read the Outbox after entry "
+            + count
+            + " ("
+            + reason
+            + "), and has no checkpoint: "
+            + obstacle;
+    return Optional.empty();
+  }
+
+  private boolean isBehindDestination() {
+    SourceStatus status = source.status();
+    return status.quacked() > status.built();
+  }
+
+  private Optional<OutboxCursor> step(long count, BlockHead finalized) throws IOException {
+    CheckpointReplay running = replay;
+    if (running == null) {
+      Optional<Checkpoint> chosen = choose(count, finalized);
+      if (chosen.isEmpty()) {
+        return Optional.empty();
+      }
+      running = new CheckpointReplay(chain, chosen.get());
+      replay = running;
+    }
+    Checkpoint checkpoint = running.checkpoint();
+    obstacle = "bundle " + checkpoint.header().sequence() + " awaits finality or verification";
+    Optional<OutboxCursor> cursor = running.step(finalized);
+    cursor.ifPresent(after -> source.onCheckpoint(checkpoint, after));
+    return cursor;
+  }
+
+  private Optional<Checkpoint> choose(long count, BlockHead finalized) throws IOException {
+    obstacle =
+        isBehindDestination()
+            ? "no node of the other chain has sent a valid one"
+            : "the other chain's nodes have acknowledged no later bundle";
+    List<CheckpointExchange.Offer> offers =
+        exchange.offers().stream().filter(offer -> offer.header().lastIndex() > count).toList();
+    if (offers.isEmpty()) {
+      return Optional.empty();
+    }
+    // An idle chain's last block is old, and the local clock may be slow: the later time counts.
+    long seconds = Math.max(loop.wallMillis() / 1000, finalized.timestampSeconds());
+    return trust.choose(offers, Instant.ofEpochSecond(seconds), why -> obstacle = why);
+  }
+}

@@ -1,0 +1,85 @@
+package dev.mallard.replica;
+
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.chain.ValidatorList;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Quorum;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StakeTally;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Picks the offer that a still-trusted validator set certified, by the local chain's finalized
+ * registry ([CATCH-2]). Blocks.
+ */
+final class CheckpointTrust {
+  private final ValidatorList registry;
+  private final Topology topology;
+  private final CheckpointExchange exchange;
+
+  CheckpointTrust(ValidatorList registry, Topology topology, CheckpointExchange exchange) {
+    this.registry = registry;
+    this.topology = topology;
+    this.exchange = exchange;
+  }
+
+  /** {@code onRefusal} is told why each offer before the chosen one was refused. */
+  Optional<Checkpoint> choose(
+      List<CheckpointExchange.Offer> offers, Instant now, Consumer<String> onRefusal)
+      throws IOException {
+    Epoch current = registry.read().table().epoch();
+    for (CheckpointExchange.Offer offer : offers) {
+      BundleHeader header = offer.header();
+      Optional<String> objection = objection(offer, offers, current, now);
+      if (objection.isEmpty()) {
+        StakeTable next =
+            offer.next().isPresent() ? offer.next().get().table() : registry.table(header.epoch());
+        return Optional.of(new Checkpoint(header, next));
+      }
+      onRefusal.accept("bundle " + header.sequence() + " was refused: " + objection.get());
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> objection(
+      CheckpointExchange.Offer offer,
+      List<CheckpointExchange.Offer> offers,
+      Epoch current,
+      Instant now)
+      throws IOException {
+    Epoch epoch = offer.certificate().attestation().epoch();
+    if (offer.header().sequence() > offer.header().firstIndex()) {
+      return Optional.of("it counts more bundles than entries"); // slashable, [EPOCH-7]
+    }
+    if (epoch.compareTo(current) > 0) {
+      return Optional.of("its epoch " + epoch + " is not finalized on this chain");
+    }
+    if (!epoch.equals(current) && !isCorroborated(offer.header(), offers)) {
+      return Optional.of("its epoch " + epoch + " has ended, and too little stake offers it");
+    }
+    if (registry.trustedUntil(epoch).filter(now::isBefore).isEmpty()) {
+      return Optional.of("the validator set of epoch " + epoch + " has expired");
+    }
+    return exchange.verify(offer, registry.table(epoch))
+        ? Optional.empty()
+        : Optional.of("its certificate is invalid");
+  }
+
+  /**
+   * A replaced set can unbond before it expires, and then renumber real entries at no cost. So a
+   * correct node of the destination must hold the same header.
+   */
+  private boolean isCorroborated(BundleHeader header, List<CheckpointExchange.Offer> offers) {
+    StakeTable remote = topology.remoteTable();
+    StakeTally tally = new StakeTally(remote);
+    offers.stream()
+        .filter(offer -> offer.header().equals(header))
+        .forEach(offer -> remote.indexOf(offer.peer()).ifPresent(tally::add));
+    return topology.remotes().isBelieved(remote.epoch())
+        && new Quorum(remote).isFact(tally.stake());
+  }
+}

@@ -1,0 +1,136 @@
+package dev.mallard.store;
+
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.stake.BelievedTable;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.EpochStart;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.Validator;
+import dev.mallard.stake.registry.Registry;
+import dev.mallard.stake.registry.RegistryEntry;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * What a start reads from finalized contract state, kept for a restart at which that state is
+ * pruned ([CATCH-3]). The records are extra keys of {@link Family#META}, which versions without
+ * them never read. Blocks; any thread.
+ */
+public final class FinalizedState {
+  private static final int VERSION = 1;
+  private static final int RECORD_BYTES_MAX = 4 << 20;
+  private static final String REGISTRY = "finalized-registry";
+
+  private final StoreDatabase database;
+
+  FinalizedState(StoreDatabase database) {
+    this.database = database;
+  }
+
+  /**
+   * What is fixed when an outgoing stream is connected.
+   *
+   * @param validators certify its first bundle
+   */
+  public record Origin(StakeTable validators, BundleLimits limits) {}
+
+  /** Stores the local chain's validators and their endpoints. */
+  public void saveRegistry(Registry registry) throws StoreException {
+    RecordWriter out = begin(registry.table());
+    registry.entries().forEach(entry -> out.blob(Bytes.wrap(utf8(entry.endpoint()))));
+    write(REGISTRY, out);
+  }
+
+  /** See {@link #saveRegistry}. */
+  public Optional<Registry> registry() throws StoreException {
+    return read(
+        REGISTRY,
+        in -> {
+          StakeTable table = table(in);
+          List<RegistryEntry> entries = new ArrayList<>();
+          for (Validator validator : table.validators()) {
+            entries.add(
+                new RegistryEntry(
+                    validator, new String(in.blob().toArray(), StandardCharsets.UTF_8)));
+          }
+          return new Registry(table, entries);
+        });
+  }
+
+  /** Stores the origin of the stream to {@code remote}. */
+  public void saveOrigin(RsmId remote, Origin origin) throws StoreException {
+    BundleLimits limits = origin.limits();
+    write(
+        originKey(remote),
+        begin(origin.validators())
+            .u32(limits.entriesMax())
+            .u32(limits.payloadBytesMax())
+            .u64(limits.gasMax()));
+  }
+
+  /** See {@link #saveOrigin}. */
+  public Optional<Origin> origin(RsmId remote) throws StoreException {
+    return read(
+        originKey(remote),
+        in -> new Origin(table(in), new BundleLimits(in.u32(), in.u32(), in.u64())));
+  }
+
+  /** Stores the remote validator set that the local Inbox trusts. */
+  public void saveTrusted(BelievedTable trusted) throws StoreException {
+    EpochStart start = trusted.start();
+    RecordWriter out = begin(start.table()).u64(start.bundle());
+    trusted.untilMillis().ifPresentOrElse(until -> out.u8(1).u64(until), () -> out.u8(0));
+    write(trustedKey(start.table().rsm()), out);
+  }
+
+  /** See {@link #saveTrusted}. */
+  public Optional<BelievedTable> trusted(RsmId remote) throws StoreException {
+    return read(
+        trustedKey(remote),
+        in ->
+            new BelievedTable(
+                new EpochStart(table(in), in.u64()),
+                in.u8() == 0 ? Optional.empty() : Optional.of(in.u64())));
+  }
+
+  private static String originKey(RsmId remote) {
+    return "finalized-origin-" + remote.value();
+  }
+
+  private static String trustedKey(RsmId remote) {
+    return "finalized-trusted-" + remote.value();
+  }
+
+  private static RecordWriter begin(StakeTable table) {
+    RecordWriter out = new RecordWriter(RECORD_BYTES_MAX, ByteBuffer::allocate);
+    return StakesCodec.putTable(
+        out.begin(VERSION).u64(table.rsm().value()).u64(table.epoch().number()), table);
+  }
+
+  private static StakeTable table(RecordReader in) throws StoreException {
+    return StakesCodec.table(new RsmId(in.u64()), new Epoch(in.u64()), in);
+  }
+
+  private void write(String name, RecordWriter out) throws StoreException {
+    database.putDurably(Family.META, utf8(name), out.endArray());
+  }
+
+  private <T> Optional<T> read(String name, RecordReader.Decoder<T> decoder) throws StoreException {
+    byte[] key = utf8(name);
+    Optional<byte[]> record = database.get(Family.META, key);
+    return record.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new RecordReader(record.get(), database.naming(Family.META, key))
+                .whole(VERSION, decoder));
+  }
+
+  private static byte[] utf8(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+}
