@@ -31,6 +31,7 @@ enum ConfigKey {
   CHAIN_TRANSACTION_TYPE("chain.transaction-type"),
   CHAIN_EVM_VERSION("chain.evm-version"),
   CHAIN_TRANSACTION_GAS_MAX("chain.transaction-gas-max"),
+  CHAIN_TRANSACTION_BYTES_MAX("chain.transaction-bytes-max"),
   CHAIN_EMPTY_BLOCKS("chain.empty-blocks"),
   CHAIN_LOG_RANGE_BLOCKS_MAX("chain.log-range-blocks-max"),
   CHAIN_BATCH_CALLS_MAX("chain.batch-calls-max"),

@@ -67,9 +67,12 @@ public final class ChainCapacity {
    * caps its validator set.
    */
   public static void requireConnectable(ChainEnd here, RsmId ledger) throws IOException {
-    long needed = new DeliveryBudget(TableUpdate.VALIDATORS_MAX).transactionGas(BundleLimits.V1);
+
     if (!isConnected(here.contracts(), BigInteger.valueOf(ledger.value()))) {
-      require(here.chain(), needed, "the largest bundle of ledger " + ledger);
+      requireVersion1(
+          here.chain(),
+          new DeliveryBudget(TableUpdate.VALIDATORS_MAX),
+          "the largest bundle of ledger " + ledger);
     }
   }
 
@@ -87,25 +90,53 @@ public final class ChainCapacity {
         new DeliveryBudget(
             ChainContracts.ask(contracts.registry().validatorsMax()).intValueExact());
     if (hasVersion1Outbox(file, source)) {
-      require(
+      requireVersion1(
           destination,
-          budget.transactionGas(BundleLimits.V1),
+          budget,
           "the largest bundle of chain "
               + file.id()
               + ", whose version 1 Outbox cannot lower its bundle limits,");
       return Optional.of(new Choice(BundleLimits.V1, BundleLimits.V1));
     }
     require(destination, budget.transactionGasMin(), "the largest entry of chain " + file.id());
+    BundleLimits recorded = recorded(contracts, remote);
+    long bytesMax = destination.profile().transactionBytesMax();
+    BundleLimits fitting =
+        budget
+            .fit(recorded, destination.profile().transactionGasMax())
+            .flatMap(limits -> budget.fitBytes(limits, bytesMax))
+            .orElseThrow(
+                () -> tooLong(destination, bytesMax, "the largest entry of chain " + file.id()));
+    return Optional.of(new Choice(recorded, fitting));
+  }
+
+  /** The limits that an Outbox, later than version 1, has for a stream. */
+  static BundleLimits recorded(ChainContracts contracts, BigInteger remote) throws IOException {
     var limits = ChainContracts.ask(contracts.outbox().limits(remote));
-    BundleLimits recorded =
-        new BundleLimits(
-            limits.component2().intValueExact(),
-            limits.component3().intValueExact(),
-            limits.component1().longValueExact());
-    return Optional.of(
-        new Choice(
-            recorded,
-            budget.fit(recorded, destination.profile().transactionGasMax()).orElseThrow()));
+    return new BundleLimits(
+        limits.component2().intValueExact(),
+        limits.component3().intValueExact(),
+        limits.component1().longValueExact());
+  }
+
+  private static void requireVersion1(ChainClient destination, DeliveryBudget budget, String what)
+      throws IOException {
+    require(destination, budget.transactionGas(BundleLimits.V1), what);
+    long bytesMax = destination.profile().transactionBytesMax();
+    if (!budget.fitBytes(BundleLimits.V1, bytesMax).equals(Optional.of(BundleLimits.V1))) {
+      throw tooLong(destination, bytesMax, what);
+    }
+  }
+
+  private static IOException tooLong(ChainClient destination, long bytesMax, String what) {
+    return new IOException(
+        "chain "
+            + destination.chainId()
+            + " allows "
+            + bytesMax
+            + " bytes in a transaction, and "
+            + what
+            + " needs more: raise the chain's limit to 128 KiB, and transaction-bytes-max with it");
   }
 
   /** Adding a source to the Inbox also connects the Outbox's stream to that chain. */

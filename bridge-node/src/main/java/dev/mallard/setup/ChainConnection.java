@@ -117,9 +117,13 @@ public final class ChainConnection {
             + remote
             + " to "
             + gas
-            + " gas (every validator here needs a node that reads bundle limits)",
+            + " gas, "
+            + limits.entriesMax()
+            + " entries and "
+            + limits.payloadBytesMax()
+            + " payload bytes (every validator here needs a node that reads bundle limits)",
         60_000,
-        () -> ChainContracts.ask(contracts.outbox().limits(remote)).component1().equals(gas),
+        () -> ChainCapacity.recorded(contracts, remote).equals(limits),
         transaction(
             contracts.outbox(),
             contracts

@@ -6,7 +6,7 @@ import java.util.Optional;
  * Which bundle limits fit one transaction on an EVM destination ([OUT-3]). For set-up only: nodes
  * read the limits from the source chain.
  *
- * <p>Only gas needs fitting. Entries and payload bytes both count as gas, so within {@link
+ * <p>Usually only gas needs fitting. Entries and payload bytes both count as gas, so within {@link
  * BundleLimits#V1} no delivery of one bundle reaches 128 KiB, even with {@link
  * TableUpdate#VALIDATORS_MAX} signatures.
  *
@@ -14,6 +14,12 @@ import java.util.Optional;
  *     certificate carries a signature of each
  */
 public record DeliveryBudget(int validatorsMax) {
+  /** The largest transaction that geth and most other clients take. */
+  public static final long TRANSACTION_BYTES_USUAL = 128 * 1024;
+
+  /** The transaction's envelope, the call's fixed fields and the bitmap of signers. */
+  private static final long FIXED_BYTES = 1_024;
+
   /** Block gas limits drift, and a transaction that needs a whole block waits for an empty one. */
   private static final long USABLE_PERCENT = 90;
 
@@ -41,6 +47,22 @@ public record DeliveryBudget(int validatorsMax) {
     }
     long gas = transactionGasMax * USABLE_PERCENT / 100 - certificateGas();
     return Optional.of(new BundleLimits(limits.entriesMax(), limits.payloadBytesMax(), gas));
+  }
+
+  /** As {@link #fit}, for a limit on a transaction's size. */
+  public Optional<BundleLimits> fitBytes(BundleLimits limits, long transactionBytesMax) {
+    if (transactionBytesMax >= TRANSACTION_BYTES_USUAL) {
+      return Optional.of(limits);
+    }
+    long left =
+        transactionBytesMax - FIXED_BYTES - (long) validatorsMax * DeliveryCost.SIGNATURE_BYTES;
+    if (left < DeliveryCost.ENTRY_BYTES + DeliveryCost.payloadBytesMax(validatorsMax)) {
+      return Optional.empty();
+    }
+    int entries = (int) Math.min(limits.entriesMax(), left / 2 / DeliveryCost.ENTRY_BYTES);
+    int payload =
+        (int) Math.min(limits.payloadBytesMax(), left - entries * DeliveryCost.ENTRY_BYTES);
+    return Optional.of(new BundleLimits(entries, payload, limits.gasMax()));
   }
 
   private long withCertificateAndSlack(long bundleGas) {

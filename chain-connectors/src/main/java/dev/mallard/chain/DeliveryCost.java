@@ -25,7 +25,7 @@ public final class DeliveryCost {
   /** A call of the precompile and what stands around it; measured 3,263. */
   private static final long PER_SIGNER = 3_500;
 
-  private static final int SIGNATURE_BYTES = 64;
+  static final int SIGNATURE_BYTES = 64;
 
   /** A signature's bytes in call data, none of them zero, at their highest price (EIP-7623). */
   private static final long SIGNATURE_CALL_DATA = SIGNATURE_BYTES * 40;
@@ -51,7 +51,7 @@ public final class DeliveryCost {
   private static final long CALL_KEEPS_BACK = 62;
 
   /** Offset, eight fields, the payload's length and padding. */
-  private static final long ENTRY_BYTES = 11 * 32;
+  static final long ENTRY_BYTES = 11 * 32;
 
   // The Outbox's constants of the same names.
   private static final int PAYLOAD_BYTES_MAX = 8_192;
@@ -105,6 +105,11 @@ public final class DeliveryCost {
         Math.max(
             callGas(PAYLOAD_BYTES_MAX, GAS_LIMIT_MAX),
             callGas(SYSTEM_PAYLOAD_BYTES_MAX, RECEIPT_GAS)));
+  }
+
+  /** The longest payload that an Outbox can write. */
+  static long payloadBytesMax(int validatorsMax) {
+    return Math.max(SYSTEM_PAYLOAD_BYTES_MAX, (validatorsMax + TABLE_HEAD_ROWS) * TABLE_ROW_BYTES);
   }
 
   private static long tableGas(int payloadBytes, int rows) {

@@ -1,6 +1,7 @@
 package dev.mallard.chain.evm;
 
 import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.math.BigInteger;
@@ -35,9 +36,10 @@ final class ChainProbe {
   /** GoQuorum's Raft counts nanoseconds. */
   private static final long TIMESTAMP_SECONDS_MAX = 100_000_000_000L;
 
-  /** By default geth, bor, Besu and reth refuse a transaction that may cost more. */
+  /** By default geth and Besu refuse a transaction that may cost more. */
   private static final BigInteger USUAL_FEE_CAP_WEI = BigInteger.TEN.pow(18);
 
+  private static final long GOQUORUM_TRANSACTION_BYTES = 64 * 1024;
   private static final int SAMPLED_BLOCKS = 8;
   private static final long IDLE_SECONDS = 60;
 
@@ -74,6 +76,7 @@ final class ChainProbe {
         optional(new RpcCall("web3_clientVersion", List.of()))
             .map(name -> JsonRpcWire.quotable(name.asString("")))
             .orElse("");
+    sizeLimit(client);
     return new ProbeReport(client, profile, evidence, price.total(), problems, warnings);
   }
 
@@ -186,6 +189,21 @@ final class ChainProbe {
           ProfileKey.TRANSACTION_GAS_MAX,
           limit,
           isCapped ? "Osaka's cap, EIP-7825" : "the block gas limit");
+    }
+  }
+
+  /** No method reports it. A chain with instant finality that hides its client may be GoQuorum. */
+  private void sizeLimit(String client) {
+    if (client.contains("quorum") || (client.isEmpty() && profile.isFinalityInstant())) {
+      detect(
+          ProfileKey.TRANSACTION_BYTES_MAX,
+          GOQUORUM_TRANSACTION_BYTES,
+          "assumed: GoQuorum's default");
+    } else {
+      detect(
+          ProfileKey.TRANSACTION_BYTES_MAX,
+          DeliveryBudget.TRANSACTION_BYTES_USUAL,
+          "assumed: geth's limit");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.chain.DeliveryBudget;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -107,6 +108,11 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
   /** The highest gas limit of one transaction; unbounded if the setting is absent. */
   public long transactionGasMax() {
     return number(ProfileKey.TRANSACTION_GAS_MAX).orElse(Long.MAX_VALUE);
+  }
+
+  /** The largest transaction, in bytes. */
+  public long transactionBytesMax() {
+    return number(ProfileKey.TRANSACTION_BYTES_MAX).orElse(DeliveryBudget.TRANSACTION_BYTES_USUAL);
   }
 
   /**

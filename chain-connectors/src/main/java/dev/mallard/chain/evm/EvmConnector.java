@@ -50,6 +50,7 @@ public final class EvmConnector implements ChainConnector {
   private static final long THREAD_IDLE_SECONDS = 60;
 
   private final EvmOptions options;
+  private final long transactionBytesMax;
   private final InstantSource clock;
 
   /** Platform threads: the tasks are short, many, and mostly one after the other. */
@@ -105,6 +106,7 @@ public final class EvmConnector implements ChainConnector {
       TransactionSigner signer,
       InstantSource clock) {
     this.options = options;
+    this.transactionBytesMax = profile.transactionBytesMax();
     this.clock = clock;
     this.http = HttpEndpoint.client(options.limits().connectTimeout()).executor(executor).build();
     List<RpcEndpoint> endpoints =
@@ -295,7 +297,13 @@ public final class EvmConnector implements ChainConnector {
     requireDestination(incoming);
     flights.connect(incoming);
     return new EvmSubmitter(
-        pool, options.inbox(), payer, flights, options.fees().gasMax(), this::hasEmptyBlocks);
+        pool,
+        options.inbox(),
+        payer,
+        flights,
+        options.fees().gasMax(),
+        transactionBytesMax,
+        this::hasEmptyBlocks);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.mallard.chain.evm;
 
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Delivery;
+import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Submission;
@@ -27,6 +28,7 @@ final class EvmSubmitter implements DeliverySubmitter {
   private final BridgeAddress inbox;
   private final FlightQueue queue;
   private final BooleanSupplier hasEmptyBlocks;
+  private final long transactionBytesMax;
   private final GasChoice gasChoice;
 
   /** First entry of the last delivery that no RPC simulated in time. */
@@ -41,7 +43,10 @@ final class EvmSubmitter implements DeliverySubmitter {
       BridgeAddress payer,
       FlightQueue queue,
       long gasMax,
+      long transactionBytesMax,
       BooleanSupplier hasEmptyBlocks) {
+    this.transactionBytesMax =
+        Math.min(transactionBytesMax, DeliveryBudget.TRANSACTION_BYTES_USUAL);
     this.pool = pool;
     this.inbox = inbox;
     this.queue = queue;
@@ -97,6 +102,13 @@ final class EvmSubmitter implements DeliverySubmitter {
   /** An RPC may simulate less gas than blocks hold; the cost model then decides. */
   private boolean isSimulationCapped(long gas) throws ChainUnavailableException {
     return pool.read("the RPC's gas cap", endpoint -> EvmTrial.isGasCapped(endpoint, gas));
+  }
+
+  @Override
+  public long entriesBytesMax() {
+    return DeliveryCost.ENTRIES_BYTES_MAX
+        * transactionBytesMax
+        / DeliveryBudget.TRANSACTION_BYTES_USUAL;
   }
 
   @Override

@@ -29,9 +29,12 @@ public record ProbeReport(
 
   /** The settings that belong in a file, because a running node does not detect them. */
   public ChainProfile toRecord() {
-    ChainProfile finality = profile.isFinalityInstant() ? ChainProfile.INSTANT : ChainProfile.NONE;
+    ChainProfile recorded = profile.isFinalityInstant() ? ChainProfile.INSTANT : ChainProfile.NONE;
+    if (profile.transactionBytesMax() < recorded.transactionBytesMax()) {
+      recorded = recorded.with(ProfileKey.TRANSACTION_BYTES_MAX, profile.transactionBytesMax());
+    }
     return profile.hasEmptyBlocks().orElse(true)
-        ? finality
-        : finality.with(ProfileKey.EMPTY_BLOCKS, false);
+        ? recorded
+        : recorded.with(ProfileKey.EMPTY_BLOCKS, false);
   }
 }

@@ -16,6 +16,8 @@ public enum ProfileKey {
   EVM_VERSION("istanbul", "london", "shanghai", "cancun"),
   /** The highest gas limit of one transaction: the block gas limit, or a lower cap. */
   TRANSACTION_GAS_MAX(100_000, Long.MAX_VALUE),
+  /** The largest transaction that the chain's pools take; deploying a contract needs 32 KiB. */
+  TRANSACTION_BYTES_MAX(32_768, Long.MAX_VALUE),
   /** Whether the chain produces blocks without transactions. */
   EMPTY_BLOCKS("true", "false"),
   /** The most blocks in one log query. */

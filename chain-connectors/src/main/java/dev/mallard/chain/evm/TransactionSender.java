@@ -119,8 +119,9 @@ final class TransactionSender {
       boolean isLegacy = isLegacy(price);
       SenderAccount.Signed signed = account.sign(template, nonce, fees, isLegacy);
       beforeSending.accept(signed);
-      RpcCall call = new RpcCall("eth_sendRawTransaction", List.of(signed.raw()));
-      RpcAnswer response = pool.read("the answer to a transaction", endpoint -> endpoint.ask(call));
+
+      RpcAnswer response =
+          pool.read("the answer to a transaction", endpoint -> broadcast(endpoint, signed));
       SendVerdict verdict = SendVerdict.of(response);
       Optional<Fees> next =
           switch (verdict) {
@@ -133,6 +134,21 @@ final class TransactionSender {
         return new Broadcast(signed, verdict, response);
       }
       fees = next.get();
+    }
+  }
+
+  /** A gateway may pass a transaction on and still report an error: the hash tells. */
+  private static RpcAnswer broadcast(RpcEndpoint endpoint, SenderAccount.Signed signed)
+      throws EndpointFaultException {
+    try {
+      return endpoint.ask(new RpcCall("eth_sendRawTransaction", List.of(signed.raw())));
+    } catch (EndpointFaultException.Refused gateway) {
+      RpcAnswer known =
+          endpoint.ask(new RpcCall("eth_getTransactionByHash", List.of(signed.hash().toHex())));
+      if (known instanceof RpcAnswer.Result result && result.value().isObject()) {
+        return known;
+      }
+      throw gateway;
     }
   }
 

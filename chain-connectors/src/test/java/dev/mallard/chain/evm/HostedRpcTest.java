@@ -38,7 +38,7 @@ final class HostedRpcTest {
   private URI url;
   private RpcEndpoint endpoint;
 
-  private record Response(int status, String body, String retryAfter) {}
+  record Response(int status, String body, String retryAfter) {}
 
   @BeforeEach
   void start() throws IOException {
