@@ -1,0 +1,266 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.app.MallardNode;
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.client.NodeApi;
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigReading;
+import dev.mallard.setup.BridgeRecords;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.NodeFolder;
+import dev.mallard.setup.Wallet;
+import dev.mallard.testnet.app.DialectProxy.Rule;
+import dev.mallard.testnet.localnet.AnvilProcess;
+import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.DynamicBytes;
+import org.web3j.abi.datatypes.Function;
+import org.web3j.abi.datatypes.generated.Uint32;
+import org.web3j.abi.datatypes.generated.Uint64;
+import org.web3j.abi.datatypes.generated.Uint8;
+
+/**
+ * A bridge between a plain anvil, A, and one behind a {@link DialectProxy}, B, with one validator a
+ * side. Only the operator's commands set it up.
+ */
+final class DialectBridge implements AutoCloseable {
+  static final int A = 0;
+  static final int B = 1;
+
+  private static final long FIRST_ID = 7_001;
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final String BURNER = "0x" + "b0".repeat(20);
+
+  private final Path folder;
+  private final List<AnvilProcess> chains = new ArrayList<>();
+  private final MallardNode[] nodes = new MallardNode[2];
+  private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
+  private final HttpClient http = NodeApi.newHttpClient();
+  private final String key;
+  private List<Integer> ports;
+  private DialectProxy proxy;
+  private boolean hasEmptyBlocks = true;
+
+  DialectBridge(Path folder) throws IOException {
+    this.folder = folder;
+    this.key = Typed.account(folder, "admin", 0);
+  }
+
+  void startChains(List<String> flagsOfB, List<Rule> dialect) throws Exception {
+    chains.add(AnvilProcess.start(folder, FIRST_ID + A, List.of()));
+    chains.add(AnvilProcess.start(folder, FIRST_ID + B, flagsOfB));
+    proxy = new DialectProxy(chains.get(B).url());
+    proxy.speak(dialect);
+    ports = FreePorts.pick(4);
+    mine(B, 1);
+  }
+
+  DialectProxy proxy() {
+    return proxy;
+  }
+
+  Path file(int side) {
+    return folder.resolve(side + ".toml");
+  }
+
+  Path config(int side) {
+    return folder.resolve("node" + side).resolve("node.toml");
+  }
+
+  /** A command line that pays with the administrator's key. */
+  String[] paid(Object... arguments) {
+    return Stream.concat(Stream.of(arguments), Stream.of("--key", key, "--yes"))
+        .map(Object::toString)
+        .toArray(String[]::new);
+  }
+
+  String[] deploy(int side, String... flags) {
+    Stream<Object> command =
+        Stream.of(
+            "deploy", "--rpc", side == A ? chains.get(A).url() : proxy.url(), "--out", file(side));
+    return paid(Stream.concat(command, Stream.of(flags)).toArray());
+  }
+
+  void init(int side) throws IOException {
+    Path home = config(side).getParent();
+    BridgeKey _ =
+        new NodeFolder(home, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 12);
+    Typed.run(
+        "init",
+        "--dir=" + home,
+        "--chain=" + file(side),
+        "--remote=" + file(1 - side),
+        "--endpoint=127.0.0.1:" + ports.get(side),
+        "--listen-host=127.0.0.1",
+        "--api-port=" + ports.get(2 + side));
+  }
+
+  String[] join(int side) {
+    return paid("validator", "join", "--config", config(side), "--bond=40", "--fund=500");
+  }
+
+  String[] connect() {
+    return paid("connect", file(A), file(B));
+  }
+
+  void setUp() throws IOException {
+    Typed.run(deploy(B));
+    Typed.run(deploy(A));
+    for (int side = A; side <= B; side++) {
+      init(side);
+      Typed.run(join(side));
+    }
+    Typed.run(connect());
+    var _ = miner.scheduleWithFixedDelay(this::mineEmptyBlocks, 0, 500, TimeUnit.MILLISECONDS);
+    start(A, Map.of());
+    start(B, Map.of());
+  }
+
+  private synchronized void mineEmptyBlocks() {
+    try {
+      mine(A, 1);
+      if (hasEmptyBlocks) {
+        mine(B, 1);
+      }
+    } catch (IOException stopped) {
+      throw new UncheckedIOException(stopped);
+    }
+  }
+
+  synchronized void stopEmptyBlocks() {
+    hasEmptyBlocks = false;
+  }
+
+  void mine(int side, int blocks) throws IOException {
+    chains.get(side).rpc().order("anvil_mine", blocks, 0);
+  }
+
+  void start(int side, Map<String, String> settings) throws IOException {
+    ConfigReading read =
+        ConfigFile.read(config(side), Map.of("MALLARD_CHAIN_POLL_MILLIS", "200"), settings);
+    nodes[side] =
+        MallardNode.start(
+            assertInstanceOf(ConfigReading.Sound.class, read, read::toString).config());
+  }
+
+  void stop(int side) {
+    if (nodes[side] != null) {
+      nodes[side].close();
+      nodes[side] = null;
+    }
+  }
+
+  NodeApi api(int side) {
+    return new NodeApi("http://127.0.0.1:" + ports.get(2 + side), http);
+  }
+
+  String[] transfer(int from, boolean isAwaited) {
+    return paid(
+        "transfer", "--chain", file(from), "--chain", file(1 - from), "--wait=" + isAwaited);
+  }
+
+  /** Transactions of the administrator that chain B has mined. */
+  long transactionsOnB() throws IOException {
+    return Long.decode(
+        chains
+            .get(B)
+            .rpc()
+            .ask("eth_getTransactionCount", Wallet.testCredentials(0).getAddress(), "latest"));
+  }
+
+  /** Sends messages from A in one block, to a contract that uses all the gas that it gets. */
+  synchronized void sendHeavy(int messages, long gas, int payloadBytes) throws IOException {
+    chains.get(B).rpc().order("anvil_setCode", BURNER, "0x5b600056");
+    String data =
+        FunctionEncoder.encode(
+            new Function(
+                "send",
+                List.of(
+                    new Uint64(FIRST_ID + B),
+                    new Address(BURNER),
+                    new Uint32(gas),
+                    new Uint8(0),
+                    new Uint64(0),
+                    new DynamicBytes(new byte[payloadBytes])),
+                List.of()));
+    long before = count(A).sent();
+    EvmNode rpc = chains.get(A).rpc();
+    rpc.order("evm_setAutomine", false);
+    for (int i = 0; i < messages; i++) {
+      rpc.order(
+          "eth_sendTransaction",
+          Map.of(
+              "from",
+              Wallet.testCredentials(1).getAddress(),
+              "to",
+              ChainFile.read(file(A)).outbox().toHex(),
+              "gas",
+              "0x80000",
+              "value",
+              "0xde0b6b3a7640000",
+              "data",
+              data));
+    }
+    mine(A, 1);
+    rpc.order("evm_setAutomine", true);
+    assertEquals(before + messages, count(A).sent());
+  }
+
+  /** Until every message and receipt has been executed. */
+  void awaitSettled() {
+    await(() ->
+        Stream.of(A, B, A).map(this::count).allMatch(count -> count.sent() == count.arrived()));
+  }
+
+  void await(BooleanSupplier condition) {
+    assertTrue(
+        Await.until(TIMEOUT, Duration.ofMillis(200), condition),
+        () -> count(A) + " " + count(B) + "\nA: " + api(A).unready() + "\nB: " + api(B).unready());
+  }
+
+  private BridgeRecords.Count count(int from) {
+    try (BridgeRecords records = BridgeRecords.open(direct(from), direct(1 - from))) {
+      return records.count();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  private ChainFile direct(int side) throws IOException {
+    return ChainFile.read(file(side)).at(chains.get(side).url());
+  }
+
+  @Override
+  public void close() {
+    miner.shutdownNow();
+    stop(A);
+    stop(B);
+    http.shutdownNow();
+    chains.forEach(AnvilProcess::close);
+    if (proxy != null) {
+      proxy.close();
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package dev.mallard.testnet.app;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.mallard.chain.http.HttpEndpoint;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.web3j.crypto.RawTransaction;
+import org.web3j.crypto.TransactionDecoder;
+import org.web3j.crypto.transaction.type.Transaction1559;
+
+/** Makes an anvil respond as another client, or as a hosted RPC does. */
+final class DialectProxy implements AutoCloseable {
+  private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+  private final AtomicReference<RuntimeException> bug = new AtomicReference<>();
+  private final HttpEndpoint anvil;
+  private final HttpServer server;
+  private volatile List<Rule> rules = List.of();
+
+  /** One trait of a client. */
+  @FunctionalInterface
+  interface Rule {
+    /** The response, or null to leave the call to the next rule and finally to anvil. */
+    JsonObject apply(Call call) throws IOException;
+  }
+
+  /** Thrown by a rule to refuse the whole HTTP request. */
+  static final class HttpRefusal extends IOException {
+    private static final long serialVersionUID = 1L;
+    private final int status;
+
+    HttpRefusal(int status, String body) {
+      super(body);
+      this.status = status;
+    }
+  }
+
+  /** One call of a request with {@code batchSize} calls. */
+  record Call(JsonObject json, int batchSize, HttpEndpoint anvil) {
+    boolean is(String methodPrefix) {
+      return json.getString("method").startsWith(methodPrefix);
+    }
+
+    JsonArray params() {
+      return json.getJsonArray("params");
+    }
+
+    JsonObject forward() throws IOException {
+      return new JsonObject(Buffer.buffer(anvil.post(json.toBuffer().getBytes())));
+    }
+
+    long latestBlock() throws IOException {
+      return Long.decode(
+          new Call(
+                  json.copy().put("method", "eth_blockNumber").put("params", new JsonArray()),
+                  1,
+                  anvil)
+              .forward()
+              .getString("result"));
+    }
+
+    /** A bound of a log range; -1 for other calls. */
+    long logBlock(String bound) {
+      return is("eth_getLogs") ? Long.decode(params().getJsonObject(0).getString(bound, "-1")) : -1;
+    }
+
+    boolean sends(Predicate<Sent> fits) {
+      if (!is("eth_sendRawTransaction")) {
+        return false;
+      }
+      RawTransaction raw = TransactionDecoder.decode(params().getString(0));
+      int bytes = params().getString(0).length() / 2 - 1;
+      long gas = raw.getGasLimit().longValueExact();
+      return fits.test(
+          raw.getTransaction() instanceof Transaction1559 typed
+              ? new Sent(
+                  true,
+                  bytes,
+                  gas,
+                  typed.getMaxPriorityFeePerGas().longValueExact(),
+                  typed.getMaxFeePerGas().longValueExact())
+              : new Sent(
+                  false,
+                  bytes,
+                  gas,
+                  raw.getGasPrice().longValueExact(),
+                  raw.getGasPrice().longValueExact()));
+    }
+  }
+
+  /** What a transaction offers, in wei per gas. */
+  record Sent(boolean isTyped, int bytes, long gas, long tip, long feeCap) {}
+
+  DialectProxy(URI target) throws IOException {
+    anvil = new HttpEndpoint(target, Duration.ofMinutes(1), 1 << 26);
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 64);
+    server.setExecutor(executor);
+    server.createContext("/", this::handle);
+    server.start();
+  }
+
+  static JsonObject error(int code, String message) {
+    return JsonObject.of("error", JsonObject.of("code", code, "message", message));
+  }
+
+  String url() {
+    return "http://127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  void speak(List<Rule> dialect) {
+    rules = dialect;
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    int status = 200;
+    String body;
+    try {
+      body = respond(Json.decodeValue(Buffer.buffer(exchange.getRequestBody().readAllBytes())));
+    } catch (HttpRefusal refusal) {
+      status = refusal.status;
+      body = refusal.getMessage();
+    } catch (RuntimeException failed) {
+      bug.set(failed);
+      throw failed;
+    }
+    try (exchange) {
+      byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+      exchange.getResponseHeaders().set("connection", "close"); // avoids delayed ACKs
+      exchange.sendResponseHeaders(status, bytes.length);
+      exchange.getResponseBody().write(bytes);
+    }
+  }
+
+  private String respond(Object request) throws IOException {
+    JsonArray calls = request instanceof JsonArray batch ? batch : JsonArray.of(request);
+    JsonArray responses = new JsonArray();
+    for (int i = 0; i < calls.size(); i++) {
+      JsonObject call = calls.getJsonObject(i);
+      responses.add(apply(new Call(call, calls.size(), anvil)).put("id", call.getValue("id")));
+    }
+    return request instanceof JsonArray ? responses.encode() : responses.getJsonObject(0).encode();
+  }
+
+  private JsonObject apply(Call call) throws IOException {
+    for (Rule rule : rules) {
+      JsonObject response = rule.apply(call);
+      if (response != null) {
+        return response;
+      }
+    }
+    return call.forward();
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+    executor.shutdownNow();
+    if (bug.get() != null) {
+      throw new AssertionError("a rule failed", bug.get());
+    }
+  }
+}

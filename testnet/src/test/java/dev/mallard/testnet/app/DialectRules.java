@@ -1,0 +1,90 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.DialectProxy.error;
+
+import dev.mallard.testnet.app.DialectProxy.HttpRefusal;
+import dev.mallard.testnet.app.DialectProxy.Rule;
+import dev.mallard.testnet.app.DialectProxy.Sent;
+import io.vertx.core.json.JsonObject;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+
+/** The traits that dialects are made of. */
+final class DialectRules {
+  static final long GWEI = 1_000_000_000;
+
+  static final Rule NO_FINALIZED_TAG =
+      call -> call.params().contains("finalized") ? error(-39001, "Unknown block") : null;
+
+  static final Rule BFT_HEADERS =
+      header("mixHash", "0x63746963616c2062797a616e74696e65206661756c7420746f6c6572616e6365");
+
+  private DialectRules() {}
+
+  static String hex(long number) {
+    return "0x" + Long.toHexString(number);
+  }
+
+  static Rule header(String field, String value) {
+    return call -> {
+      JsonObject response = call.is("eth_getBlockBy") ? call.forward() : null;
+      if (response != null && response.getValue("result") instanceof JsonObject block) {
+        block.put(field, value);
+      }
+      return response;
+    };
+  }
+
+  static Rule result(String method, Object result) {
+    return call -> call.is(method) ? JsonObject.of("result", result) : null;
+  }
+
+  static Rule lacks(String method) {
+    return call ->
+        call.is(method)
+            ? error(-32601, "the method " + method + " does not exist/is not available")
+            : null;
+  }
+
+  static Rule refuses(Predicate<Sent> which, String message) {
+    return call -> call.sends(which) ? error(-32000, message) : null;
+  }
+
+  /** Refuses the whole request if one of its calls fits. */
+  static Rule http(Predicate<DialectProxy.Call> which, int status, String body) {
+    return call -> {
+      if (which.test(call)) {
+        throw new HttpRefusal(status, body);
+      }
+      return null;
+    };
+  }
+
+  /** Fits the first call of a method, and every nth after it. */
+  static Predicate<DialectProxy.Call> every(int nth, String methodPrefix) {
+    AtomicInteger calls = new AtomicInteger();
+    return call -> call.is(methodPrefix) && calls.getAndIncrement() % nth == 0;
+  }
+
+  static Predicate<DialectProxy.Call> rangeOver(int blocks) {
+    return call -> call.logBlock("toBlock") - call.logBlock("fromBlock") >= blocks;
+  }
+
+  /** The chain gets every transaction, and the sender a gateway's error. */
+  static Rule losesResponses() {
+    return call -> {
+      if (call.sends(any -> true)) {
+        JsonObject _ = call.forward();
+        throw new HttpRefusal(504, "<html>Gateway Time-out</html>");
+      }
+      return null;
+    };
+  }
+
+  static Rule keepsLogsOf(int blocks) {
+    return call ->
+        call.logBlock("fromBlock") >= 0 && call.logBlock("fromBlock") < call.latestBlock() - blocks
+            ? error(4444, "pruned history unavailable")
+            : null;
+  }
+}

@@ -1,0 +1,175 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.DialectBridge.A;
+import static dev.mallard.testnet.app.DialectBridge.B;
+import static dev.mallard.testnet.app.DialectProxy.error;
+import static dev.mallard.testnet.app.DialectRules.BFT_HEADERS;
+import static dev.mallard.testnet.app.DialectRules.GWEI;
+import static dev.mallard.testnet.app.DialectRules.NO_FINALIZED_TAG;
+import static dev.mallard.testnet.app.DialectRules.every;
+import static dev.mallard.testnet.app.DialectRules.header;
+import static dev.mallard.testnet.app.DialectRules.hex;
+import static dev.mallard.testnet.app.DialectRules.http;
+import static dev.mallard.testnet.app.DialectRules.keepsLogsOf;
+import static dev.mallard.testnet.app.DialectRules.lacks;
+import static dev.mallard.testnet.app.DialectRules.losesResponses;
+import static dev.mallard.testnet.app.DialectRules.rangeOver;
+import static dev.mallard.testnet.app.DialectRules.refuses;
+import static dev.mallard.testnet.app.DialectRules.result;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.testnet.app.DialectProxy.Rule;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The operator's commands bridge a chain of each dialect, and a transfer crosses each way. Error
+ * texts are those of the clients that the rows name.
+ */
+final class DialectTest {
+  @FunctionalInterface
+  interface Scenario {
+    void run(DialectBridge bridge) throws IOException;
+  }
+
+  record Dialect(String name, List<Rule> rules, List<String> anvilFlags, Scenario scenario) {
+    Dialect on(String... flags) {
+      return new Dialect(name, rules, List.of(flags), scenario);
+    }
+
+    Dialect then(Scenario more) {
+      return new Dialect(name, rules, anvilFlags, more);
+    }
+
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  private static Dialect dialect(String name, Rule... rules) {
+    return new Dialect(name, List.of(rules), List.of(), bridge -> {});
+  }
+
+  static List<Dialect> dialects() {
+    return List.of(
+        dialect("Besu QBFT: no finalized tag", NO_FINALIZED_TAG, BFT_HEADERS),
+        dialect(
+                "GoQuorum: Berlin, no base fee, free gas, 64 KiB",
+                result("web3_clientVersion", "Geth/v1.10.0-stable(quorum-v22.1.0)"),
+                refuses(sent -> sent.bytes() > 65_536, "oversized data"),
+                NO_FINALIZED_TAG,
+                result("istanbul_getValidators", List.of("0x" + "11".repeat(20))),
+                lacks("eth_maxPriorityFeePerGas"),
+                result("eth_gasPrice", "0x0"),
+                header("baseFeePerGas", null),
+                refuses(DialectProxy.Sent::isTyped, "transaction type not supported"),
+                refuses(sent -> sent.feeCap() > 0, "Gas price not 0"))
+            .on("--hardfork=berlin", "--gas-price=0", "--base-fee=0")
+            .then(bridge -> bridge.sendHeavy(9, 10_000, 8_192)),
+        dialect("London EVM").on("--hardfork=london"),
+        dialect("Shanghai EVM").on("--hardfork=shanghai"),
+        dialect(
+                "subnet-evm: blocks of 8M gas",
+                refuses(sent -> sent.gas() > 8_000_000, "exceeds block gas limit"))
+            .on("--gas-limit=8000000")
+            .then(bridge -> bridge.sendHeavy(4, 1_880_000, 1)),
+        dialect("subnet-evm: blocks on demand", header("blockGasCost", "0x0"))
+            .then(DialectTest::idleAndOneOutage),
+        dialect(
+            "bor: minimum tip of 25 gwei",
+            result("eth_maxPriorityFeePerGas", hex(30 * GWEI)),
+            refuses(sent -> sent.tip() < 25 * GWEI, "transaction gas price below minimum")),
+        dialect(
+                "base fee of 600 gwei",
+                header("baseFeePerGas", hex(600 * GWEI)),
+                refuses(
+                    sent -> sent.feeCap() < 600 * GWEI, "max fee per gas less than block base fee"))
+            .then(DialectTest::feeBound),
+        dialect(
+                "BSC: gas at 0.05 gwei",
+                header("baseFeePerGas", "0x0"),
+                result("eth_maxPriorityFeePerGas", hex(GWEI / 20)),
+                refuses(sent -> sent.tip() > GWEI / 10, "this test refuses overpayment"))
+            .on("--base-fee=0", "--disable-min-priority-fee"),
+        dialect("geth: pruned history", keepsLogsOf(128)).then(DialectTest::lostDisk),
+        dialect("hosted: 429", http(every(40, "eth_"), 429, "Too Many Requests")),
+        dialect("hosted: range cap as HTTP 413", http(rangeOver(20), 413, "upgrade your plan"))
+            .then(DialectTest::longAbsence),
+        dialect(
+            "hosted: batch cap",
+            http(
+                call -> call.batchSize() > 3,
+                200,
+                error(-32005, "Number of requests exceeds max batch size").encode())),
+        dialect("hosted: 504 after taking a transaction", losesResponses())
+            .then(DialectTest::paysOnce));
+  }
+
+  @ParameterizedTest
+  @MethodSource("dialects")
+  @Timeout(180)
+  void isBridged(Dialect dialect, @TempDir Path folder) throws Exception {
+    try (DialectBridge bridge = new DialectBridge(folder)) {
+      bridge.startChains(dialect.anvilFlags(), dialect.rules());
+      bridge.setUp();
+      Typed.run(bridge.transfer(B, false));
+      Typed.run(bridge.transfer(A, false));
+      bridge.awaitSettled();
+      dialect.scenario().run(bridge);
+      bridge.awaitSettled();
+      bridge.await(() -> Typed.execute("check", "--live", "--config=" + bridge.config(B)) == 0);
+    }
+  }
+
+  private static void idleAndOneOutage(DialectBridge bridge) throws IOException {
+    bridge.stopEmptyBlocks();
+    bridge.stop(B);
+    bridge.start(B, Map.of());
+    bridge
+        .proxy()
+        .speak(
+            List.of(
+                header("blockGasCost", "0x0"),
+                http(every(Integer.MAX_VALUE, "eth_sendRawTransaction"), 503, "unavailable")));
+    Typed.run(bridge.transfer(A, false));
+  }
+
+  private static void feeBound(DialectBridge bridge) throws IOException {
+    bridge.stop(B);
+    bridge.start(B, Map.of("chain.fee-wei-max", "100000000000"));
+    Typed.run(bridge.transfer(A, false));
+    bridge.await(() -> bridge.api(B).unready().contains("exceeds fee-wei-max = 100000000000"));
+    bridge.stop(B);
+    bridge.start(B, Map.of());
+  }
+
+  private static void lostDisk(DialectBridge bridge) throws IOException {
+    bridge.stop(B);
+    bridge.mine(B, 140);
+    bridge.start(B, Map.of("data-folder", "new-disk"));
+    Typed.run(bridge.transfer(B, false));
+  }
+
+  private static void longAbsence(DialectBridge bridge) throws IOException {
+    bridge.stop(B);
+    bridge.mine(B, 100);
+    Typed.run(bridge.transfer(B, false));
+    bridge.start(B, Map.of());
+    Typed.run(bridge.transfer(A, true));
+  }
+
+  private static void paysOnce(DialectBridge bridge) throws IOException {
+    long before = bridge.transactionsOnB();
+    String told = Typed.run(bridge.transfer(B, true));
+    assertTrue(told.matches("(?s).*sending transaction 0x[0-9a-f]{64}.*executed.*"), told);
+    assertEquals(before + 1, bridge.transactionsOnB());
+  }
+}

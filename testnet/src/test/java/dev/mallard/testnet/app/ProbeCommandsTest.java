@@ -1,0 +1,134 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.DialectBridge.A;
+import static dev.mallard.testnet.app.DialectBridge.B;
+import static dev.mallard.testnet.app.DialectRules.BFT_HEADERS;
+import static dev.mallard.testnet.app.DialectRules.NO_FINALIZED_TAG;
+import static dev.mallard.testnet.app.DialectRules.http;
+import static dev.mallard.testnet.app.DialectRules.rangeOver;
+import static dev.mallard.testnet.app.DialectRules.result;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.setup.ChainFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a probe detects, and that commands spend nothing on a chain that fails it. */
+final class ProbeCommandsTest {
+  @AutoClose private DialectBridge bridge;
+
+  @BeforeEach
+  void open(@TempDir Path folder) throws IOException {
+    bridge = new DialectBridge(folder);
+  }
+
+  private String[] probe(String... flags) {
+    return Stream.concat(Stream.of("probe", "--rpc", bridge.proxy().url()), Stream.of(flags))
+        .toArray(String[]::new);
+  }
+
+  private void assertRefused(int exitCode, String reason, String... command) throws IOException {
+    long before = bridge.transactionsOnB();
+    assertEquals(exitCode, Typed.execute(command));
+    String told = Typed.output(command);
+    assertTrue(told.contains(reason), told);
+    assertEquals(before, bridge.transactionsOnB());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "berlin, istanbul, 30000000",
+    "london, london, 30000000",
+    "shanghai, shanghai, 30000000",
+    "prague, cancun, 30000000",
+    "osaka, cancun, 16777216"
+  })
+  void detectsTheProfile(String hardfork, String version, long gas) throws Exception {
+    bridge.startChains(
+        List.of("--hardfork=" + hardfork),
+        List.of(
+            result("web3_clientVersion", "Odd\u001b[2J"),
+            http(call -> call.batchSize() > 10, 400, "no"),
+            http(rangeOver(10), 400, "no")));
+    bridge.mine(B, 39);
+    String told = Typed.run(probe()).replaceAll(" +", " ");
+    for (String row :
+        List.of(
+            "(Odd [2J)",
+            "finality node",
+            "evm-version " + version,
+            "transaction-gas-max " + gas,
+            "batch-calls-max 8 ",
+            "log-range-blocks-max 10 ",
+            "can be bridged")) {
+      assertTrue(told.contains(row), row + " in " + told);
+    }
+  }
+
+  @Test
+  void finalityIsNeverGuessed() throws Exception {
+    bridge.startChains(
+        List.of(), List.of(NO_FINALIZED_TAG, result("web3_clientVersion", "besu/v25.1.0")));
+    assertRefused(1, "--finality instant", probe());
+    assertRefused(1, "--finality instant", bridge.deploy(B));
+    assertFalse(Files.exists(bridge.file(B)));
+
+    Typed.run(bridge.deploy(B, "--finality=instant", "--profile=tip-wei-min=7"));
+    Typed.run(bridge.deploy(A));
+    assertEquals(
+        Map.of(),
+        ChainFile.read(bridge.file(A)).profile().settings(),
+        "released programs read this file");
+    bridge.init(B);
+    for (Path file : List.of(bridge.file(B), bridge.config(B))) {
+      String text = Files.readString(file);
+      assertTrue(text.contains("finality = \"instant\"\ntip-wei-min = 7\n"), text);
+      Files.writeString(file, text.replace("finality = \"instant\"", ""));
+    }
+    assertRefused(1, "--finality instant", bridge.connect());
+
+    bridge.proxy().speak(List.of(NO_FINALIZED_TAG, BFT_HEADERS)); // the node would not detect it
+    assertRefused(1, "below [chain] in node.toml", bridge.join(B));
+    assertRefused(1, "fails the probe", "check", "--live", "--config=" + bridge.config(B));
+  }
+
+  @Test
+  void overridesThatContradictTheChainAreRefused() throws Exception {
+    DialectProxy.Rule lagging =
+        call -> {
+          if (call.params().contains("finalized")) {
+            call.params().set(0, "0x1");
+          }
+          return null;
+        };
+    bridge.startChains(List.of("--hardfork=london"), List.of(lagging));
+    bridge.mine(B, 3);
+    assertRefused(1, "finality is not instant here", bridge.deploy(B, "--finality=instant"));
+    assertRefused(1, "runs only london", bridge.deploy(B, "--profile=evm-version=cancun"));
+    assertRefused(2, "write \"node\" or \"instant\"", bridge.deploy(B, "--finality=fast"));
+    assertRefused(2, "is none of", probe("--profile=tip=1"));
+    assertRefused(
+        2, "at or below fee-wei-max", probe("--profile=tip-wei-min=2", "--profile=fee-wei-max=1"));
+    assertRefused(2, "takes a URL", "probe", "--rpc=localhost:8545");
+  }
+
+  @Test
+  void aChainWithSmallBlocksIsRefused() throws Exception {
+    bridge.startChains(List.of("--gas-limit=4700000"), List.of());
+    assertRefused(1, "cannot be bridged", probe());
+    assertRefused(
+        1, "Nothing was sent", bridge.deploy(B, "--profile=transaction-gas-max=30000000"));
+  }
+}
