@@ -20,7 +20,9 @@ import dev.mallard.certify.Validators;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.InboxState;
+import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.OutboxRead;
 import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.ChainListener;
 import dev.mallard.follow.LinkFollower;
@@ -288,6 +290,17 @@ class CheckpointSyncTest {
     offer(genuine(5), 0);
     assertSigned();
     assertEquals(5, store.loadSource(OUT).lastSequence());
+  }
+
+  @Test
+  void entriesOfAPartlyReadBlockAreDiscarded() throws Exception {
+    OutboxCursor inside =
+        new OutboxCursor(
+            new BlockRef(99, Blocks.hash(99)), 1, bundles.getFirst().header().accAfter());
+    node.onOutbox(new OutboxRead.Progress(chain.blocks.subList(0, 1), inside));
+    stallAt(4);
+    offer(genuine(4), 0);
+    assertSigned(5);
   }
 
   @Test

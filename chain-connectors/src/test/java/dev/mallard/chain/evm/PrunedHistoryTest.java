@@ -13,9 +13,13 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,6 +149,19 @@ final class PrunedHistoryTest {
         assertEquals(all(), read(both, start));
       }
     }
+  }
+
+  @Test
+  void theRegistryTellsWhenAValidatorSetExpires() throws Exception {
+    RealContracts contracts = new RealContracts(anvil, TestBridge.OTHER);
+    contracts.activate(TestBridge.KEY);
+    anvil.mine(2);
+    RegistryReader registry =
+        new RegistryReader(chain.rsm(), contracts.registry(), List.of(anvil.url()));
+    Instant now = Instant.ofEpochSecond(chain.heads().finalized().timestampSeconds());
+    Duration left = Duration.between(now, registry.trustedUntil(Epoch.FIRST).orElseThrow());
+    assertEquals(30, left.plusHours(1).toDays());
+    assertThrows(IOException.class, () -> registry.trustedUntil(Epoch.FIRST.next()));
   }
 
   @Test
