@@ -1,0 +1,188 @@
+package dev.mallard.testnet.localnet;
+
+import static dev.mallard.testnet.localnet.HardforkChain.await;
+import static dev.mallard.testnet.localnet.HardforkChain.carryOut;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.app.MallardNode;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.contracts.BridgedToken;
+import dev.mallard.setup.ChainCapacity;
+import dev.mallard.setup.CouncilCall;
+import dev.mallard.setup.CouncilDesk;
+import dev.mallard.setup.Step;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.web3j.tx.gas.DefaultGasProvider;
+
+/** Chains with older EVMs and small blocks are bridged, or refused before anything is spent. */
+@Tag("OUT-3")
+final class ChainLimitsTest {
+  private static final long LARGE = 30_000_000;
+  private static final long SMALL = 8_000_000;
+  private static final String NATIVE = BridgeAddress.ZERO.toHex();
+  private static final String BURNER = "0x00000000000000000000000000000000000b0b0b";
+
+  /** Loops until 512 gas are left. */
+  private static final String BURNER_CODE = "0x5b6102005a1160005700";
+
+  @TempDir private Path temp = Path.of("");
+
+  @ParameterizedTest
+  @CsvSource({"shanghai, berlin", "cancun, london"})
+  void tokensAndFourLargeMessagesOfOneBlockReachASmallChain(String source, String destination)
+      throws Exception {
+    try (HardforkChain a = new HardforkChain(temp, 61, source, LARGE, 100);
+        HardforkChain b = new HardforkChain(temp, 62, destination, SMALL, 100)) {
+      carryOut(a.connection(b));
+      carryOut(b.connection(a));
+      assertEquals(6_387_344, limitsAtNode(a, b).gasMax());
+      assertEquals(BundleLimits.V1, limitsAtNode(b, a));
+      b.rpc.order("anvil_setCode", BURNER, BURNER_CODE);
+      transfer(a, b, BURNER);
+      transfer(b, a, BURNER);
+      if (source.equals("cancun")) {
+        // One build cannot predict the other's token addresses, so the destination refunds this.
+        transfer(a, b, wrapped(b, a).getContractAddress());
+      }
+      sendFourLargeMessages(a, b);
+      BigInteger sent = a.outbox().stream(b.id).send().component1();
+      a.rpc.order("evm_setIntervalMining", 1);
+      b.rpc.order("evm_setIntervalMining", 1);
+
+      try (MallardNode _ = MallardNode.start(a.nodeConfig(b));
+          MallardNode _ = MallardNode.start(b.nodeConfig(a))) {
+        await(
+            "all messages arrive",
+            () -> b.inbox().stream(a.id).send().component1().compareTo(sent) >= 0);
+        assertEquals(BigInteger.TEN, wrapped(b, a).totalSupply().send());
+        await("tokens arrive", () -> wrapped(a, b).totalSupply().send().equals(BigInteger.TEN));
+        await(
+            "escrow equals supply",
+            () -> a.bridge().escrowed(NATIVE, b.id).send().equals(BigInteger.TEN));
+      }
+    }
+  }
+
+  @Test
+  void releasedOutboxKeepsVersion1AndNeedsADestinationThatFitsIt() throws Exception {
+    try (HardforkChain a = new HardforkChain(temp, 61, "prague", LARGE, 100);
+        HardforkChain small = new HardforkChain(temp, 62, "prague", SMALL, 100);
+        HardforkChain large = new HardforkChain(temp, 63, "prague", 10_000_000, 700)) {
+      a.useVersion1Outbox();
+
+      assertRefused("version 1 Outbox", () -> ChainCapacity.requireConnectable(small.end, a.end));
+      assertRefused("version 1 Outbox", () -> a.connection(small));
+      assertRefused(
+          "largest entry of chain 63",
+          () -> ChainCapacity.requireConnectable(large.end, small.end));
+      assertRefused("ledger 9", () -> ChainCapacity.requireConnectable(small.end, new RsmId(9)));
+      ChainCapacity.requireConnectable(a.end, new RsmId(9));
+
+      carryOut(a.connection(large));
+      assertEquals(BundleLimits.V1, limitsAtNode(a, large));
+      assertEquals(List.of(), a.connection(large).steps());
+    }
+  }
+
+  @Test
+  void smallestUsableChainsAreConnectedByAdministratorAndCouncil() throws Exception {
+    long least = ChainCapacity.TRANSACTION_GAS_MIN;
+    assertEquals(Optional.empty(), ChainCapacity.problem(least));
+    assertTrue(ChainCapacity.problem(least - 1).isPresent());
+    try (HardforkChain a = new HardforkChain(temp, 61, "istanbul", least, 100);
+        HardforkChain b = new HardforkChain(temp, 62, "prague", least, 100)) {
+      List<Step> plan = b.connection(a).steps();
+      assertTrue(plan.getFirst().what().contains("4587344 gas"), plan.getFirst().what());
+      plan.getFirst().act().carryOut();
+      assertRefused("not fixed yet", () -> limitsAtNode(b, a));
+      assertEquals(plan.size() - 1, b.connection(a).steps().size(), "resumes");
+      carryOut(b.connection(a));
+      assertEquals(List.of(), b.connection(a).steps());
+
+      carryOut(CouncilDesk.handOver(a.end));
+      CouncilDesk council = CouncilDesk.open(a.end.file(), a.end.chain());
+      Wallet validator = Wallet.open(a.end.chain(), a.validatorKey());
+      CouncilCall add = CouncilCall.named("Inbox.addSource").orElseThrow();
+      byte[] validators = CouncilDesk.validatorsOf(b.end.file(), b.end.chain());
+      carryOut(council.proposing(validator, add, add.encode(List.of("62"), validators)));
+      assertRefused(
+          "Outbox.setBundleLimits 62 4587344 64 65536",
+          () -> council.checkTable(1, id -> b.end.file()));
+      CouncilCall set = CouncilCall.named("Outbox.setBundleLimits").orElseThrow();
+      carryOut(
+          council.proposing(
+              validator, set, set.encode(List.of("62", "4587344", "32", "20000"), new byte[0])));
+      a.rpc.order("evm_increaseTime", 11);
+      a.rpc.order("anvil_mine", 1);
+      carryOut(council.making(validator, 2));
+      council.checkTable(1, id -> b.end.file());
+      carryOut(council.making(validator, 1));
+      assertEquals(new BundleLimits(32, 20_000, 4_587_344), limitsAtNode(a, b));
+    }
+  }
+
+  private static BundleLimits limitsAtNode(HardforkChain from, HardforkChain to)
+      throws IOException {
+    try (ChainConnector chain = from.connector()) {
+      return chain.bundleLimits(new StreamId(from.end.file().id(), to.end.file().id()));
+    }
+  }
+
+  private static void sendFourLargeMessages(HardforkChain from, HardforkChain to)
+      throws IOException {
+    String data =
+        from.outbox()
+            .send(to.id, BURNER, BigInteger.valueOf(1_880_000), ZERO, ZERO, new byte[] {1}, ZERO)
+            .encodeFunctionCall();
+    from.rpc.order("evm_setAutomine", false);
+    for (int i = 0; i < 4; i++) {
+      from.end
+          .chain()
+          .send(from.end.admin(), from.outbox().getContractAddress(), ZERO, data, 200_000);
+    }
+    from.rpc.order("anvil_mine", 1);
+    assertEquals(4, from.end.chain().block(from.rpc.blockNumber()).getTransactions().size());
+  }
+
+  private static void transfer(HardforkChain from, HardforkChain to, String recipient)
+      throws IOException {
+    String data =
+        from.bridge()
+            .send(NATIVE, to.id, recipient, BigInteger.TEN, ZERO, ZERO, new byte[0], NATIVE, ZERO)
+            .encodeFunctionCall();
+    from.end
+        .chain()
+        .transact(from.end.admin(), from.bridge().getContractAddress(), BigInteger.TEN, data);
+  }
+
+  private static BridgedToken wrapped(HardforkChain on, HardforkChain origin) throws Exception {
+    return BridgedToken.load(
+        on.bridge().bridged(origin.id, NATIVE).send(),
+        on.end.chain().web3j(),
+        on.end.chain().reader(),
+        new DefaultGasProvider());
+  }
+
+  private static void assertRefused(String reason, Executable action) {
+    String message = assertThrows(IOException.class, action).getMessage();
+    assertTrue(message.contains(reason), message);
+  }
+}

@@ -1,0 +1,223 @@
+package dev.mallard.testnet.localnet;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.FinalityProof;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.evm.CredentialsSigner;
+import dev.mallard.chain.evm.EvmConnector;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.evm.EvmOptions;
+import dev.mallard.chain.evm.FeeOptions;
+import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigReading;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainConnection;
+import dev.mallard.setup.ChainEnd;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.ContractDeployment;
+import dev.mallard.setup.FirstEpoch;
+import dev.mallard.setup.NodeFolder;
+import dev.mallard.setup.Registration;
+import dev.mallard.setup.RegistryRules;
+import dev.mallard.setup.Wallet;
+import dev.mallard.setup.Work;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.tx.gas.DefaultGasProvider;
+
+/**
+ * An anvil with a given hard fork and block gas limit, the contracts, and one validator. Every
+ * block is final at once.
+ */
+final class HardforkChain implements AutoCloseable {
+  private final Path folder;
+  private final List<Integer> ports = FreePorts.pick(3);
+  private final URI url = URI.create("http://127.0.0.1:" + ports.getFirst());
+  private final Endpoint endpoint = new Endpoint("127.0.0.1", ports.get(1));
+  private final ChildProcess process;
+  final EvmNode rpc = new EvmNode(url);
+  final BigInteger id;
+  final ChainEnd end;
+
+  HardforkChain(Path temp, long id, String hardfork, long blockGas, int validatorsMax)
+      throws Exception {
+    this.id = BigInteger.valueOf(id);
+    this.folder = Files.createDirectories(temp.resolve("chain-" + id));
+    this.process =
+        ChildProcess.start(
+            "chain-" + id,
+            List.of(
+                AnvilChain.binary().toString(),
+                "--host=127.0.0.1",
+                "--port=" + url.getPort(),
+                "--chain-id=" + id,
+                "--hardfork=" + hardfork,
+                "--gas-limit=" + blockGas,
+                "--slots-in-an-epoch=0",
+                "--accounts=1",
+                "--quiet"),
+            folder,
+            folder.resolve("anvil.log"));
+    try {
+      await("anvil starts", () -> rpc.chainId() == id);
+      this.end = deploy(validatorsMax);
+    } catch (Exception | AssertionError failure) {
+      process.close();
+      throw failure;
+    }
+  }
+
+  private ChainEnd deploy(int validatorsMax) throws IOException {
+    ChainClient client = ChainClient.connect(url);
+    Wallet admin = Wallet.open(client, 0);
+    ChainFile file = ContractDeployment.plan(client, url, admin, List.of());
+    Duration day = Duration.ofDays(1);
+    RegistryRules rules =
+        new RegistryRules(
+            RegistryRules.StakePlace.REGISTRY,
+            BigInteger.ONE,
+            validatorsMax,
+            Duration.ofSeconds(10),
+            day,
+            Duration.ofDays(30),
+            day);
+    carryOut(new ContractDeployment(file, client, admin, admin.address(), rules).work());
+    BridgeKey key = validatorKey();
+    rpc.order("anvil_setBalance", key.address().toHex(), "0x3635c9adc5dea00000");
+    carryOut(
+        new Registration(file.registry(), client, admin, key.address())
+            .joining(key, endpoint, BigInteger.TEN));
+    ChainEnd deployed = new ChainEnd(file, client, admin);
+    carryOut(FirstEpoch.look(deployed, Set.of()).work());
+    return deployed;
+  }
+
+  BridgeKey validatorKey() throws IOException {
+    return new NodeFolder(folder, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 12);
+  }
+
+  /** Replaces the Outbox's code by that of the first release, whose storage layout it extends. */
+  void useVersion1Outbox() throws IOException {
+    try (InputStream in = HardforkChain.class.getResourceAsStream("/contracts/OutboxV1.bin")) {
+      String binary = new String(in.readAllBytes(), StandardCharsets.US_ASCII);
+      String released = end.chain().deploy(end.admin(), binary, List.of(Address.DEFAULT));
+      rpc.order(
+          "anvil_setCode", end.file().outbox().toHex(), rpc.ask("eth_getCode", released, "latest"));
+    }
+  }
+
+  Work connection(HardforkChain other) throws IOException {
+    return new ChainConnection(end, other.end.file().id()).work(other.end, BigInteger.ZERO).open();
+  }
+
+  ChainConnector connector() {
+    ChainFile file = end.file();
+    return new EvmConnector(
+        new EvmOptions(
+            file.id(),
+            List.of(url),
+            Optional.empty(),
+            file.outbox(),
+            file.inbox(),
+            file.registry(),
+            Optional.empty(),
+            0,
+            Duration.ofHours(1),
+            RpcLimits.DEFAULT,
+            FeeOptions.DEFAULT),
+        FinalityProof.NODE_IS_TRUSTED,
+        new KeccakAccumulator(),
+        new CredentialsSigner(Wallet.testCredentials(0)),
+        InstantSource.system());
+  }
+
+  NodeConfig nodeConfig(HardforkChain other) throws IOException {
+    NodeFolder home = new NodeFolder(folder, new SecureRandom());
+    home.writeChain(end.file());
+    home.writeChain(other.end.file());
+    home.writeConfig(
+        NodeFolder.configOf(
+            end.file(),
+            List.of(other.end.file()),
+            folder.resolve("data"),
+            endpoint,
+            "127.0.0.1",
+            ports.get(2)));
+    return assertInstanceOf(
+            ConfigReading.Sound.class, ConfigFile.read(home.config(), Map.of(), Map.of()))
+        .config();
+  }
+
+  Outbox outbox() {
+    return Outbox.load(
+        end.file().outbox().toHex(),
+        end.chain().web3j(),
+        end.chain().reader(),
+        new DefaultGasProvider());
+  }
+
+  Inbox inbox() {
+    return Inbox.load(
+        end.file().inbox().toHex(),
+        end.chain().web3j(),
+        end.chain().reader(),
+        new DefaultGasProvider());
+  }
+
+  TokenBridge bridge() {
+    return TokenBridge.load(
+        end.file().bridge().toHex(),
+        end.chain().web3j(),
+        end.chain().reader(),
+        new DefaultGasProvider());
+  }
+
+  static void carryOut(Work work) throws IOException {
+    work.open().carryOut(step -> {});
+  }
+
+  static void await(String what, Callable<Boolean> condition) {
+    assertTrue(
+        Await.until(
+            Duration.ofMinutes(2),
+            () -> {
+              try {
+                return condition.call();
+              } catch (Exception notYet) {
+                return false;
+              }
+            }),
+        what);
+  }
+
+  @Override
+  public void close() {
+    end.chain().close();
+    process.close();
+  }
+}
