@@ -53,7 +53,7 @@ final class ReceiveCheck extends PairCheck {
     int node = replica.node();
     check(
         Clause.G_4,
-        dropped[node] >= executed[node] - plan.retentionBundles(),
+        dropped[node] >= executed[node] - retained(),
         () ->
             text(
                 "%s keeps bundles from %s on, executed is %s",
@@ -92,7 +92,7 @@ final class ReceiveCheck extends PairCheck {
     dropped[replica.node()] = Math.max(dropped[replica.node()], sequence);
     check(
         Clause.GC_1,
-        sequence <= 0 || sequence + plan.retentionBundles() <= executed[replica.node()],
+        sequence <= 0 || sequence + retained() <= executed[replica.node()],
         () ->
             text(
                 "%s drops up to %s, executed is %s",
@@ -151,7 +151,7 @@ final class ReceiveCheck extends PairCheck {
             text(
                 "%s had acknowledged %s and finds on its disk %s",
                 replica.name(), acked[replica.node()], found.upTo()));
-    long dropped = destination.executedSequence() - plan.retentionBundles();
+    long dropped = destination.executedSequence() - retained();
     check(
         Clause.CATCH_1,
         destination.held().stream().allMatch(header -> header.sequence() > dropped),
@@ -159,5 +159,10 @@ final class ReceiveCheck extends PairCheck {
             text(
                 "%s reads bundles up to %s at its start, which it is done with: %s in all",
                 replica.name(), dropped, destination.held().size()));
+  }
+
+  /** The last executed bundle is always kept: it serves as a checkpoint. */
+  private int retained() {
+    return Math.max(1, plan.retentionBundles());
   }
 }
