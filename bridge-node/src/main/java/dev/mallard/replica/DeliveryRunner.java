@@ -251,7 +251,7 @@ final class DeliveryRunner {
                   + large.gasNeeded()
                   + " gas, and a transaction may have "
                   + large.gasMax()
-                  + ": raise delivery.gas-max");
+                  + ": raise delivery.gas-max, chain.transaction-gas-max or the block gas limit, whichever is lowest");
       case Submission.Refused refused -> failToSend("the Inbox refuses it: " + refused.reason());
       case Submission.CannotPay broke -> sendLess(answered.bundles(), broke.reason());
     }

@@ -240,7 +240,7 @@ public final class EvmConnector implements ChainConnector {
   }
 
   private RegistryCalls calls() {
-    return new RegistryCalls(pool, options.registry(), payer, flights, options.fees().gasMax());
+    return new RegistryCalls(pool, options.registry(), payer, flights);
   }
 
   @Override

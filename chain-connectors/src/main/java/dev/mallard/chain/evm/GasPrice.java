@@ -25,15 +25,18 @@ record GasPrice(
   /** The answers to {@link #calls}; where they name no price, {@code eth_gasPrice} does. */
   static GasPrice read(RpcEndpoint endpoint, List<RpcAnswer> answers)
       throws EndpointFaultException {
+    return read(answers, () -> endpoint.ask(new RpcCall("eth_gasPrice", List.of())));
+  }
+
+  static GasPrice read(List<RpcAnswer> answers, RpcRetry.Requests<RpcAnswer> legacyPrice)
+      throws EndpointFaultException {
     RpcObject latest = answers.getFirst().object("block latest");
     boolean hasBaseFee = latest.has("baseFeePerGas");
     BigInteger baseFee = hasBaseFee ? latest.field("baseFeePerGas").asQuantity() : BigInteger.ZERO;
     Optional<BigInteger> tip =
         quantity(answers.get(1)).filter(wei -> hasBaseFee && wei.add(baseFee).signum() > 0);
     if (tip.isEmpty()) {
-      tip =
-          quantity(endpoint.ask(new RpcCall("eth_gasPrice", List.of())))
-              .map(price -> price.subtract(baseFee).max(BigInteger.ZERO));
+      tip = quantity(legacyPrice.run()).map(price -> price.subtract(baseFee).max(BigInteger.ZERO));
     }
     return new GasPrice(
         latest.number("number"),

@@ -21,18 +21,16 @@ final class RegistryCalls {
   private final BridgeAddress registry;
   private final BridgeAddress key;
   private final FlightQueue queue;
-  private final long gasMax;
+
   private final ContractErrors errors = new ContractErrors();
   private Optional<Submission.Sent> underWay = Optional.empty();
   private Optional<SubmissionStatus.Mined> mined = Optional.empty();
 
-  RegistryCalls(
-      RpcPool pool, BridgeAddress registry, BridgeAddress key, FlightQueue queue, long gasMax) {
+  RegistryCalls(RpcPool pool, BridgeAddress registry, BridgeAddress key, FlightQueue queue) {
     this.pool = pool;
     this.registry = registry;
     this.key = key;
     this.queue = queue;
-    this.gasMax = gasMax;
   }
 
   BridgeAddress registry() {
@@ -116,7 +114,7 @@ final class RegistryCalls {
     long gas =
         Math.max(
             needed.getAsLong(),
-            Math.min(gasMax, needed.getAsLong() + needed.getAsLong() / MARGIN_PART));
+            Math.min(queue.gasMax(), needed.getAsLong() + needed.getAsLong() / MARGIN_PART));
     FlightQueue.Attempt sent = queue.send(new Parcel(registry, Optional.empty(), 0, data, gas));
     if (sent.submission().orElse(null) instanceof Submission.CannotPay poor) {
       throw new ChainUnavailableException(poor.reason());

@@ -59,7 +59,7 @@ final class UntrustedAnswerPropertyTest {
     onlyFaults(() -> BlockReader.head(answer, "x"));
     onlyFaults(() -> LogRecord.read(answer, CONTRACT, List.of(BridgeAbi.SENT), Hash32.ZERO));
     onlyFaults(() -> InboxSlots.read(new RsmId(1), answer));
-    onlyFaults(() -> PriceTag.read(List.of(answer, answer)));
+    onlyFaults(() -> GasPrice.read(List.of(answer, answer), () -> answer));
   }
 
   @Provide

@@ -62,14 +62,14 @@ final class DialectProxy implements AutoCloseable {
       return new JsonObject(Buffer.buffer(anvil.post(json.toBuffer().getBytes())));
     }
 
+    JsonObject ask(String method, Object... params) throws IOException {
+      return new Call(
+              json.copy().put("method", method).put("params", JsonArray.of(params)), 1, anvil)
+          .forward();
+    }
+
     long latestBlock() throws IOException {
-      return Long.decode(
-          new Call(
-                  json.copy().put("method", "eth_blockNumber").put("params", new JsonArray()),
-                  1,
-                  anvil)
-              .forward()
-              .getString("result"));
+      return Long.decode(ask("eth_blockNumber").getString("result"));
     }
 
     /** A bound of a log range; -1 for other calls. */

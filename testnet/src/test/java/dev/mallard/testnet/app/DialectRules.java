@@ -7,6 +7,7 @@ import dev.mallard.testnet.app.DialectProxy.Rule;
 import dev.mallard.testnet.app.DialectProxy.Sent;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /** The traits that dialects are made of. */
@@ -86,5 +87,25 @@ final class DialectRules {
         call.logBlock("fromBlock") >= 0 && call.logBlock("fromBlock") < call.latestBlock() - blocks
             ? error(4444, "pruned history unavailable")
             : null;
+  }
+
+  /** The finalized block stays so far behind the present head, and its state is gone. */
+  static Rule finalityStuckOnPrunedState(int lag) {
+    AtomicReference<JsonObject> finalized = new AtomicReference<>();
+    return call -> {
+      if (finalized.get() == null) {
+        finalized.compareAndSet(
+            null,
+            call.ask("eth_getBlockByNumber", hex(call.latestBlock() - lag), false)
+                .getJsonObject("result"));
+      }
+      JsonObject block = finalized.get();
+      boolean isTagged = call.params().contains("finalized");
+      if (call.is("eth_call")
+          && (isTagged || call.params().encode().contains(block.getString("hash")))) {
+        return error(-32000, "historical state is not available");
+      }
+      return isTagged ? JsonObject.of("result", block) : null;
+    };
   }
 }

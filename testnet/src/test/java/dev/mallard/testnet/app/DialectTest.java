@@ -100,6 +100,7 @@ final class DialectTest {
                 refuses(sent -> sent.tip() > GWEI / 10, "this test refuses overpayment"))
             .on("--base-fee=0", "--disable-min-priority-fee"),
         dialect("geth: pruned history", keepsLogsOf(128)).then(DialectTest::lostDisk),
+        dialect("geth: pruned state while finality lags").then(DialectTest::restartWithoutState),
         dialect("hosted: 429", http(every(40, "eth_"), 429, "Too Many Requests")),
         dialect("hosted: range cap as HTTP 413", http(rangeOver(20), 413, "upgrade your plan"))
             .then(DialectTest::longAbsence),
@@ -156,6 +157,16 @@ final class DialectTest {
     bridge.mine(B, 140);
     bridge.start(B, Map.of("data-folder", "new-disk"));
     Typed.run(bridge.transfer(B, false));
+  }
+
+  private static void restartWithoutState(DialectBridge bridge) throws IOException {
+    bridge.stop(B);
+    bridge.mine(B, 140);
+    bridge.proxy().speak(List.of(DialectRules.finalityStuckOnPrunedState(130)));
+    bridge.start(B, Map.of());
+    Typed.run(bridge.transfer(A, true));
+    bridge.await(() -> bridge.api(B).unready().contains("signs no new bundle"));
+    bridge.proxy().speak(List.of());
   }
 
   private static void longAbsence(DialectBridge bridge) throws IOException {
