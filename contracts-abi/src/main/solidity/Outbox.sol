@@ -408,7 +408,9 @@ contract Outbox is Guarded, IOutbox {
         bytes32 payloadHash
     ) private returns (uint64 index) {
         Stream storage s = streams[destination];
-        index = uint64(s.count) + 1;
+        unchecked {
+            index = uint64(s.count) + 1; // the count has 48 bits
+        }
         bytes32 entryHash = keccak256(
             abi.encode(source, destination, index, msg.sender, recipient, gasLimit, flags, deadline, fee, payloadHash)
         );
