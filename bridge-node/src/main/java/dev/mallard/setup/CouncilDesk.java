@@ -182,7 +182,7 @@ public final class CouncilDesk {
     Council.Proposal said = ChainContracts.ask(council.proposal(BigInteger.valueOf(id)));
     var support = ChainContracts.ask(council.support(BigInteger.valueOf(id)));
     BigInteger total = total();
-    BigInteger now = ChainTime.now(chain);
+    BigInteger now = now();
     return new Proposal(
         id,
         CouncilCall.describe(nameOf(said.target), said.data),
@@ -194,6 +194,13 @@ public final class CouncilDesk {
         said.readyAt.signum() > 0 && said.readyAt.compareTo(now) <= 0,
         said.closesAt.compareTo(now) < 0,
         said.isMade);
+  }
+
+  /** The newest block's timestamp, unless the chain may have been idle since. */
+  private BigInteger now() throws IOException {
+    return chain.profile().hasEmptyBlocks().orElse(true)
+        ? chain.block(chain.latestBlock()).getTimestamp()
+        : ChainTime.now(chain);
   }
 
   private BigInteger total() throws IOException {
