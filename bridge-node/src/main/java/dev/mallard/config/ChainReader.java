@@ -2,10 +2,10 @@ package dev.mallard.config;
 
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.cometbft.LightClientOptions;
+import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.chain.evm.ChainProfile;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

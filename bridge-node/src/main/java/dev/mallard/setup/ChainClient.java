@@ -2,6 +2,7 @@ package dev.mallard.setup;
 
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.TimedWait;
+import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.ProbeReport;
@@ -11,7 +12,6 @@ import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
-import dev.mallard.chain.evm.ChainProfile;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

@@ -1,12 +1,12 @@
 package dev.mallard.setup;
 
 import dev.mallard.chain.Mistake;
+import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.config.TomlFields;
 import dev.mallard.config.TomlText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.chain.evm.ChainProfile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
@@ -7,7 +8,6 @@ import dev.mallard.setup.ContractDeployment;
 import dev.mallard.setup.RegistryRules;
 import dev.mallard.setup.Wallet;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.chain.evm.ChainProfile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;

@@ -1,9 +1,9 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.ProfileKey;
-import dev.mallard.chain.evm.ChainProfile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;

@@ -1,7 +1,7 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.ProfileKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
