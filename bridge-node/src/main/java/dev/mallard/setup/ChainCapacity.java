@@ -2,7 +2,6 @@ package dev.mallard.setup;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryBudget;
-import dev.mallard.chain.TableUpdate;
 import dev.mallard.chain.evm.BundleLimitsReader;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -21,6 +20,8 @@ public final class ChainCapacity {
    * the largest entry with a certificate of 100 validators needs less.
    */
   public static final long TRANSACTION_GAS_MIN = 6_000_000;
+
+  private static final int LEDGER_VALIDATORS = 100;
 
   private static final String REMEDY =
       ": raise the chain's block gas limit or its RPC's gas cap, or correct transaction-gas-max";
@@ -64,14 +65,14 @@ public final class ChainCapacity {
 
   /**
    * The same for the stream from a ledger, which has the limits of version 1 and no registry that
-   * caps its validator set.
+   * caps its validator set: it may grow to {@link #LEDGER_VALIDATORS}, or keep a larger size.
    */
-  public static void requireConnectable(ChainEnd here, RsmId ledger) throws IOException {
-
+  public static void requireConnectable(ChainEnd here, RsmId ledger, int validators)
+      throws IOException {
     if (!isConnected(here.contracts(), BigInteger.valueOf(ledger.value()))) {
       requireVersion1(
           here.chain(),
-          new DeliveryBudget(TableUpdate.VALIDATORS_MAX),
+          new DeliveryBudget(Math.max(validators, LEDGER_VALIDATORS)),
           "the largest bundle of ledger " + ledger);
     }
   }

@@ -101,7 +101,7 @@ public final class ChainConnection {
 
   /** The same for a chain without contracts, which has no tokens. */
   public Work work(NamedTable there, BigInteger weiPerGas) throws IOException {
-    ChainCapacity.requireConnectable(here, there.table().rsm());
+    ChainCapacity.requireConnectable(here, there.table().rsm(), there.table().size());
     return new Work(
         here.chain(),
         here.admin(),

@@ -160,7 +160,7 @@ public final class ConnectCommand implements Callable<Integer> {
                 + file.id()
                 + ": give the key that deployed the contracts, or see `mallard council`");
       }
-      ChainCapacity.requireConnectable(here, ledger.id());
+      ChainCapacity.requireConnectable(here, ledger.id(), ledger.validators().table().size());
       out.println(
           "Chain "
               + ledger.id()

@@ -93,8 +93,8 @@ final class ChainLimitsTest {
       assertRefused(
           "largest entry of chain 63",
           () -> ChainCapacity.requireConnectable(large.end, small.end));
-      assertRefused("ledger 9", () -> ChainCapacity.requireConnectable(small.end, new RsmId(9)));
-      ChainCapacity.requireConnectable(a.end, new RsmId(9));
+      assertRefused("ledger 9", () -> ChainCapacity.requireConnectable(small.end, new RsmId(9), 3));
+      ChainCapacity.requireConnectable(a.end, new RsmId(9), 3);
 
       carryOut(a.connection(large));
       assertEquals(BundleLimits.V1, limitsAtNode(a, large));
