@@ -85,7 +85,7 @@ final class NetworkTable {
   }
 
   private static String memory(NetworkState.Running process) {
-    long rss = ProcessUsage.of(process.pid()).rssMiB();
+    long rss = ProcessUsage.treeRssMiB(process.pid());
     return rss < 0 ? "-" : rss + " MiB";
   }
 

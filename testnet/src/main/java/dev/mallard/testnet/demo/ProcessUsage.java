@@ -27,6 +27,15 @@ public record ProcessUsage(long rssMiB, double cpuSeconds) {
         cpu.map(used -> used.toMillis() / MILLIS).orElse(-1.0));
   }
 
+  /** Resident memory of a process and its children, such as avalanchego's plugin; −1 if unknown. */
+  public static long treeRssMiB(long pid) {
+    return of(pid).rssMiB()
+        + ProcessHandle.of(pid).stream()
+            .flatMap(ProcessHandle::descendants)
+            .mapToLong(child -> Math.max(0, of(child.pid()).rssMiB()))
+            .sum();
+  }
+
   static long rssMiB(Path status) {
     try {
       return Files.readString(status, StandardCharsets.ISO_8859_1)
