@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -38,6 +39,18 @@ func (c nodeConfig) url() string {
 
 func (c nodeConfig) write() error {
 	return writeJSON(filepath.Join(c.DataDir, "config.json"), c)
+}
+
+// syncWrites changes the only subnet-evm setting that is not the default. By default its database
+// buffers writes in memory: validators that are killed together lose their last accepted block, and
+// then accept another at the same height.
+func (c nodeConfig) syncWrites(blockchain string) error {
+	dir := filepath.Join(c.DataDir, "configs", "chains", blockchain)
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return err
+	}
+	database := base64.StdEncoding.EncodeToString([]byte(`{"sync":true}`))
+	return writeJSON(filepath.Join(dir, "config.json"), map[string]string{"database-config": database})
 }
 
 func nodeDir(dir string, index int) string {

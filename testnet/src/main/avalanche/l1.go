@@ -66,7 +66,7 @@ func createL1(args []string) error {
 	}
 	for _, node := range nodes {
 		node.TrackSubnets = subnet.String()
-		if err := node.write(); err != nil {
+		if err := errors.Join(node.write(), node.syncWrites(chain.String())); err != nil {
 			return err
 		}
 	}

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * An Avalanche L1 with subnet-evm's default settings, on a private primary network of this machine.
- * It makes a block only for a transaction, and a block is final once accepted. Its validators have
- * equal weights; the bridge's stakes are bonds in the StakeRegistry.
+ * An Avalanche L1 with subnet-evm's default chain rules, on a private primary network of this
+ * machine. It makes a block only for a transaction, and a block is final once accepted. Its
+ * validators have equal weights; the bridge's stakes are bonds in the StakeRegistry.
  */
 final class AvalancheChain implements LocalChain {
   /** The fewest of which one may fail: a poll needs 3/4 of the weight. */

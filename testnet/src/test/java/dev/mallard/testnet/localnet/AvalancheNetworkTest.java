@@ -3,9 +3,12 @@ package dev.mallard.testnet.localnet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.testnet.demo.BridgeDesk;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,12 +48,16 @@ final class AvalancheNetworkTest {
       BftNetworkTest.awaitArrival(desk);
 
       BftChainTest.tell("the whole chain is halted and resumed");
+      NetworkState.Side side = network.state().sides().getFirst();
+      EvmNode node = new EvmNode(URI.create(side.rpcUrl()));
+      BlockRef last = node.block("finalized").orElseThrow().ref();
       network.haltChain(0);
       awaitPlugins(0);
       BftNetworkTest.send(desk, 1, 1);
       network.resumeChain(0);
       BftNetworkTest.awaitArrival(desk);
-      assertDefaultBlocks(network.state().sides().getFirst());
+      assertEquals(last, node.block("0x" + Long.toHexString(last.number())).orElseThrow().ref());
+      assertDefaultBlocks(side);
     }
     awaitPlugins(0);
   }
