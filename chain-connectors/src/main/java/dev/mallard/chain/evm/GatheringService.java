@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -80,8 +81,13 @@ final class GatheringService extends EndpointWeb3jService {
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
-    } catch (TimeoutException | ExecutionException failed) {
-      throw new IOException(node.name() + ": " + failed.getMessage(), failed);
+    } catch (TimeoutException late) {
+      throw new IOException(
+          node.name() + ": no response within " + PATIENCE.toSeconds() + " s", late);
+    } catch (ExecutionException failed) {
+      throw new IOException(
+          node.name() + ": " + Objects.requireNonNullElse(failed.getCause(), failed).getMessage(),
+          failed);
     }
   }
 

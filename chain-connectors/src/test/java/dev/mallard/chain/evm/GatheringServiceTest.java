@@ -1,6 +1,7 @@
 package dev.mallard.chain.evm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -85,6 +86,19 @@ final class GatheringServiceTest {
     } finally {
       web3j.shutdown();
       node.stop(0);
+    }
+  }
+
+  @Test
+  void aFailureIsToldWithoutAClassName() throws IOException {
+    String url = "http://127.0.0.1:" + Anvil.freePort();
+    Web3j web3j = new EvmNode(URI.create(url)).web3jForMany();
+    try {
+      assertEquals(
+          url + ": nothing listens there",
+          assertThrows(IOException.class, web3j.ethBlockNumber()::send).getMessage());
+    } finally {
+      web3j.shutdown();
     }
   }
 }
