@@ -37,9 +37,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection with each peer: TCP, TLS 1.3, and bridge keys that show who is there (DESIGN
- * section 5). The replica with the smaller id dials, for ever; the other one listens. So either may
- * be down at any time, and there are never two connections racing.
+ * One connection with each peer: TCP, TLS 1.3, and bridge keys that show who is there
+ * (docs/ARCHITECTURE.md). The replica with the smaller id dials, for ever; the other one listens.
+ * So either may be down at any time, and there are never two connections racing.
  */
 public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);

@@ -2,8 +2,8 @@ package dev.mallard.replica;
 
 /**
  * The event loop of one side of a stream: it drives the side's state machines one step at a time,
- * so that none of them needs a lock (DESIGN section 5). Nothing that blocks runs on it. In a node
- * it is a thread, in the simulator virtual time.
+ * so that none of them needs a lock (docs/ARCHITECTURE.md). Nothing that blocks runs on it. In a
+ * node it is a thread, in the simulator virtual time.
  *
  * <p>Work from outside ({@link #offer}) is refused beyond a limit. Completions of work that the
  * loop itself has asked for ({@link #post}) are always taken; their number is bounded by the

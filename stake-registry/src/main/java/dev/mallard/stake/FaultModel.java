@@ -3,7 +3,8 @@ package dev.mallard.stake;
 import java.math.BigInteger;
 
 /**
- * How much stake of an RSM may fail (UpRight, DESIGN §2). The two sides of a stream may differ.
+ * How much stake of an RSM may fail (UpRight, docs/ARCHITECTURE.md). The two sides of a stream may
+ * differ.
  *
  * @param u stake that may fail in any way without loss of liveness
  * @param r stake that may lie without loss of safety; at most {@code u}, since a lie is a failure

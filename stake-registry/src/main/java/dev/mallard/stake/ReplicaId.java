@@ -1,8 +1,8 @@
 package dev.mallard.stake;
 
 /**
- * One member of an RSM's validator set (DESIGN §1). It is known by its bridge key, which stays the
- * same while its place in stake tables may change with each epoch.
+ * One member of an RSM's validator set (docs/ARCHITECTURE.md). It is known by its bridge key, which
+ * stays the same while its place in stake tables may change with each epoch.
  *
  * @param rsm whose validator set
  * @param key its bridge key's address

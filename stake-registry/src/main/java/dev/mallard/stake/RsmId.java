@@ -3,7 +3,8 @@ package dev.mallard.stake;
 import java.util.Locale;
 
 /**
- * A replicated state machine: a chain, or another cluster with its own consensus (DESIGN §1).
+ * A replicated state machine: a chain, or another cluster with its own consensus
+ * (docs/ARCHITECTURE.md).
  *
  * @param value positive; for an EVM chain its chain id, so that signatures and certificates bind to
  *     it

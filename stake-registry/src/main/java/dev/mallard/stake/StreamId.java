@@ -2,7 +2,7 @@ package dev.mallard.stake;
 
 /**
  * One direction of traffic between two RSMs; its entries and bundles are numbered on their own
- * (DESIGN §1).
+ * (docs/ARCHITECTURE.md).
  *
  * @param source the RSM whose Outbox the entries were sent to
  * @param destination the RSM whose Inbox executes them

@@ -1,4 +1,4 @@
-/** etcd clusters as ledgers, by way of the JSON gateway that every member has. */
+/** etcd clusters as ledgers, over the gRPC API. */
 @NullMarked
 package dev.mallard.chain.etcd;
 

@@ -24,7 +24,7 @@ import org.web3j.abi.datatypes.generated.Uint8;
 import org.web3j.abi.datatypes.generated.Uint96;
 import org.web3j.crypto.Hash;
 
-/** The calls and events of Outbox and Inbox that the connector speaks (DESIGN section 7). */
+/** The calls and events of Outbox and Inbox that the connector speaks ([OUT-1], [DLV-1]). */
 final class BridgeAbi {
   /** {@code Sent}: an entry left this chain ([OUT-1]). */
   static final Hash32 SENT =

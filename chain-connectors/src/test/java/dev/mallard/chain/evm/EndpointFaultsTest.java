@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Endpoints that fail, lie about their chain or fall behind (DESIGN section 6). */
+/** Endpoints that fail, lie about their chain or fall behind ([OUT-2]). */
 final class EndpointFaultsTest {
   @AutoClose private Anvil anvil;
   private TestBridge bridge;

@@ -27,7 +27,7 @@ import org.web3j.crypto.TransactionEncoder;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
-/** Delivery transactions that get lost, stuck, overtaken or cannot be paid ([DLV-3], DESIGN 6). */
+/** Delivery transactions that get lost, stuck, overtaken or cannot be paid ([DLV-3]). */
 @Tag("DLV-3")
 final class SubmitterTest {
   @AutoClose private Anvil anvil;

@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What a Byzantine replica may do (DESIGN section 6); a liar does one or several, alone or with
+ * What a Byzantine replica may do (docs/ARCHITECTURE.md); a liar does one or several, alone or with
  * others.
  */
 public enum Act {
