@@ -2,6 +2,10 @@
 // opcode, so that build runs on Cancun too; the Istanbul build serves every older chain.
 exports.folders = { prague: '.', istanbul: 'istanbul' };
 
-/** Transient storage came with Cancun. The TokenBridge clears its guard itself, so plain storage does the same, for more gas. */
+/**
+ * Transient storage came with Cancun. The TokenBridge clears its guard itself, so plain storage does the same, for more gas.
+ * @param {string} evmVersion
+ * @param {string} source
+ */
 exports.sourceFor = (evmVersion, source) =>
   evmVersion === 'prague' ? source : source.replace('private transient sending;', 'private sending;');
