@@ -1,0 +1,40 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+final class ReferencePagesTest {
+  private static void assertCurrent(String name, String generated) throws IOException {
+    assertIterableEquals(
+        generated.lines().toList(),
+        Files.readAllLines(Path.of("../docs", name)),
+        "docs/" + name + " is stale: run .ci/references");
+  }
+
+  @Test
+  void commandReferenceIsCurrent() throws IOException {
+    assertCurrent("CLI.md", CliReference.page());
+  }
+
+  @Test
+  void configurationReferenceIsCurrent() throws IOException {
+    assertCurrent("CONFIGURATION.md", ConfigReference.page());
+  }
+
+  @Test
+  void configurationReferenceHasEveryKey() throws IOException, ReflectiveOperationException {
+    String page = ConfigReference.page();
+    Class<?> keys = Class.forName("dev.mallard.config.ConfigKey");
+    Method name = keys.getDeclaredMethod("key");
+    name.setAccessible(true);
+    for (Object key : keys.getEnumConstants()) {
+      assertTrue(page.contains("\n| `" + name.invoke(key) + "` |"), key + " is undocumented");
+    }
+  }
+}
