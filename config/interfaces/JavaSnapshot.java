@@ -1,0 +1,150 @@
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.StringEntry;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * Writes the interfaces that Java code defines, one fact a line. Arguments: a built checkout, whose
+ * classes are on the class path, and the output folder. Reflection lets it read released builds.
+ */
+final class JavaSnapshot {
+  public static void main(String[] args) throws IOException, ReflectiveOperationException {
+    Path checkout = Path.of(args[0]);
+    Path out = Path.of(args[1]);
+    Files.write(out.resolve("cli.txt"), commands());
+    Files.write(out.resolve("exit-codes.txt"), exitCodes());
+    Files.write(out.resolve("configuration.txt"), configurationKeys());
+    Files.write(out.resolve("metrics.txt"), metrics(classes(checkout, "bridge-node")));
+    ApiJar.write(
+        classes(checkout, "contracts-abi", "stake-registry", "chain-connectors"),
+        out.resolve("java-api.jar"));
+  }
+
+  private static List<String> commands() throws ReflectiveOperationException {
+    Method factory = open(type("testnet.app.MallardTestnet").getDeclaredMethod("commandLine"));
+    List<String> facts = new ArrayList<>();
+    addCommand("mallard", ((CommandLine) factory.invoke(null)).getCommandSpec(), facts);
+    return facts;
+  }
+
+  private static void addCommand(String path, CommandSpec command, List<String> facts) {
+    facts.add(path);
+    facts.add(path + " exits " + command.exitCodeOnInvalidInput() + " on invalid input");
+    for (OptionSpec option : command.options()) {
+      for (String name : option.names()) {
+        addArgument(path + " " + name, option, facts);
+        if (option.negatable()) {
+          facts.add(path + " " + name + " is negatable");
+        }
+      }
+      if (isRequired(option)) {
+        facts.add(path + " requires " + option.longestName());
+      }
+    }
+    for (var positional : command.positionalParameters()) {
+      String name = "<" + positional.index().min() + ">";
+      addArgument(path + " " + name, positional, facts);
+      if (isRequired(positional)) {
+        facts.add(path + " requires " + name);
+      }
+    }
+    command
+        .subcommands()
+        .forEach((name, sub) -> addCommand(path + " " + name, sub.getCommandSpec(), facts));
+  }
+
+  private static boolean isRequired(ArgSpec argument) {
+    var group = argument.group();
+    return argument.required()
+        && (group == null || (!group.exclusive() && group.multiplicity().min() > 0));
+  }
+
+  private static void addArgument(String path, ArgSpec argument, List<String> facts) {
+    if (argument.arity().min() == 0) {
+      facts.add(path);
+    }
+    if (argument.arity().max() > 0) {
+      facts.add(path + " VALUE");
+    }
+    if (argument.isMultiValue()) {
+      facts.add(path + " repeats");
+    }
+    if (argument.completionCandidates() != null) {
+      for (String choice : argument.completionCandidates()) {
+        facts.add(path + "=" + choice.toLowerCase(Locale.ROOT));
+      }
+    }
+  }
+
+  private static List<String> exitCodes() throws ReflectiveOperationException {
+    List<String> facts = new ArrayList<>();
+    for (Class<?> codes : List.of(type("app.cli.ExitCode"), type("testnet.app.Exit"))) {
+      for (Field code : codes.getDeclaredFields()) {
+        facts.add(codes.getSimpleName() + "." + code.getName() + " " + open(code).get(null));
+      }
+    }
+    return facts;
+  }
+
+  private static List<String> configurationKeys() throws ReflectiveOperationException {
+    List<String> facts = new ArrayList<>();
+    Class<?> keys = type("config.ConfigKey");
+    for (Object key : keys.getEnumConstants()) {
+      facts.add("node.toml " + open(keys.getDeclaredMethod("key")).invoke(key));
+      if (!(boolean) open(keys.getDeclaredMethod("isOfRemote")).invoke(key)) {
+        facts.add("environment " + open(keys.getDeclaredMethod("variable")).invoke(key));
+      }
+    }
+    Field chainKeys = open(type("setup.ChainFile").getDeclaredField("KEYS"));
+    ((Collection<?>) chainKeys.get(null)).forEach(key -> facts.add("chain.toml " + key));
+    return facts;
+  }
+
+  /** Read from string constants, because no single node publishes every metric. */
+  private static List<String> metrics(List<ClassModel> classes) {
+    List<String> names = new ArrayList<>();
+    for (ClassModel model : classes) {
+      for (var entry : model.constantPool()) {
+        if (entry instanceof StringEntry text && text.stringValue().matches("mallard_\\w+")) {
+          names.add(text.stringValue());
+        }
+      }
+    }
+    return names;
+  }
+
+  private static List<ClassModel> classes(Path checkout, String... modules) throws IOException {
+    List<ClassModel> classes = new ArrayList<>();
+    for (String module : modules) {
+      try (Stream<Path> files = Files.walk(checkout.resolve(module + "/target/classes"))) {
+        for (Path file : files.filter(f -> f.toString().endsWith(".class")).sorted().toList()) {
+          classes.add(ClassFile.of().parse(file));
+        }
+      }
+    }
+    return classes;
+  }
+
+  private static Class<?> type(String name) throws ClassNotFoundException {
+    return Class.forName("dev.mallard." + name);
+  }
+
+  private static <T extends AccessibleObject> T open(T member) {
+    member.setAccessible(true);
+    return member;
+  }
+}
