@@ -37,6 +37,12 @@ import tools.jackson.databind.node.ObjectNode;
  * accumulators cover the payloads.
  */
 final class BlockCodec {
+  /**
+   * A head without a version has version 1. Programs that predate the field ignore it, so a later
+   * format must also drop a field that they require.
+   */
+  private static final int VERSION = 1;
+
   private static final byte HEAD_END = '\t';
 
   private final JsonMapper json = new JsonMapper();
@@ -44,6 +50,7 @@ final class BlockCodec {
   byte[] encode(LedgerBlock block) {
     List<Bytes> payloads = new ArrayList<>();
     ObjectNode root = json.createObjectNode();
+    root.put("version", VERSION);
     root.put("chain", block.chain().value());
     root.put("parent", block.head().parentHash().toHex());
     root.put("time", block.head().timestampSeconds());
@@ -149,8 +156,9 @@ final class BlockCodec {
         headBytes++;
       }
       byte[] head = Arrays.copyOf(bytes, headBytes);
-      ByteBuffer payloads = ByteBuffer.wrap(bytes).position(headBytes + 1);
       JsonNode root = json.readTree(head);
+      checkVersion(number, root.path("version"));
+      ByteBuffer payloads = ByteBuffer.wrap(bytes).position(headBytes + 1);
       BlockRef ref = new BlockRef(number, KeccakAccumulator.keccak(head));
       return new LedgerBlock(
           new RsmId(root.required("chain").longValue()),
@@ -168,6 +176,25 @@ final class BlockCodec {
               root.required("validatorsUntil").longValue()));
     } catch (JacksonException | IllegalArgumentException e) {
       throw new IOException("block " + number + " can't be read: " + e.getMessage(), e);
+    }
+  }
+
+  private static void checkVersion(long number, JsonNode version) throws IOException {
+    if (version.isMissingNode()) {
+      return;
+    }
+    if (!version.isInt() || version.intValue() < 1) {
+      throw new IllegalArgumentException("its version is not a number from 1");
+    }
+    if (version.intValue() > VERSION) {
+      throw new IOException(
+          "block "
+              + number
+              + " was written by a newer version of Mallard (block version "
+              + version.intValue()
+              + ", this program reads "
+              + VERSION
+              + "). Upgrade Mallard");
     }
   }
 
