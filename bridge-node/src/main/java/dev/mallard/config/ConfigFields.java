@@ -27,7 +27,7 @@ final class ConfigFields {
   static final int RPC_URLS_MAX = 8;
 
   /** Where to begin to look for a chain's nodes: one answers for all. */
-  private static final int CONTACTS_MAX = 16;
+  static final int CONTACTS_MAX = 16;
 
   private static final int URL_CHARS_MAX = 2048;
   private static final Pattern HOST = Pattern.compile("[0-9a-zA-Z_:.-]{1,253}");

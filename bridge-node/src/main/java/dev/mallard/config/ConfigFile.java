@@ -42,6 +42,7 @@ public final class ConfigFile {
     layers.addEnvironment(environment);
     layers.addFlags(flags);
     Path base = Optional.ofNullable(file.toAbsolutePath().getParent()).orElseThrow();
+    layers.addContactsOfValidatorsFiles(base);
     ConfigFields fields = new ConfigFields(layers.settings(), base, mistakes);
     List<ConfigFields> remotes =
         layers.remotes().stream()
@@ -49,7 +50,7 @@ public final class ConfigFile {
             .toList();
     Optional<NodeConfig> config = new ConfigReader(fields, remotes, mistakes).read();
     return mistakes.isEmpty() && config.isPresent()
-        ? new ConfigReading.Sound(config.get())
+        ? new ConfigReading.Sound(config.get(), layers.warnings())
         : new ConfigReading.Unsound(mistakes);
   }
 
@@ -68,7 +69,7 @@ public final class ConfigFile {
     }
   }
 
-  private static Optional<String> text(Path file, List<Mistake> mistakes) {
+  static Optional<String> text(Path file, List<Mistake> mistakes) {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
       if (bytes.length > FILE_BYTES_MAX) {

@@ -122,6 +122,10 @@ enum ConfigKey {
 
   /** The environment variable that overrides it: {@code MALLARD_NET_PORT}. */
   String variable() {
+    return variableOf(key);
+  }
+
+  static String variableOf(String key) {
     return VARIABLE_PREFIX + key.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
   }
 

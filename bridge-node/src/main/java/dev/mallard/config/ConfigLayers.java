@@ -1,6 +1,7 @@
 package dev.mallard.config;
 
 import dev.mallard.chain.Mistake;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -21,6 +22,15 @@ final class ConfigLayers {
   private final List<Mistake> mistakes;
   private final Map<ConfigKey, Setting> settings = new EnumMap<>(ConfigKey.class);
   private final List<Map<ConfigKey, Setting>> remotes = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+
+  /** By position in {@link #remotes}. */
+  private final Map<Integer, Setting> validatorsFiles = new TreeMap<>();
+
+  /**
+   * Whether the file has the deprecated {@code [remote]}, which variables and flags may override.
+   */
+  private boolean hasSingleRemote;
 
   ConfigLayers(List<Mistake> mistakes) {
     this.mistakes = mistakes;
@@ -33,6 +43,22 @@ final class ConfigLayers {
   /** Those of each table {@code [[remote]]}; only the file has them. */
   List<Map<ConfigKey, Setting>> remotes() {
     return remotes;
+  }
+
+  List<String> warnings() {
+    return warnings;
+  }
+
+  /** After all layers: gives contacts to remotes that only name a validators file. */
+  void addContactsOfValidatorsFiles(Path base) {
+    validatorsFiles.forEach((position, file) -> {
+      Map<ConfigKey, Setting> remote = remotes.get(position);
+      if (!remote.containsKey(ConfigKey.REMOTE_CONTACTS)
+          && !remote.containsKey(ConfigKey.REMOTE_REGISTRY)) {
+        ValidatorsFile.contacts(file, base, mistakes)
+            .ifPresent(contacts -> remote.put(ConfigKey.REMOTE_CONTACTS, contacts));
+      }
+    });
   }
 
   /** False when it is no TOML, so that nothing can be said of its keys. */
@@ -50,19 +76,36 @@ final class ConfigLayers {
     if (file.get(List.of(ConfigKey.REMOTE)) instanceof TomlArray tables
         && tables.containsTables()) {
       for (int i = 0; i < tables.size(); i++) {
-        TomlTable table = tables.getTable(i);
-        Map<ConfigKey, Setting> remote = new EnumMap<>(ConfigKey.class);
-        table.keyPathSet(true).stream()
-            .sorted(ConfigLayers::byPosition)
-            .forEach(path -> addPath(ConfigKey.REMOTE + ".", table, path, remote));
-        remotes.add(remote);
+        addRemote(tables.getTable(i));
       }
+    } else if (file.get(List.of(ConfigKey.REMOTE)) instanceof TomlTable table) {
+      hasSingleRemote = true;
+      warnings.add(
+          "[remote] ("
+              + position(file, List.of(ConfigKey.REMOTE))
+              + ") is deprecated: write [[remote]]");
+      addRemote(table);
     } else if (file.contains(List.of(ConfigKey.REMOTE))) {
       mistakes.add(
           new Mistake(
               ConfigKey.REMOTE + " (" + position(file, List.of(ConfigKey.REMOTE)) + ")",
-              "[remote]",
+              Setting.NOT_SHOWN,
               "write [[remote]]: a node may serve several chains, each in a table of its own"));
+    }
+  }
+
+  private void addRemote(TomlTable table) {
+    Map<ConfigKey, Setting> remote = new EnumMap<>(ConfigKey.class);
+    remotes.add(remote);
+    table.keyPathSet(true).stream()
+        .sorted(ConfigLayers::byPosition)
+        .forEach(path -> addPath(ConfigKey.REMOTE + ".", table, path, remote));
+  }
+
+  private void addRetired(RetiredKey key, Setting setting) {
+    warnings.add(key.warning(setting.origin()));
+    if (key == RetiredKey.VALIDATORS_FILE && !remotes.isEmpty()) {
+      validatorsFiles.put(remotes.size() - 1, setting);
     }
   }
 
@@ -80,8 +123,11 @@ final class ConfigLayers {
     Object value = file.get(path);
     String key = prefix + String.join(".", path);
     Optional<ConfigKey> known = ConfigKey.find(key);
+    Optional<RetiredKey> retired = RetiredKey.find(key);
     if (known.isPresent() && value != null) {
       into.put(known.get(), new Setting(value, position(file, path)));
+    } else if (retired.isPresent() && value != null) {
+      addRetired(retired.get(), new Setting(value, position(file, path)));
     } else if (!(value instanceof TomlTable) || isUnknownTable(path)) {
       String origin = position(file, path);
       mistakes.add(
@@ -111,21 +157,33 @@ final class ConfigLayers {
     new TreeMap<>(environment)
         .forEach((name, value) -> {
           ConfigKey key = byVariable.get(name);
-          if (key != null && key.isOfRemote()) {
-            mistakes.add(onlyInFile(name));
-          } else if (key != null) {
-            settings.put(key, new Setting(value, "environment " + name));
+          Optional<RetiredKey> retired = RetiredKey.findVariable(name);
+          Setting setting = new Setting(value, "environment " + name);
+          if (key != null) {
+            override(key, name, setting);
+          } else if (retired.isPresent()) {
+            override(retired.get(), name, setting);
           } else if (sections.stream().anyMatch(section -> isOfSection(name, section))) {
             mistakes.add(new Mistake(name, Setting.NOT_SHOWN, NearestKey.remedyForVariable(name)));
           }
         });
   }
 
-  private void addFlag(ConfigKey key, String name, String value) {
-    if (key.isOfRemote()) {
-      mistakes.add(onlyInFile(name + " (--set)"));
+  private void override(ConfigKey key, String name, Setting setting) {
+    if (!key.isOfRemote()) {
+      settings.put(key, setting);
+    } else if (hasSingleRemote) {
+      remotes.getFirst().put(key, setting);
     } else {
-      settings.put(key, new Setting(value, "--set"));
+      mistakes.add(onlyInFile(name));
+    }
+  }
+
+  private void override(RetiredKey key, String name, Setting setting) {
+    if (key == RetiredKey.VALIDATORS_FILE && !hasSingleRemote) {
+      mistakes.add(onlyInFile(name));
+    } else {
+      addRetired(key, setting);
     }
   }
 
@@ -142,16 +200,20 @@ final class ConfigLayers {
   }
 
   void addFlags(Map<String, String> flags) {
-    new TreeMap<>(flags)
-        .forEach((name, value) ->
-            ConfigKey.find(name)
-                .ifPresentOrElse(
-                    key -> addFlag(key, name, value),
-                    () ->
-                        mistakes.add(
-                            new Mistake(
-                                name + " (--set)",
-                                Setting.NOT_SHOWN,
-                                NearestKey.remedyFor(name)))));
+    new TreeMap<>(flags).forEach(this::addFlag);
+  }
+
+  private void addFlag(String name, String value) {
+    Optional<ConfigKey> key = ConfigKey.find(name);
+    Optional<RetiredKey> retired = RetiredKey.find(name);
+    Setting setting = new Setting(value, "--set");
+    String shown = name + " (--set)";
+    if (key.isPresent()) {
+      override(key.get(), shown, setting);
+    } else if (retired.isPresent()) {
+      override(retired.get(), shown, setting);
+    } else {
+      mistakes.add(new Mistake(shown, Setting.NOT_SHOWN, NearestKey.remedyFor(name)));
+    }
   }
 }

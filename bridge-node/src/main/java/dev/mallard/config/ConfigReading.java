@@ -5,8 +5,16 @@ import java.util.List;
 
 /** What came of reading a configuration. */
 public sealed interface ConfigReading {
-  /** Every check passed. */
-  record Sound(NodeConfig config) implements ConfigReading {}
+  /**
+   * Every check passed.
+   *
+   * @param warnings about deprecated settings; no value is in any
+   */
+  record Sound(NodeConfig config, List<String> warnings) implements ConfigReading {
+    public Sound {
+      warnings = List.copyOf(warnings);
+    }
+  }
 
   /**
    * It cannot be used.

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A validator's bridge node, checked: every path is absolute, every number within its limits. Read
@@ -56,6 +57,11 @@ public record NodeConfig(
         .ifPresent(bridge -> bridges.put(chain.id(), bridge));
     remotes.forEach(remote -> remote.bridge().ifPresent(b -> bridges.put(remote.id(), b)));
     return bridges;
+  }
+
+  /** The Inbox of each remote chain. */
+  public Map<RsmId, BridgeAddress> remoteInboxes() {
+    return remotes.stream().collect(Collectors.toMap(Remote::id, Remote::inbox));
   }
 
   /**

@@ -47,6 +47,7 @@ public record ChainFile(
   private static final Set<String> KEYS =
       Stream.concat(
               Stream.of(
+                  ChainFileVersion.KEY,
                   "id",
                   "rpc",
                   "outbox",
@@ -115,6 +116,9 @@ public record ChainFile(
 
   private static Optional<ChainFile> read(TomlParseResult toml, List<Mistake> mistakes) {
     TomlFields fields = new TomlFields(toml, "", mistakes);
+    if (!ChainFileVersion.isReadable(fields)) {
+      return Optional.empty();
+    }
     Optional<Long> id = fields.positive("id", "write the chain id");
     Optional<URI> rpc =
         fields.text("rpc", "write an address like http://host:port", ChainFile::urlOf);

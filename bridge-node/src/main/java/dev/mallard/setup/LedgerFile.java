@@ -59,6 +59,9 @@ public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
       return Optional.empty();
     }
     TomlFields fields = found.get();
+    if (!ChainFileVersion.isReadable(fields)) {
+      throw invalid(file, mistakes);
+    }
     Optional<NamedTable> validators =
         fields
             .positive("id", REMEDY)
@@ -68,12 +71,16 @@ public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
                     REMEDY,
                     hex -> NamedTable.read(new RsmId(id), Bytes.fromHexString(hex))));
     Optional<List<Endpoint>> contacts = fields.text("contacts", REMEDY, LedgerFile::endpoints);
-    fields.noteUnknownKeys(Set.of("id", "validators", "contacts"));
+    fields.noteUnknownKeys(Set.of(ChainFileVersion.KEY, "id", "validators", "contacts"));
     if (!mistakes.isEmpty()) {
-      throw new IOException(
-          file + ": " + mistakes.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
+      throw invalid(file, mistakes);
     }
     return Optional.of(new LedgerFile(validators.orElseThrow(), contacts.orElseThrow()));
+  }
+
+  private static IOException invalid(Path file, List<Mistake> mistakes) {
+    return new IOException(
+        file + ": " + mistakes.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
   }
 
   /** Reads {@code host:port,host:port}. */

@@ -266,7 +266,7 @@ final class ConfigFileTest {
     assertEquals(1, found.size(), found::toString);
     assertTrue(has(found, "remote.contacts", "remote.registry"), found::toString);
     example.with("[[remote]]", "[remote]");
-    assertTrue(has(mistakes(example.read()), "remote", "[[remote]]"), found::toString);
+    assertEquals(found, mistakes(example.read()));
   }
 
   @Test

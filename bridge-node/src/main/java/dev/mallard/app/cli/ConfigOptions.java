@@ -38,6 +38,8 @@ final class ConfigOptions {
   Optional<NodeConfig> read(Map<String, String> environment, PrintWriter err) {
     return switch (ConfigFile.read(file, environment, flags)) {
       case ConfigReading.Sound sound -> {
+        sound.warnings().forEach(warning -> err.println("warning: " + warning));
+        err.flush();
         List<Mistake> mistakes = ChainFiles.mistakes(sound.config());
         if (!mistakes.isEmpty()) {
           print(mistakes, err);

@@ -1,0 +1,56 @@
+package dev.mallard.config;
+
+import dev.mallard.chain.Mistake;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.apache.tuweni.toml.TomlArray;
+import org.apache.tuweni.toml.TomlTable;
+
+/** Reads contacts from {@link RetiredKey#VALIDATORS_FILE}. Its keys and stakes are not trusted. */
+final class ValidatorsFile {
+  private ValidatorsFile() {}
+
+  /** A value for {@code remote.contacts}; empty after an error was noted. */
+  static Optional<Setting> contacts(Setting file, Path base, List<Mistake> mistakes) {
+    List<String> endpoints = endpoints(file.value().toString(), base);
+    if (endpoints.isEmpty()) {
+      mistakes.add(
+          new Mistake(
+              RetiredKey.VALIDATORS_FILE.key() + " (" + file.origin() + ")",
+              file.shown(ConfigKey.Echo.FULL),
+              "no validator's endpoint can be read from this file; replace the key with remote.contacts"));
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Setting(String.join(",", endpoints), "from " + RetiredKey.VALIDATORS_FILE.key()));
+  }
+
+  private static List<String> endpoints(String path, Path base) {
+    List<Mistake> unreadable = new ArrayList<>();
+    try {
+      return ConfigFile.text(base.resolve(path), unreadable)
+          .flatMap(text -> TomlText.parse(text, unreadable, UnaryOperator.identity()))
+          .map(ValidatorsFile::endpoints)
+          .orElse(List.of());
+    } catch (InvalidPathException noPath) {
+      return List.of();
+    }
+  }
+
+  private static List<String> endpoints(TomlTable file) {
+    List<String> endpoints = new ArrayList<>();
+    if (file.get("validator") instanceof TomlArray rows) {
+      for (Object row : rows.toList()) {
+        if (row instanceof TomlTable validator
+            && validator.get("endpoint") instanceof String endpoint) {
+          endpoints.add(endpoint);
+        }
+      }
+    }
+    return endpoints.stream().limit(ConfigFields.CONTACTS_MAX).toList();
+  }
+}

@@ -1,0 +1,88 @@
+package dev.mallard.config;
+
+import static dev.mallard.config.ConfigFolder.mistakes;
+import static dev.mallard.config.ConfigFolder.sound;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RetiredKeysTest {
+  private ConfigFolder old;
+
+  @BeforeEach
+  void copyTheReleasedFiles(@TempDir Path folder) throws IOException {
+    old = new ConfigFolder(folder);
+    for (String name : List.of("node.toml", "remote-validators.toml")) {
+      old.write(name, Files.readString(Path.of("src/test/fixtures/863a9a30", name)));
+    }
+  }
+
+  @Test
+  void theOldFileIsAcceptedWithAWarningForEachRetiredSetting() throws IOException {
+    ConfigReading reading = old.with("# payout", "payout = \"0x01\"").read();
+    assertEquals(
+        Map.of(new RsmId(31338), new RsmId(0xb02).asAddress()), sound(reading).remoteInboxes());
+    assertEquals("[127.0.0.1:7101, 127.0.0.1:7102]", contacts(reading));
+    assertEquals(
+        List.of(
+            "identity.payout",
+            "identity.tls-keystore",
+            "identity.tls-password-file",
+            "[remote]",
+            "remote.validators-file"),
+        warnings(reading).stream()
+            .map(warning -> warning.substring(0, warning.indexOf(" (line ")))
+            .toList());
+  }
+
+  @Test
+  void variablesAndFlagsOverrideTheSingleRemoteAndShowNoValue() {
+    ConfigReading reading =
+        old.read(
+            Map.of("MALLARD_REMOTE_ID", "5", "MALLARD_IDENTITY_TLS_PASSWORD_FILE", "hunter2"),
+            Map.of("remote.contacts", "127.0.0.1:9", "remote.validators-file", "absent"));
+    assertEquals(new RsmId(5), sound(reading).remotes().getFirst().id());
+    assertEquals("[127.0.0.1:9]", contacts(reading));
+    String warnings = warnings(reading).toString();
+    assertTrue(
+        warnings.contains("MALLARD_IDENTITY_TLS_PASSWORD_FILE") && !warnings.contains("hunter2"),
+        warnings);
+  }
+
+  @Test
+  void aListOfRemotesIsStillSetOnlyInTheFile() throws IOException {
+    old.with("[remote]", "[[remote]]");
+    assertEquals("[127.0.0.1:7101, 127.0.0.1:7102]", contacts(old.read()));
+    assertEquals(
+        2,
+        mistakes(old.read(Map.of("MALLARD_REMOTE_ID", "5"), Map.of("remote.validators-file", "x")))
+            .size());
+  }
+
+  @Test
+  void aValidatorsFileWithoutEndpointsIsAnError() throws IOException {
+    for (String text :
+        List.of("", "[[", "validator = [1]", "[[validator]]\nendpoint = \"no port\"")) {
+      old.write("remote-validators.toml", text);
+      assertTrue(mistakes(old.read()).getFirst().contains("remote.validators-file"), text);
+    }
+  }
+
+  private static String contacts(ConfigReading reading) {
+    return sound(reading).remotes().getFirst().contacts().toString();
+  }
+
+  private static List<String> warnings(ConfigReading reading) {
+    return assertInstanceOf(ConfigReading.Sound.class, reading).warnings();
+  }
+}

@@ -1,0 +1,144 @@
+package dev.mallard.setup;
+
+import static dev.mallard.setup.SetupSample.chain;
+import static dev.mallard.setup.SetupSample.endpoint;
+import static dev.mallard.setup.SetupSample.ledger;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.certify.Protection;
+import dev.mallard.config.ConfigFile;
+import dev.mallard.config.ConfigReading;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ReleasedFilesTest {
+  private static final Path RELEASE = Path.of("src/test/fixtures/1b2c32ae").toAbsolutePath();
+
+  @TempDir Path folder;
+
+  @Test
+  void chainFilesOpenWholeAndAreWrittenWithTheReleasedKeys() throws IOException {
+    assertEquals(chain(1), ChainFile.read(RELEASE.resolve("chain-1.toml")));
+    assertEquals(Optional.of(ledger()), LedgerFile.read(RELEASE.resolve("ledger-3.toml")));
+    assertEquals(
+        settings(Files.readString(RELEASE.resolve("chain-1.toml"))), settings(chain(1).toToml()));
+    assertEquals(
+        settings(Files.readString(RELEASE.resolve("ledger-3.toml"))), settings(ledger().toToml()));
+  }
+
+  @Test
+  void versionOneMayBeStated() throws IOException {
+    assertEquals(chain(1), ChainFile.read(file("version = 1\n" + chain(1).toToml())));
+    assertEquals(Optional.of(ledger()), LedgerFile.read(file("version = 1\n" + ledger().toToml())));
+    assertThrows(
+        IOException.class, () -> ChainFile.read(file("version = 0\n" + chain(1).toToml())));
+  }
+
+  @Test
+  void aNewerFileIsRefusedForItsVersionAlone() throws IOException {
+    Path newer = file("version = 2\nvalidators = 1\nfuture = 1\n");
+    for (IOException refusal :
+        List.of(
+            assertThrows(IOException.class, () -> ChainFile.read(newer)),
+            assertThrows(IOException.class, () -> LedgerFile.read(newer)))) {
+      String message = refusal.getMessage();
+      assertTrue(message.contains("newer version") && !message.contains("future"), message);
+    }
+  }
+
+  @Test
+  void theConfigurationBesideContractsOpensWhole() throws IOException {
+    NodeConfig config = config("node.toml");
+    ChainFile own = chain(1);
+    ChainFile other = chain(2);
+    NodeConfig.Contracts read = config.chain().contracts().orElseThrow();
+    assertEquals(
+        own,
+        new ChainFile(
+            config.chain().id(),
+            read.rpcUrls().getFirst(),
+            read.outbox(),
+            read.inbox(),
+            read.registry(),
+            read.bridge().orElseThrow(),
+            read.deploymentBlock(),
+            own.tokens()));
+    assertEquals(
+        List.of(
+            new NodeConfig.Remote(
+                other.id(),
+                other.inbox(),
+                Optional.of(other.bridge()),
+                List.of(),
+                Optional.of(
+                    new NodeConfig.RemoteRegistry(other.registry(), List.of(other.rpc()))))),
+        config.remotes());
+    assertEquals(
+        new NodeConfig.Net(Optional.of(endpoint(7001)), "127.0.0.1", 7001, Protection.SIGNED),
+        config.net());
+    assertEquals(8001, config.api().port());
+    assertEquals(
+        List.of(RELEASE.resolve("chain-1.toml"), RELEASE.resolve("chain-2.toml")),
+        config.api().chainFiles());
+    assertEquals(List.of(), ChainFiles.mistakes(config));
+  }
+
+  @Test
+  void theConfigurationBesideALedgerOpensWhole() throws IOException {
+    NodeConfig config = config("ledger-node.toml");
+    assertEquals(
+        new NodeConfig.Ledger(URI.create("file:/var/lib/mallard/ledger"), new RsmId(4).asAddress()),
+        config.chain().place());
+    assertEquals(
+        List.of(
+            new NodeConfig.Remote(
+                ledger().id(),
+                ledger().id().asAddress(),
+                Optional.empty(),
+                ledger().contacts(),
+                Optional.empty())),
+        config.remotes());
+    assertEquals(
+        new NodeConfig.Net(Optional.of(endpoint(7004)), "127.0.0.1", 7004, Protection.PLAIN),
+        config.net());
+    assertEquals(100, config.chain().pollMillis());
+    assertEquals(64, config.delivery().retentionBundles());
+  }
+
+  private NodeConfig config(String name) throws IOException {
+    ConfigReading reading =
+        ConfigFile.read(
+            RELEASE.resolve(name),
+            Map.of(),
+            Map.of(
+                "identity.keystore",
+                file("").toString(),
+                "identity.password-file",
+                file("").toString()));
+    ConfigReading.Sound sound =
+        assertInstanceOf(ConfigReading.Sound.class, reading, reading::toString);
+    assertEquals(List.of(), sound.warnings());
+    assertEquals(RELEASE.resolve("data"), sound.config().dataFolder());
+    return sound.config();
+  }
+
+  private Path file(String text) throws IOException {
+    return Files.writeString(Files.createTempFile(folder, "file", ".toml"), text);
+  }
+
+  private static List<String> settings(String toml) {
+    return toml.lines().filter(line -> !line.startsWith("#")).toList();
+  }
+}
