@@ -89,7 +89,8 @@ public final class MallardNode implements AutoCloseable {
             new StoreIdentity(config.chain().id(), key.address(), streams),
             StoreLimits.defaults(),
             journalDisk,
-            config.tokenBridges());
+            config.tokenBridges(),
+            config.remoteInboxes());
     try {
       keepProtection(config);
       this.chain = Connectors.open(config, key);
@@ -154,7 +155,7 @@ public final class MallardNode implements AutoCloseable {
               + config.dataFolder()
               + " holds is "
               + other
-              + ": write it as before. To change it, first stop all nodes that are to change, then delete their data folders; the ledger has all they need");
+              + ": write it as before. To change it, first stop all nodes that are to change, then set data-folder of each to a new folder; the ledger has all they need");
     }
     Files.writeString(config.dataFolder().resolve(isSigned ? "signed" : "unsigned"), "");
   }

@@ -40,11 +40,11 @@ public final class BridgeStore implements Journal, AutoCloseable {
   }
 
   /**
-   * Opens a replica's store, or creates it in an absent or empty folder. Blocks.
+   * Opens a replica's store, or creates it in an absent or empty folder. Migrates an older store.
+   * Blocks.
    *
-   * @throws StoreException if the folder is another replica's or chain's, another program's, of
-   *     another format version, damaged, in use by another process or not writable; nothing is
-   *     changed then
+   * @throws StoreException if the folder is another replica's or chain's, another program's, of a
+   *     newer version, damaged, in use by another process or not writable; nothing is changed then
    */
   public static BridgeStore open(Path folder, StoreIdentity identity, StoreLimits limits)
       throws StoreException {
@@ -66,7 +66,23 @@ public final class BridgeStore implements Journal, AutoCloseable {
       UnaryOperator<RecordStore> journalDisk,
       Map<RsmId, BridgeAddress> tokenBridges)
       throws StoreException {
-    StoreDatabase database = new StoreFolder(folder, identity, limits).open();
+    return open(folder, identity, limits, journalDisk, tokenBridges, Map.of());
+  }
+
+  /**
+   * As above, with what a migration of stored evidence needs.
+   *
+   * @param inboxes the remote chains' Inboxes, which are the signing domains of attestations
+   */
+  public static BridgeStore open(
+      Path folder,
+      StoreIdentity identity,
+      StoreLimits limits,
+      UnaryOperator<RecordStore> journalDisk,
+      Map<RsmId, BridgeAddress> tokenBridges,
+      Map<RsmId, BridgeAddress> inboxes)
+      throws StoreException {
+    StoreDatabase database = new StoreFolder(folder, identity, limits).open(inboxes, step -> {});
     try {
       BridgeStore store =
           new BridgeStore(database, identity, limits, journalDisk.apply(database), tokenBridges);

@@ -46,6 +46,10 @@ final class RecordReader {
   /** Checks the format version and decodes the beginning. */
   <T> T head(int version, Decoder<T> decoder) throws StoreException {
     int found = u8();
+    if (found > version) {
+      throw StoreFailures.newer(
+          what.get(), "record version " + found + ", this program reads " + version);
+    }
     if (found != version) {
       throw damaged("record version " + found + ", this program knows " + version, null);
     }

@@ -6,7 +6,7 @@ import org.rocksdb.WriteBatch;
 
 /** A batch of RocksDB, filled from direct buffers: one copy of a record, none of them in Java. */
 final class RocksBatch implements RecordBatch {
-  private static final int KEY_BYTES_MAX = 128;
+  static final int KEY_BYTES_MAX = 128;
 
   private final StoreDatabase database;
   private final WriteBatch batch = new WriteBatch();

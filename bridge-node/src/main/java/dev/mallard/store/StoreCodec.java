@@ -239,7 +239,7 @@ final class StoreCodec {
     return new Attestation(stream, new Epoch(in.u64()), in.u64(), in.u64(), in.hash(), in.hash());
   }
 
-  private static SignedAttestation signedAttestation(StreamId stream, RecordReader in)
+  static SignedAttestation signedAttestation(StreamId stream, RecordReader in)
       throws StoreException {
     return new SignedAttestation(attestation(stream, in), signature(in));
   }
@@ -265,7 +265,7 @@ final class StoreCodec {
   }
 
   /** A copy: a view would keep the whole record, body and all, in memory. */
-  private static Signature signature(RecordReader in) throws StoreException {
+  static Signature signature(RecordReader in) throws StoreException {
     return new Signature(in.raw(Signature.BYTES).copy());
   }
 }

@@ -74,18 +74,40 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
    */
   public static StoreDatabase open(Path folder, Path path, StoreLimits limits, boolean create)
       throws StoreException {
+    return open(folder, path, limits, List.of(Family.values()), create ? Mode.CREATE : Mode.WRITE);
+  }
+
+  /** Changes no file and takes no lock. {@code families} must include the default one. */
+  static StoreDatabase openReadOnly(
+      Path folder, Path path, StoreLimits limits, List<Family> families) throws StoreException {
+    return open(folder, path, limits, families, Mode.READ);
+  }
+
+  private enum Mode {
+    CREATE,
+    WRITE,
+    READ
+  }
+
+  private static StoreDatabase open(
+      Path folder, Path path, StoreLimits limits, List<Family> families, Mode mode)
+      throws StoreException {
+    boolean create = mode == Mode.CREATE;
     RocksSettings settings = new RocksSettings(limits);
     List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
-    for (Family family : Family.values()) {
+    for (Family family : families) {
       descriptors.add(new ColumnFamilyDescriptor(family.titleBytes(), settings.family(family)));
     }
     try {
       DBOptions options = settings.database(create);
       List<ColumnFamilyHandle> opened = new ArrayList<>();
-      RocksDB rocks = RocksDB.open(options, path.toString(), descriptors, opened);
+      RocksDB rocks =
+          mode == Mode.READ
+              ? RocksDB.openReadOnly(options, path.toString(), descriptors, opened)
+              : RocksDB.open(options, path.toString(), descriptors, opened);
       Map<Family, ColumnFamilyHandle> handles = new EnumMap<>(Family.class);
       Iterator<ColumnFamilyHandle> next = opened.iterator();
-      for (Family family : Family.values()) {
+      for (Family family : families) {
         handles.put(family, next.next());
       }
       return new StoreDatabase(folder, settings, rocks, handles);
@@ -135,6 +157,13 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
           }
           return true;
         });
+  }
+
+  /** Visits every row of a family, in key order. */
+  void scanAll(Family family, RowVisitor visitor) throws StoreException {
+    byte[] end = new byte[RocksBatch.KEY_BYTES_MAX + 1];
+    Arrays.fill(end, (byte) 0xff);
+    scan(family, new byte[0], end, visitor);
   }
 
   /**

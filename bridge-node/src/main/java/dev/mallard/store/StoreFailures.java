@@ -12,9 +12,9 @@ import org.rocksdb.Status;
  */
 final class StoreFailures {
   static final String REMEDY_DAMAGED =
-      "Nothing was repaired. Stop the node and check the disk; then restore the folder from a copy made while the node was"
-          + " stopped, or move it aside and start with an empty one: the replica then counts as failed (part of u) until it has"
-          + " caught up";
+      "Nothing was repaired. Keep the folder: it records what this validator signed. Stop the node and check the disk; then"
+          + " set data-folder to a copy made while the node was stopped, or to a new folder. The replica then counts as failed"
+          + " (part of u) until it has caught up";
 
   private static final String REMEDY_SPACE =
       "Free space (or raise the quota) and restart the node; nothing that was acknowledged is lost";
@@ -23,6 +23,14 @@ final class StoreFailures {
       "Check that the folder is on a writable disk and belongs to the user who runs the node";
 
   private StoreFailures() {}
+
+  static StoreException newer(String what, String difference) {
+    return new StoreException(
+        what
+            + " was written by a newer version of Mallard ("
+            + difference
+            + "). Run that version or a later one; it was not changed");
+  }
 
   static StoreException of(Path folder, String doing, RocksDBException cause) {
     return new StoreException(

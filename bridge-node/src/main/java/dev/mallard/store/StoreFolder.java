@@ -13,7 +13,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.Options;
@@ -28,10 +31,14 @@ import org.rocksdb.WriteBatch;
  * recreates.
  */
 final class StoreFolder {
-  /** Version of keys, families and records together; a store of another one is refused. */
+  /**
+   * Version of keys, families and records together. Raise it with any change that an older program
+   * cannot read: it is checked before the store is opened for writing. Journals 1 and 2 both have
+   * format 1, and differ in their families and in the version of the identity record.
+   */
   static final int FORMAT = 1;
 
-  private static final String DATABASE = "db";
+  static final String DATABASE = "db";
   private static final String UNFINISHED = "db.creating";
   private static final String NATIVE = "native";
 
@@ -40,7 +47,7 @@ final class StoreFolder {
 
   private static final int NAMES_SHOWN_MAX = 5;
   private static final byte[] FORMAT_KEY = "format".getBytes(StandardCharsets.UTF_8);
-  private static final byte[] IDENTITY_KEY = "identity".getBytes(StandardCharsets.UTF_8);
+  static final byte[] IDENTITY_KEY = "identity".getBytes(StandardCharsets.UTF_8);
   private static final int IDENTITY_BYTES_MAX = 64 << 10;
 
   private final Path folder;
@@ -53,9 +60,16 @@ final class StoreFolder {
     this.limits = limits;
   }
 
-  StoreDatabase open() throws StoreException {
+  /**
+   * @param inboxes see {@link JournalOne}
+   * @param onStep called after each step of a migration
+   */
+  StoreDatabase open(Map<RsmId, BridgeAddress> inboxes, Consumer<String> onStep)
+      throws StoreException {
+    StoreMigration migration = new StoreMigration(folder, limits, onStep);
     try {
       Files.createDirectories(folder);
+      migration.resume();
       checkContents();
       loadLibrary();
       if (!Files.exists(folder.resolve(DATABASE))) {
@@ -66,7 +80,13 @@ final class StoreFolder {
     } catch (IOException e) {
       throw StoreFailures.of(folder, "create or read it", e);
     }
-    checkFamilies();
+    Set<String> families = families();
+    if (families.equals(titles(JournalOne.FAMILIES))) {
+      migration.run(old -> new JournalOne(old, checkOwner(old, JournalOne.VERSION), inboxes));
+    } else {
+      checkFamilies(families);
+      checkReadOnly();
+    }
     StoreDatabase database =
         StoreDatabase.open(folder, folder.resolve(DATABASE), limits, /* create= */ false);
     try {
@@ -126,13 +146,17 @@ final class StoreFolder {
     } catch (RocksDBException e) {
       throw StoreFailures.of(folder, "create it", e);
     }
-    Files.move(unfinished, folder.resolve(DATABASE), StandardCopyOption.ATOMIC_MOVE);
+    renameDurably(folder, UNFINISHED, DATABASE);
+  }
+
+  static void renameDurably(Path folder, String from, String to) throws IOException {
+    Files.move(folder.resolve(from), folder.resolve(to), StandardCopyOption.ATOMIC_MOVE);
     try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
       directory.force(true);
     }
   }
 
-  private static void deleteUnfinished(Path unfinished) throws IOException {
+  static void deleteUnfinished(Path unfinished) throws IOException {
     if (!Files.exists(unfinished)) {
       return;
     }
@@ -145,7 +169,7 @@ final class StoreFolder {
   }
 
   /** Before opening for writing: another program's or version's database is left as it is. */
-  private void checkFamilies() throws StoreException {
+  private Set<String> families() throws StoreException {
     TreeSet<String> found = new TreeSet<>();
     try (Options options = new Options()) {
       for (byte[] title :
@@ -173,9 +197,18 @@ final class StoreFolder {
                   found)
               + " changed");
     }
-    TreeSet<String> expected = new TreeSet<>();
-    for (Family family : Family.values()) {
-      expected.add(family.title());
+    return found;
+  }
+
+  private static Set<String> titles(List<Family> families) {
+    return new TreeSet<>(families.stream().map(Family::title).toList());
+  }
+
+  private void checkFamilies(Set<String> found) throws StoreException {
+    Set<String> expected = titles(List.of(Family.values()));
+    List<String> unknown = found.stream().filter(title -> !expected.contains(title)).toList();
+    if (!unknown.isEmpty()) {
+      throw StoreFailures.newer("store " + folder, "it has the column families " + unknown);
     }
     if (!found.equals(expected)) {
       throw new StoreException(
@@ -189,10 +222,38 @@ final class StoreFolder {
     }
   }
 
+  /** Opening for writing rewrites files, which must not happen to a store that is refused. */
+  private void checkReadOnly() throws StoreException {
+    StoreDatabase meta;
+    try {
+      meta =
+          StoreDatabase.openReadOnly(
+              folder, folder.resolve(DATABASE), limits, List.of(Family.DEFAULT, Family.META));
+    } catch (StoreException unreadable) {
+      // Without the lock, a running node's compaction looks like damage. The locking open tells
+      // which.
+      return;
+    }
+    try (meta) {
+      checkOwner(meta, StoreCodec.VERSION);
+    }
+  }
+
   private void checkIdentity(StoreDatabase database) throws StoreException {
+    if (!checkOwner(database, StoreCodec.VERSION).equals(identity)) {
+      writeIdentity(database);
+    }
+  }
+
+  /** Returns the stored identity, if the store has this journal version and is this replica's. */
+  private StoreIdentity checkOwner(StoreDatabase database, int journal) throws StoreException {
     byte[] format =
         database.get(Family.META, FORMAT_KEY).orElseThrow(() -> missing("format version"));
     int found = format.length == 1 ? format[0] & 0xff : -1;
+    if (found > FORMAT) {
+      throw StoreFailures.newer(
+          "store " + folder, "format version " + found + ", this program reads " + FORMAT);
+    }
     if (found != FORMAT) {
       throw new StoreException(
           String.format(
@@ -203,20 +264,14 @@ final class StoreFolder {
               FORMAT));
     }
     byte[] record = database.get(Family.META, IDENTITY_KEY).orElseThrow(() -> missing("identity"));
-    StoreIdentity owner = decode(record, database);
-    checkOwner(owner);
-    if (!owner.equals(identity)) {
-      writeIdentity(database);
-    }
-  }
-
-  private void checkOwner(StoreIdentity owner) throws StoreException {
+    StoreIdentity owner = decode(record, database, journal);
     if (!owner.rsm().equals(identity.rsm())) {
       throw foreign("RSM " + owner.rsm(), "RSM " + identity.rsm());
     }
     if (!owner.key().equals(identity.key())) {
       throw foreign("the replica with key " + owner.key(), "the one with key " + identity.key());
     }
+    return owner;
   }
 
   private StoreException foreign(String owner, String here) {
@@ -253,10 +308,11 @@ final class StoreFolder {
     return out.endArray();
   }
 
-  private static StoreIdentity decode(byte[] record, StoreDatabase database) throws StoreException {
+  private static StoreIdentity decode(byte[] record, StoreDatabase database, int journal)
+      throws StoreException {
     return new RecordReader(record, database.naming(Family.META, IDENTITY_KEY))
         .whole(
-            StoreCodec.VERSION,
+            journal,
             r -> {
               RsmId rsm = new RsmId(r.u64());
               BridgeAddress key =

@@ -109,5 +109,6 @@ class StoreCodecTest {
     record[0] = (byte) version;
     StoreException damage = assertThrows(StoreException.class, () -> decode(3, 9, record));
     assertTrue(damage.getMessage().contains("version " + version), damage.getMessage());
+    assertTrue(damage.getMessage().contains("newer version"), damage.getMessage());
   }
 }

@@ -146,7 +146,7 @@ class StoreFolderTest {
         RocksDB _ = RocksDB.open(options, folder().resolve("db").toString(), families, handles)) {
       handles.forEach(ColumnFamilyHandle::close);
     }
-    assertRefused(folder(), StoreFixtures.identity(), "future", "another version");
+    assertRefused(folder(), StoreFixtures.identity(), "future", "newer version");
   }
 
   @Test

@@ -1,0 +1,178 @@
+package dev.mallard.store;
+
+import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.certify.AckDigest;
+import dev.mallard.certify.AttestationDigest;
+import dev.mallard.certify.SignatureScheme;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.certify.SignedAttestation;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.EpochStart;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Converts the records of journal 1 to journal 2. Journal 1 names the signers of acks and evidence
+ * by their position in a validator set that nodes did not store, so their keys are recovered from
+ * the signatures.
+ */
+final class JournalOne {
+  static final int VERSION = 1;
+  static final List<Family> FAMILIES =
+      List.of(
+          Family.DEFAULT,
+          Family.META,
+          Family.CURSOR,
+          Family.OUTBOUND,
+          Family.CERTIFICATE,
+          Family.ATTESTED,
+          Family.HIGH_WATER,
+          Family.FRONTIER,
+          Family.INBOUND,
+          Family.EXECUTED,
+          Family.EVIDENCE,
+          Family.STAKES,
+          Family.MESSAGE,
+          Family.MESSAGE_ARRIVAL,
+          Family.MESSAGE_TRANSACTION,
+          Family.MESSAGE_SENDER);
+
+  private static final byte NEXT_VERSION = 2;
+  private static final int RECORD_BYTES_MAX = 1 << 20;
+
+  private final StoreDatabase original;
+  private final StoreIdentity owner;
+  private final Map<RsmId, BridgeAddress> inboxes;
+  private final SignatureScheme scheme = SignatureSchemes.fastest();
+  private final RecordWriter out = new RecordWriter(RECORD_BYTES_MAX);
+
+  /** {@code inboxes}: by remote chain, the Inbox that attestations were signed for. */
+  JournalOne(StoreDatabase original, StoreIdentity owner, Map<RsmId, BridgeAddress> inboxes) {
+    this.original = original;
+    this.owner = owner;
+    this.inboxes = Map.copyOf(inboxes);
+  }
+
+  void convert(Family family, StoreMigration.Sink sink) throws StoreException {
+    original.scanAll(
+        family,
+        row -> {
+          convert(family, row.key(), row.value(), sink);
+          return true;
+        });
+  }
+
+  private void convert(Family family, byte[] key, byte[] record, StoreMigration.Sink sink)
+      throws StoreException {
+    RecordReader in = new RecordReader(record, original.naming(family, key));
+    switch (family) {
+      case DEFAULT, MESSAGE_ARRIVAL, MESSAGE_SENDER -> sink.put(family, key, record);
+      case META ->
+          sink.put(
+              family,
+              key,
+              Arrays.equals(key, StoreFolder.IDENTITY_KEY) ? renumbered(record, in) : record);
+      case CURSOR, OUTBOUND, CERTIFICATE, ATTESTED, HIGH_WATER, INBOUND, EXECUTED ->
+          sink.put(family, key, renumbered(record, in));
+      case FRONTIER -> {
+        StoreWrite.QuackFrontier frontier =
+            in.whole(VERSION, r -> frontier(StoreKeys.streamOf(key), r));
+        sink.put(family, key, bytes(StoreCodec.encode(out, frontier)));
+      }
+      case EVIDENCE -> {
+        StoreWrite.Evidence evidence = in.whole(VERSION, r -> evidence(StoreKeys.streamOf(key), r));
+        sink.put(
+            family,
+            StoreKeys.replica(evidence.stream(), evidence.replica().key()),
+            bytes(StoreCodec.encode(out, evidence)));
+      }
+      case STAKES -> convertStakes(ByteBuffer.wrap(key), in, sink);
+      case MESSAGE -> in.whole(VERSION, r -> JournalOneMessage.read(key, r)).write(out, sink);
+      case MESSAGE_TRANSACTION, MESSAGE_STAGE -> {} // derived from the messages
+    }
+  }
+
+  /** The layout is the same in both journals. */
+  private static byte[] renumbered(byte[] record, RecordReader in) throws StoreException {
+    byte[] next = in.head(VERSION, r -> record.clone());
+    next[0] = NEXT_VERSION;
+    return next;
+  }
+
+  private StoreWrite.QuackFrontier frontier(StreamId stream, RecordReader in)
+      throws StoreException {
+    long quacked = in.u64();
+    AckDigest digests = new AckDigest(stream.source());
+    Map<ReplicaId, SignedAck> acks = new HashMap<>();
+    for (int left = in.u16(); left > 0; left--) {
+      int position = in.u16();
+      SignedAck ack =
+          new SignedAck(stream, new Epoch(in.u64()), in.u64(), StoreCodec.signature(in));
+      BridgeAddress signer =
+          scheme
+              .recover(digests.of(stream, ack.epoch(), ack.cumulative()), ack.signature())
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      "the ack of validator " + position + " has an invalid signature"));
+      acks.put(new ReplicaId(stream.destination(), signer), ack);
+    }
+    return new StoreWrite.QuackFrontier(stream, quacked, acks);
+  }
+
+  /** Under a wrong signing domain the two signatures recover to different keys. */
+  private StoreWrite.Evidence evidence(StreamId stream, RecordReader in) throws StoreException {
+    SignedAttestation one = StoreCodec.signedAttestation(stream, in);
+    SignedAttestation other = StoreCodec.signedAttestation(stream, in);
+    Optional<BridgeAddress> signer = signer(one);
+    if (signer.isEmpty() || !signer.equals(signer(other))) {
+      throw new StoreException(
+          "store "
+              + original.name()
+              + " cannot be migrated: its evidence for stream "
+              + stream
+              + " was signed for another Inbox. Set remote.inbox of chain "
+              + stream.destination()
+              + " to the address that this store was used with; its records were not changed");
+    }
+    return new StoreWrite.Evidence(
+        stream, new ReplicaId(stream.source(), signer.get()), one, other);
+  }
+
+  private Optional<BridgeAddress> signer(SignedAttestation signed) {
+    RsmId destination = signed.attestation().stream().destination();
+    return Optional.ofNullable(inboxes.get(destination))
+        .map(inbox -> new AttestationDigest(destination, inbox).of(signed.attestation()))
+        .flatMap(digest -> scheme.recover(digest, signed.signature()));
+  }
+
+  /** A chain had a single epoch, which certified its streams from the first bundle. */
+  private void convertStakes(ByteBuffer key, RecordReader in, StoreMigration.Sink sink)
+      throws StoreException {
+    StakeTable table =
+        in.whole(
+            VERSION, r -> StakesCodec.table(new RsmId(key.getLong()), new Epoch(key.getLong()), r));
+    for (StreamId stream : owner.streams()) {
+      if (stream.source().equals(table.rsm())) {
+        sink.put(
+            Family.STAKES,
+            StoreKeys.numbered(stream, table.epoch().number()),
+            bytes(StakesCodec.encode(out, new EpochStart(table, 1))));
+      }
+    }
+  }
+
+  private static byte[] bytes(ByteBuffer record) {
+    byte[] bytes = new byte[record.remaining()];
+    record.get(bytes);
+    return bytes;
+  }
+}

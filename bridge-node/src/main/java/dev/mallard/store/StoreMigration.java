@@ -1,0 +1,140 @@
+package dev.mallard.store;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces a database of journal 1 with a converted copy. The original is only read, and is kept.
+ *
+ * <ol>
+ *   <li>Convert {@code db} into {@code db.migrating}. After a crash this restarts.
+ *   <li>Rename {@code db} to {@code db.journal-1}. This commits the migration.
+ *   <li>Rename {@code db.migrating} to {@code db}. After a crash {@link #resume} does it.
+ * </ol>
+ *
+ * <p>Between the renames no release mistakes the folder for an empty one, because each refuses a
+ * folder with unknown files and no {@code db} ([CERT-1]).
+ */
+final class StoreMigration {
+  static final String ORIGINAL = "db.journal-1";
+  private static final String COPY = "db.migrating";
+  private static final int BATCH_BYTES_MAX = 1 << 20;
+  private static final Logger LOG = LoggerFactory.getLogger(StoreMigration.class);
+
+  private final Path folder;
+  private final StoreLimits limits;
+  private final Consumer<String> onStep;
+
+  /** Checks the locked original and returns its converter. */
+  interface Source {
+    JournalOne check(StoreDatabase original) throws StoreException;
+  }
+
+  /** Takes converted records. */
+  interface Sink {
+    void put(Family family, byte[] key, byte[] record) throws StoreException;
+  }
+
+  StoreMigration(Path folder, StoreLimits limits, Consumer<String> onStep) {
+    this.folder = folder;
+    this.limits = limits;
+    this.onStep = onStep;
+  }
+
+  /** Completes a migration that stopped between its renames. */
+  void resume() throws IOException {
+    if (!has(StoreFolder.DATABASE) && has(ORIGINAL) && has(COPY)) {
+      install();
+    }
+  }
+
+  void run(Source source) throws StoreException {
+    Path database = folder.resolve(StoreFolder.DATABASE);
+    // RocksDB's own lock file, so that a running node of any release is noticed.
+    try (FileChannel file =
+            FileChannel.open(
+                database.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileLock lock = file.tryLock()) {
+      if (lock == null) {
+        throw refused("Another process has it open: stop that node first");
+      }
+      if (has(ORIGINAL)) {
+        throw refused(ORIGINAL + " exists from an earlier migration: move it out of the folder");
+      }
+      try (StoreDatabase original =
+          StoreDatabase.openReadOnly(folder, database, limits, JournalOne.FAMILIES)) {
+        copy(source.check(original));
+      }
+      onStep.accept("copied");
+      StoreFolder.renameDurably(folder, StoreFolder.DATABASE, ORIGINAL);
+      onStep.accept("committed");
+      install();
+    } catch (StoreException e) {
+      throw e;
+    } catch (IOException e) {
+      throw StoreFailures.of(folder, "migrate it", e);
+    }
+  }
+
+  private void copy(JournalOne original) throws IOException {
+    LOG.info(
+        "store {}: migrating from journal {} to {}",
+        folder,
+        JournalOne.VERSION,
+        StoreCodec.VERSION);
+    StoreFolder.deleteUnfinished(folder.resolve(COPY));
+    try (StoreDatabase copy =
+            StoreDatabase.open(folder, folder.resolve(COPY), limits, /* create= */ true);
+        WriteBatch batch = new WriteBatch()) {
+      // The identity is near the front of the list, so it is written last: a partial copy never
+      // opens.
+      for (Family family : JournalOne.FAMILIES.reversed()) {
+        original.convert(family, sink(copy, batch));
+        write(copy, batch);
+        onStep.accept(family.title());
+      }
+    }
+  }
+
+  private Sink sink(StoreDatabase copy, WriteBatch batch) {
+    return (family, key, record) -> {
+      try {
+        batch.put(copy.handle(family), key, record);
+      } catch (RocksDBException e) {
+        throw StoreFailures.of(folder, "migrate it", e);
+      }
+      if (batch.getDataSize() >= BATCH_BYTES_MAX) {
+        write(copy, batch);
+      }
+    };
+  }
+
+  private static void write(StoreDatabase copy, WriteBatch batch) throws StoreException {
+    copy.write(batch, /* sync= */ true);
+    batch.clear();
+  }
+
+  private void install() throws IOException {
+    StoreFolder.renameDurably(folder, COPY, StoreFolder.DATABASE);
+    LOG.info("store {}: migrated; the original is kept in {}", folder, ORIGINAL);
+    onStep.accept("installed");
+  }
+
+  private boolean has(String name) {
+    return Files.exists(folder.resolve(name));
+  }
+
+  private StoreException refused(String why) {
+    return new StoreException(
+        "store " + folder + " cannot be migrated. " + why + "; nothing was changed");
+  }
+}

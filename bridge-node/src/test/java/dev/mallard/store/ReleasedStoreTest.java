@@ -1,0 +1,89 @@
+package dev.mallard.store;
+
+import static dev.mallard.store.ReleasedStores.JOURNAL_2;
+import static dev.mallard.store.ReleasedStores.assertWhole;
+import static dev.mallard.store.ReleasedStores.files;
+import static dev.mallard.store.ReleasedStores.open;
+import static dev.mallard.store.ReleasedStores.unpack;
+import static dev.mallard.store.StoreFixtures.IN;
+import static dev.mallard.store.StoreFixtures.OUT;
+import static dev.mallard.store.StoreFixtures.body;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.TokenTransfer;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.stake.Hash32;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ReleasedStoreTest {
+  @TempDir Path folder;
+
+  @Test
+  void theReleasedStoreOpensWhole() throws Exception {
+    assertWhole(JOURNAL_2, unpack(JOURNAL_2, folder));
+    try (BridgeStore store = open(folder)) {
+      MessageRecord transfer = store.messages().find(OUT, 1).orElseThrow();
+      assertEquals(TokenTransfer.read(body(1, 100).encoded()), transfer.transfer());
+      assertEquals(
+          Map.of(1L, new TransferDelay(4, TransferDelay.State.PAUSE, 9_600)),
+          store.messages().delayed(OUT, true));
+      assertEquals(Map.of(1L, 3L), store.messages().untaken(OUT));
+      assertEquals(
+          Optional.of(Bytes.of(9, 8)), store.messages().find(IN, 2).orElseThrow().fate().reason());
+    }
+  }
+
+  @Test
+  void everyRecordIsEncodedAsTheReleaseEncodedIt() throws Exception {
+    Path fresh = folder.resolve("fresh");
+    StoreSample.main(new String[] {fresh.toString(), folder.resolve("messages.txt").toString()});
+    try (StoreDatabase released = bare(unpack(JOURNAL_2, folder.resolve("released")));
+        StoreDatabase current = bare(fresh)) {
+      for (Family family : Family.values()) {
+        List<String> expected = records(released, family);
+        assertEquals(family == Family.DEFAULT, expected.isEmpty(), family.title());
+        assertEquals(
+            expected,
+            records(current, family),
+            family.title() + " changed: raise StoreFolder.FORMAT and add a migration");
+      }
+    }
+  }
+
+  @Test
+  void aNewerStoreIsRefusedAsNewerAndNoFileChanges() throws Exception {
+    for (String key : List.of("format", "identity")) {
+      Path store = unpack(JOURNAL_2, folder.resolve(key));
+      open(store).close();
+      try (StoreDatabase database = bare(store)) {
+        database.putDurably(Family.META, key.getBytes(StandardCharsets.UTF_8), new byte[] {3});
+      }
+      Map<String, Hash32> before = files(store.resolve("db"));
+      String message = assertThrows(StoreException.class, () -> open(store)).getMessage();
+      assertTrue(message.contains("newer version") && !message.contains("damaged"), message);
+      assertEquals(before, files(store.resolve("db")));
+    }
+  }
+
+  private static StoreDatabase bare(Path store) throws StoreException {
+    return StoreDatabase.open(
+        store, store.resolve("db"), StoreLimits.defaults(), /* create= */ false);
+  }
+
+  private static List<String> records(StoreDatabase database, Family family) throws StoreException {
+    List<String> records = new ArrayList<>();
+    database.scanAll(
+        family, row -> records.add(Bytes.wrap(row.key()) + "=" + Bytes.wrap(row.value())));
+    return records;
+  }
+}
