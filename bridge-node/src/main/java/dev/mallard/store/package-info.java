@@ -1,6 +1,6 @@
 /**
  * What must survive: RocksDB, one column family a kind of record, group commit, recovery ([G-3],
- * DESIGN section 5).
+ * docs/ARCHITECTURE.md).
  */
 @NullMarked
 package dev.mallard.store;
