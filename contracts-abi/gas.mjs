@@ -2,7 +2,7 @@
 //
 // 100 validators of equal stake, a certificate of 67, token releases to a holder that exists already; the gas of the whole
 // transaction, from its receipt, divided by the messages it carries. Beside it, what is dearer: each release to a holder of
-// its own, and what a fee adds: it is reported back, with the outcomes. And what it costs to take up a new stake table.
+// its own, and what a fee adds: it is reported back, with the outcomes. And what it costs to adopt a new stake table.
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import net from 'node:net';
@@ -214,7 +214,7 @@ async function measure() {
 
 const share = (gas, messages) => Math.ceil(gas / messages);
 const help = `Usage: mallard gas [--json FILE]
-Measures what a delivery costs a message, with a certificate of 67 of 100 equal validators, and what it costs to take up
+Measures what a delivery costs a message, with a certificate of 67 of 100 equal validators, and what it costs to adopt
 the next stake table.
   --json FILE   writes it as JSON too`;
 

@@ -23,7 +23,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "Stream {{ $labels.stream }} stands at {{ $labels.instance }}."
-          remedy: "Read the log for the cause, mend it, and restart. Keep the data folder."
+          remedy: "Read the log for the cause, fix it, and restart. Keep the data folder."
 
       - alert: MallardMessageWaits
         expr: mallard_oldest_message_seconds > 1200
@@ -47,7 +47,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "Only {{ $value | humanizePercentage }} of the stake of chain {{ $labels.rsm }} is connected."
-          remedy: "Below two thirds of your own chain, or one third of another, messages stand. /v1/peers says who is away."
+          remedy: "Below two thirds of your own chain, or one third of another, messages stall. /v1/peers lists the unreachable peers."
 
       - alert: MallardCoinsLow
         expr: mallard_submitter_balance_coins < 20 * mallard_submitter_delivery_coins
@@ -90,7 +90,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "The store of {{ $labels.instance }} has refused a write."
-          remedy: "Mend the disk or free space, then restart. Nothing was acknowledged that is not on it."
+          remedy: "Repair the disk or free space, then restart. Nothing was acknowledged that is not on it."
 
       - alert: MallardMemory
         expr: mallard_process_resident_memory_bytes > 300 * 1024 * 1024

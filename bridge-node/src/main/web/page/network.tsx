@@ -73,7 +73,7 @@ function findProblems(deployment: Deployment, { health }: Status, { sides }: Pee
       ok: false,
       detail: `${nameOf(deployment, rsm)} has lost ${percent(1 - connectedShare)} of its validators’ stake.`,
       remedy:
-        'Messages wait until two thirds are back; none is lost. Start those that are away, or reach their operators.',
+        'Messages wait until two thirds are back; none is lost. Start the offline nodes, or reach their operators.',
     }));
   return [...missing, ...health.filter(({ ok }) => !ok)];
 }
@@ -97,7 +97,7 @@ function validatorsOf(rsm: number, { node }: Status, { peers }: Peers, now: numb
           ? count(faultsTotal, 'fault')
           : ''
         : lastSeenMillis
-          ? `away for ${duration(now - lastSeenMillis)}`
+          ? `offline for ${duration(now - lastSeenMillis)}`
           : lastError || 'never seen',
     }));
   const own = {

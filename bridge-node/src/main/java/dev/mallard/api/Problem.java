@@ -199,7 +199,7 @@ record Problem(
     return of(
             503,
             "chain-away",
-            "A chain is away",
+            "A chain is unreachable",
             "A node of one of the two chains doesn't answer, or not in time.",
             "Ask again in a few seconds. An operator looks at `rpc` in the files of api.chain-files.")
         .retryAfter(5);

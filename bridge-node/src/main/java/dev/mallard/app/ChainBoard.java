@@ -101,7 +101,7 @@ final class ChainBoard {
             new NodeStatus.Health(
                 "validators " + other,
                 false,
-                "the Inbox believes those of chain "
+                "the Inbox trusts the validators of chain "
                     + other
                     + " until "
                     + end
@@ -180,9 +180,8 @@ final class ChainBoard {
               + " is behind "
               + before
               + ", up to which this node has read already",
-          "wait if the chain node is syncing; else chain.rpc-urls names a node of another chain with"
-              + " this id. If the chain itself began anew, its bridge must too: new contracts and a"
-              + " data folder of its own");
+          "wait if the chain node is syncing; else chain.rpc-urls names a node of another chain with this id. If the chain"
+              + " itself was reset, reset its bridge too: deploy new contracts and use a new data folder");
     }
     long ageSeconds = (wallMillis - seenMillis) / 1000;
     if (ageSeconds > headAgeSecondsMax && hasEmptyBlocks.getAsBoolean()) {

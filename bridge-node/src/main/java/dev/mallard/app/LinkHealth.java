@@ -62,7 +62,7 @@ final class LinkHealth {
     if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
       String remedy =
           stream.held() > stream.executed()
-              ? "mend what it names; if it is another replica's turn all the time, look at the"
+              ? "fix the reported error; if it is another replica's turn all the time, look at the"
                   + " accounts that pay for deliveries, and whether the Inbox is paused"
               : "the nodes that hold it do not answer: see /v1/peers";
       return waiting(stream.stream(), waited, stream.waitsOn(), remedy);
@@ -110,7 +110,7 @@ final class LinkHealth {
         : bad(
             "stream " + stream,
             "halted: " + halted,
-            "see the log for the cause and mend it, then restart; keep the data folder");
+            "see the log for the cause and fix it, then restart; keep the data folder");
   }
 
   private static NodeStatus.Health ok(String component, String detail) {

@@ -99,7 +99,7 @@ final class LiveView implements NodeView {
               waitsFor,
               STARTING.equals(waitsFor)
                   ? "wait a moment"
-                  : "mend what it names; the node tries again by itself"));
+                  : "fix the reported error; the node retries automatically"));
       return new NodeStatus(
           new NodeStatus.Identity(rsm, -1, key, Stake.ZERO, Stake.ZERO, Epoch.FIRST),
           version,
@@ -116,7 +116,7 @@ final class LiveView implements NodeView {
                 "chain " + other,
                 false,
                 "not served yet: " + reason,
-                "mend what it names; the node tries again by itself, and other chains go on")));
+                "fix the reported error; the node retries automatically, and other chains are unaffected")));
     return new NodeStatus(
         identity(node.validators()),
         version,
@@ -141,7 +141,7 @@ final class LiveView implements NodeView {
                 "store",
                 false,
                 String.valueOf(failure.getMessage()),
-                "mend the disk, then restart the node; nothing was acknowledged that is not on it"))
+                "repair the disk, then restart the node; nothing was acknowledged that is not on it"))
         .or(() ->
             store
                 .indexFailure()

@@ -35,17 +35,17 @@ import picocli.CommandLine.Spec;
 /** The {@code mallard} command: without a subcommand it prints what there is. */
 @Command(
     name = "mallard",
-    description = "A bridge node that runs beside each validator of a chain, and what sets it up.",
+    description = "A bridge node that runs beside each validator of a chain, and its setup tools.",
     mixinStandardHelpOptions = true,
     versionProvider = NodeVersion.class,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
       "From two chains to a bridge:",
-      "  1. probe, deploy         each chain's administrator brings the contracts",
+      "  1. probe, deploy         each chain's administrator deploys the contracts",
       "  2. init, validator join  each validator makes its keys and bonds its stake",
-      "  3. connect               the administrators make the chains take each other up",
-      "  4. check --live          each validator sees what is not right yet",
+      "  3. connect               the administrators register each chain on the other",
+      "  4. check --live          each validator verifies its setup",
       "  5. run                   and starts its node",
       "",
       "For etcd clusters begin with mallard mirror or mallard reconcile.",

@@ -88,7 +88,7 @@ final class NodeHealth {
         : new NodeStatus.Health(
             component,
             false,
-            detail + ", away: " + node.network().names(away),
-            "/v1/peers says why: start the nodes that are away, or correct their endpoints");
+            detail + ", unreachable: " + node.network().names(away),
+            "/v1/peers says why: start the nodes that are offline, or correct their endpoints");
   }
 }

@@ -60,7 +60,7 @@ public enum Protection {
               + this
               + " trusts every member, and "
               + table
-              + " may have liars with a stake of "
+              + " may have Byzantine members with a stake of "
               + table.faultModel().r()
               + ": use "
               + SIGNED);

@@ -119,7 +119,7 @@ public final class Diagnosis {
         lines.add(
             String.format(
                 Locale.ROOT,
-                "Peer %s (%s) is away%s.",
+                "Peer %s (%s) is unreachable%s.",
                 peer.path("id").asString(),
                 peer.path("endpoint").asString(),
                 error.isEmpty() ? "" : ": " + error));

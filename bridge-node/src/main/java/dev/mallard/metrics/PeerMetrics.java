@@ -40,7 +40,7 @@ final class PeerMetrics {
     for (NodeView.Peer peer : peers) {
       text.counter(
           "mallard_peer_dropped_messages_total",
-          "Messages dropped because the peer was away or its queue full.",
+          "Messages dropped because the peer was unreachable or its queue full.",
           peer.status().dropped(),
           "peer",
           peer.name());

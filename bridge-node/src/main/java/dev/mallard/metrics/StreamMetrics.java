@@ -50,7 +50,7 @@ final class StreamMetrics {
               SourceStatus::resends),
           new Family<>(
               "mallard_source_halted",
-              "1 when the stream stopped for good.",
+              "1 when the stream halted permanently.",
               s -> s.halted().isEmpty() ? 0 : 1));
 
   private static final List<Family<DestinationStatus>> DESTINATION =
@@ -89,7 +89,7 @@ final class StreamMetrics {
               DestinationStatus::submittedFailed),
           new Family<>(
               "mallard_destination_halted",
-              "1 when the stream stopped for good.",
+              "1 when the stream halted permanently.",
               d -> d.halted().isEmpty() ? 0 : 1));
 
   static void writeSources(PrometheusText text, List<SourceStatus> streams) {

@@ -486,7 +486,7 @@ final class PeerConnection implements FrameIntake.Sink {
         peer.onError(reason);
       }
     }
-    LOG.debug("connection with {} closed: {}", peer == null ? "a stranger" : peer.name(), reason);
+    LOG.debug("connection ({}) closed: {}", peer == null ? "unauthenticated" : peer.name(), reason);
     var _ = socket.close(); // waits for the peer to read
     ChannelHandlerContext channel = socket.channelHandlerContext();
     if (channel.channel().isActive()) {

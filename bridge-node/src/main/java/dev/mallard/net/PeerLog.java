@@ -63,7 +63,7 @@ final class PeerLog {
         && !reasonsTold.contains(reason)
         && isRoom(nowMillis)) {
       reasonsTold.add(reason);
-      LOG.info("peer {} is away, others do its part: {}", name.get(), reason);
+      LOG.info("peer {} is unreachable, other replicas take over: {}", name.get(), reason);
     }
   }
 

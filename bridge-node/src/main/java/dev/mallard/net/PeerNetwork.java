@@ -287,7 +287,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
       contacts.remember(contactFile.read());
     } catch (IOException unreadable) {
       LOG.warn(
-          "where peers were last is not known, and is asked anew: {}", unreadable.getMessage());
+          "the last known peer addresses are unavailable and will be rediscovered: {}",
+          unreadable.getMessage());
     }
     options.endpoint().ifPresent(contacts::writeOwn);
     peers.all().forEach(this::onMoved);

@@ -234,8 +234,8 @@ final class DeliveryRunner {
       failToSend(
           "bundle "
               + last.sequence()
-              + " is held here as its source never sent it, by the word of validators who are believed no more; others"
-              + " have to deliver it");
+              + " is held here in a version that its source never sent, certified by validators"
+              + " that are no longer trusted; other replicas must deliver it");
     }
   }
 

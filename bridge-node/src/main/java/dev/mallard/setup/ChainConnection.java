@@ -140,7 +140,7 @@ public final class ChainConnection {
       throws IOException {
     return List.of(
         new Step(
-            "take up " + validators(validators.size()) + " of chain " + remote + limitsNote,
+            "register " + validators(validators.size()) + " of chain " + remote + limitsNote,
             200_000 + 9_000L * validators.size(),
             this::isKnown,
             transaction(contracts.inbox(), contracts.inbox().addSource(remote, update))),

@@ -61,7 +61,7 @@ public final class ChainFiles {
         chains.add(chain);
       }
     } catch (IOException bad) {
-      note(file, "mend it: " + bad.getMessage());
+      note(file, "fix it: " + bad.getMessage());
     }
   }
 

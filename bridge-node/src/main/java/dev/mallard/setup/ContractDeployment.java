@@ -156,6 +156,6 @@ public final class ContractDeployment {
     return new IOException(
         "account "
             + admin.address()
-            + " is not the one that began, or has sent other transactions since; begin anew with another file");
+            + " did not start this deployment, or has sent other transactions since; restart with another file");
   }
 }

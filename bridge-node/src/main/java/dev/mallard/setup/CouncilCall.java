@@ -39,20 +39,20 @@ public record CouncilCall(
       """
       Inbox.addSource uint64 chain, bytes table : takes messages from that chain, certified by its present validators
       Inbox.prolongPause uint64 chain : takes nothing from that chain for as long again
-      Inbox.renewTable uint64 chain, bytes table : names that chain's present validators, once those known here are believed no more
-      Inbox.setAdmin address account : gives the Inbox another administrator, for good
+      Inbox.renewTable uint64 chain, bytes table : registers that chain's current validator set, once the set known here has expired
+      Inbox.setAdmin address account : gives the Inbox another administrator, irreversibly
       Inbox.setGuardian address account : says who may pause the Inbox for a while
       Outbox.prolongPause uint64 chain : sends nothing to that chain for as long again
-      Outbox.setAdmin address account : gives the Outbox another administrator, for good
+      Outbox.setAdmin address account : gives the Outbox another administrator, irreversibly
       Outbox.setBundleLimits uint64 chain, uint64 gas, uint32 entries, uint32 payloadBytes : limits each bundle to that chain, so that it fits one transaction there; only before Inbox.addSource
       Outbox.setGuardian address account : says who may pause the Outbox for a while
       Outbox.setPrice uint64 chain, uint56 weiPerGas, uint32 messageGas : a message there costs WEIPERGAS for each unit of gas: its own, and MESSAGEGAS more
-      TokenBridge.bindPeer uint64 chain, address bridge : connects that chain's TokenBridge, for good
+      TokenBridge.bindPeer uint64 chain, address bridge : connects that chain's TokenBridge, irreversibly
       TokenBridge.cancel uint256 payment : forgets a payment that waits, because it was forged
       TokenBridge.prolongPause uint64 chain : pays nothing from that chain for as long again
       TokenBridge.registerHome address token : lets a token of this chain leave
       TokenBridge.registerWrapped uint64 chain, address token, string name, string symbol, uint8 decimals : makes the token that stands here for one of that chain
-      TokenBridge.setAdmin address account : gives the TokenBridge another administrator, for good
+      TokenBridge.setAdmin address account : gives the TokenBridge another administrator, irreversibly
       TokenBridge.setArrivalGas uint64 chain, uint32 gasLimit : gives each transfer there so much gas to arrive, 150000 to 600000; its sender pays for it
       TokenBridge.setGuardian address account : says who may pause the TokenBridge for a while
       TokenBridge.setLimit address token, uint64 chain, uint128 capacity, uint128 perSecond : lets CAPACITY of a token arrive from that chain at once, and PERSECOND more each second, in its smallest units; 0 0 is no limit

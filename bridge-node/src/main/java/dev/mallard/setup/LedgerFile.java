@@ -97,7 +97,7 @@ public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
         Locale.ROOT,
         """
         # Chain %1$d in epoch %2$s, written by `mallard ledger describe`. Nothing here is secret. Whoever connects to it
-        # believes these validators, so hand it over in a way that nobody can tamper with.
+        # trusts these validators, so transfer it over an authenticated channel.
         id = %1$d
         validators = "%3$s"
         contacts = "%4$s"

@@ -223,7 +223,7 @@ public final class Registration {
     if (registrant.equals(RegistryReader.NOBODY)) {
       throw new IOException(
           key.toHex()
-              + " is out for good, because it signed what its chain never sent"
+              + " is tombstoned (permanently excluded) because it signed what its chain never sent"
               + (isStakeElsewhere() ? "" : ": make a new key with `mallard init`"));
     }
     if (!registrant.equals(BridgeAddress.fromHex(owner.address()))) {

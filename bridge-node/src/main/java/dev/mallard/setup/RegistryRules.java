@@ -68,7 +68,7 @@ public record RegistryRules(
       throw new IllegalArgumentException(
           "an unbonding time of "
               + unbonding.toDays()
-              + " days is too short: other chains could not believe validators for long enough; "
+              + " days is too short: other chains could not trust validators for long enough; "
               + UNBONDING_MIN.toDays()
               + " are needed, or bonds in the StakeRegistry");
     }

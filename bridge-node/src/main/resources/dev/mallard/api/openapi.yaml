@@ -159,7 +159,7 @@ paths:
       operationId: deployment
       tags: [bridge]
       summary: Where the bridge's contracts and tokens are, and how they are called.
-      description: From `api.chain-files`, and names from the chains. While a chain is away, tokens may be missing.
+      description: From `api.chain-files`, and names from the chains. While a chain is unreachable, tokens may be missing.
       responses:
         "200":
           description: Chains, tokens and contracts.
@@ -476,7 +476,7 @@ components:
         balance: { type: string, description: What `account` has of the token. }
         allowance:
           type: string
-          description: What the bridge may take of it. Absent if it needs no leave, as for coins and for tokens that go home.
+          description: The bridge's ERC-20 allowance. Absent if no approval is needed, as for the native token and tokens returning to their origin chain.
         balanceThere: { type: string, description: What the recipient has of it on the other chain. }
         warnings:
           type: array
@@ -528,7 +528,7 @@ components:
 
         `held` is seen by the destination's nodes only, `finalized`, `certified` and `quacked` by the source's. What only the
         other chain knows, a node asks its nodes for when somebody reads the message by its id: the next reading shows it. It is
-        believed once so much stake says the same that one of them must be honest.
+        accepted once the nodes that agree hold enough stake to include an honest one.
       enum: [sent, finalized, certified, crossed, held, quacked, executed, delayed, failed, expired, receipt]
     Outcome:
       type: string
@@ -735,7 +735,7 @@ components:
         quietSeconds:
           type: integer
           description: "Destination side: since the Inbox last accepted a message, as far as this node has seen."
-        halted: { type: string, description: Why the stream stopped for good; empty while it runs. }
+        halted: { type: string, description: Why the stream halted permanently; empty while it runs. }
         sourceSide:
           type: object
           required: [readBlock, entries, built, certified, quacked, intakeOpen, crossings, resends]
@@ -805,7 +805,7 @@ components:
         stake: { type: string }
         share: { type: number }
         queuedBytes: { type: integer }
-        dropped: { type: integer, description: Messages that were dropped because it was away or its queue full. }
+        dropped: { type: integer, description: Messages that were dropped because the peer was unreachable or its queue full. }
         faults:
           type: object
           description: What it sent that was turned down, counted by kind.

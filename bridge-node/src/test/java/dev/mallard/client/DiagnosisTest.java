@@ -71,7 +71,7 @@ final class DiagnosisTest {
             "",
             "Chain 1 is at block 100, 2 s old; final is 98.",
             "To chain 2 all stands: the disk is full",
-            "Peer 2/0 (there:7001) is away: refused."),
+            "Peer 2/0 (there:7001) is unreachable: refused."),
         diagnosis(status, peers));
   }
 }

@@ -38,7 +38,7 @@ class PeerLogTest {
     assertEquals(
         List.of(
             "INFO peer 31338/2 (10.0.0.7:7001) is connected",
-            "INFO peer 31338/2 (10.0.0.7:7001) is away, others do its part: refused",
+            "INFO peer 31338/2 (10.0.0.7:7001) is unreachable, other replicas take over: refused",
             "INFO peer 31338/2 (10.0.0.7:7001) is connected again after 3600 s"),
         lines.written());
   }

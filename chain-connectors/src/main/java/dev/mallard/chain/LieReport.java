@@ -17,7 +17,7 @@ public interface LieReport {
     /** The chain sent all that was signed: numbering bundles anew costs no bond. */
     NO_LIE("keeps its bond: the chain has sent what it signed"),
     /** So much was sent since that proving it costs too many transactions. */
-    TOO_LATE("keeps its bond: too much was sent since to prove the lie on chain");
+    TOO_LATE("keeps its bond: too much was sent since to prove the misbehaviour on chain");
 
     private final String text;
 

@@ -16,7 +16,7 @@ public record FaultModel(Stake u, Stake r) {
   public FaultModel {
     if (r.compareTo(u) > 0) {
       throw new IllegalArgumentException(
-          "stake that may lie is part of the stake that may fail: r <= u, got u = "
+          "Byzantine stake is part of the stake that may fail: r <= u, got u = "
               + u
               + ", r = "
               + r);

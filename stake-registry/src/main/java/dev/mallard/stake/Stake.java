@@ -18,7 +18,7 @@ public record Stake(BigInteger units) implements Comparable<Stake> {
 
   public Stake {
     if (units.signum() < 0 || units.bitLength() > STAKE_BITS_MAX) {
-      throw new IllegalArgumentException("a stake lies in 0..2^256-1, got " + units);
+      throw new IllegalArgumentException("a stake must be in 0..2^256-1, got " + units);
     }
   }
 

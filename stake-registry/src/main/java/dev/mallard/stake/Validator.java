@@ -13,7 +13,10 @@ public record Validator(int index, BridgeAddress key, Stake stake) {
   public Validator {
     if (index < 0 || index >= StakeTable.VALIDATORS_MAX) {
       throw new IllegalArgumentException(
-          "a validator's index lies in 0.." + (StakeTable.VALIDATORS_MAX - 1) + ", got " + index);
+          "a validator's index must be in 0.."
+              + (StakeTable.VALIDATORS_MAX - 1)
+              + ", got "
+              + index);
     }
     if (key.equals(BridgeAddress.ZERO)) {
       throw new IllegalArgumentException("validator " + index + " has the zero address as its key");

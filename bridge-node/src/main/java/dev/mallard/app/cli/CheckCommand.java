@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "check",
-    description = "Checks a node's configuration and reports every mistake at once.",
+    description = "Validate a node's configuration and report all errors at once.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "connect",
     description = {
-      "Makes two chains take up each other's validators, bridge and tokens.",
+      "Register each chain's validator set, token bridge and tokens on the other chain.",
       "Where no epoch has begun yet, shows who has registered, and begins the first one with them."
     },
     mixinStandardHelpOptions = true,
@@ -70,7 +70,8 @@ public final class ConnectCommand implements Callable<Integer> {
       names = "--wei-per-gas",
       paramLabel = "N",
       description =
-          "What a message pays for a unit of gas, in wei of the first chain (default: what gas costs now on the dearer of both chains).")
+          "What a message pays for a unit of gas, in wei of the first chain (default: the higher of"
+              + " the two chains' current gas prices).")
   private @Nullable BigInteger weiPerGas;
 
   @Option(
@@ -90,7 +91,7 @@ public final class ConnectCommand implements Callable<Integer> {
   @Option(
       names = "--hand-over",
       description = {
-        "Then makes the chain's validators its administrator, for good: see `mallard council`.",
+        "Then irreversibly makes the chain's validators its administrator: see `mallard council`.",
         "Give it once all other chains are connected."
       })
   private boolean isHandedOver;
@@ -284,7 +285,7 @@ public final class ConnectCommand implements Callable<Integer> {
       out.println(
           "Chain "
               + mine.file().id()
-              + " has taken up the other one. Next: the administrator there runs this command too.");
+              + " has registered the other chain. Next: the administrator there runs this command too.");
     }
   }
 }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "council",
     description = {
-      "Decides, as a chain's validators, what no single key may.",
+      "Govern the bridge contracts by a vote of the chain's validators.",
       "They are its administrator once `mallard connect --hand-over` was run."
     },
     mixinStandardHelpOptions = true,
@@ -100,7 +100,7 @@ public final class CouncilCommand implements Runnable {
 
   @Command(
       name = "show",
-      description = "Shows what was proposed, and what there is to decide.",
+      description = "List proposals and the calls that can be proposed.",
       mixinStandardHelpOptions = true,
       sortOptions = false)
   int show(
@@ -165,7 +165,7 @@ public final class CouncilCommand implements Runnable {
 
   @Command(
       name = "propose",
-      description = "Proposes something, and agrees to it.",
+      description = "Create a proposal and approve it.",
       mixinStandardHelpOptions = true,
       sortOptions = false,
       footer = {"", "`mallard council show` lists what there is to decide."})
@@ -221,7 +221,7 @@ public final class CouncilCommand implements Runnable {
   @Command(
       name = "approve",
       description = {
-        "Agrees to a proposal.",
+        "Approve a proposal.",
         "If enough agree and it has waited, carries it out: then anybody may run this."
       },
       mixinStandardHelpOptions = true,

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 /** {@code mallard deploy}: brings the contracts onto a chain. */
 @Command(
     name = "deploy",
-    description = "Brings Mallard's contracts onto a chain, and writes where they are.",
+    description = "Deploy Mallard's contracts on a chain, and record their addresses.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "doctor",
     description = {
-      "Explains a running node in sentences: what is wrong, and what to do about it.",
+      "Diagnose a running node and suggest fixes.",
       "Exits with 1 if it is not ready."
     },
     mixinStandardHelpOptions = true,

@@ -68,7 +68,7 @@ final class InboxChecks {
               part,
               String.valueOf(unknown.getMessage()),
               config.chain().contracts().isEmpty()
-                  ? "mend what it names, or the id of its [[remote]]"
+                  ? "fix the reported error, or the id of its [[remote]]"
                   : "see the rpc rows above; if they are ok, the Inbox does not know chain "
                       + source
                       + ": correct chain.inbox or the id of its [[remote]], or wait until the administrators have run `mallard connect`"));

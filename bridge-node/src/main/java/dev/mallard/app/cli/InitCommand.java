@@ -30,8 +30,7 @@ import picocli.CommandLine.Spec;
 /** {@code mallard init}: makes a validator's key and configuration. */
 @Command(
     name = "init",
-    description =
-        "Makes a validator's key, its password and node.toml. What is there already stays.",
+    description = "Create a validator's key, its password and node.toml. Existing files are kept.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class InitCommand implements Callable<Integer> {

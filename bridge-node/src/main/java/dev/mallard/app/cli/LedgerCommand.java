@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "ledger",
     description = {
-      "Sets up a chain without contracts: an etcd cluster, or a file.",
+      "Set up a chain without contracts: an etcd cluster, or a file.",
       "Whoever may write to it may use these commands."
     },
     mixinStandardHelpOptions = true,
@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
       "",
       "  1. ledger init, run    a node beside each member; for a file, then members",
       "  2. ledger describe     each side writes a file for the other",
-      "  3. ledger connect      and takes up the other's",
+      "  3. ledger connect      and registers the other's",
       "  4. reconcile start, ledger publish or ledger send",
       "",
       "For a mirror, `mallard mirror start` does steps 2 to 4."
@@ -67,7 +67,7 @@ public final class LedgerCommand implements Runnable {
   @Command(
       name = "members",
       description = {
-        "Names who validates a file. An etcd cluster follows its members by itself.",
+        "Set a file's validators. An etcd cluster tracks its membership automatically.",
         "Run it again when they change, and once a year. More than half must be up."
       },
       mixinStandardHelpOptions = true,
@@ -118,7 +118,7 @@ public final class LedgerCommand implements Runnable {
 
   @Command(
       name = "describe",
-      description = "Prints the file that another chain needs to connect to this one.",
+      description = "Print the file that another chain needs to connect to this one.",
       mixinStandardHelpOptions = true)
   int describe(@Mixin LedgerPlace place) throws IOException {
     return place.use(desk -> LedgerPlace.done(spec, LedgerFile.of(desk).toToml().strip()));
@@ -127,9 +127,9 @@ public final class LedgerCommand implements Runnable {
   @Command(
       name = "connect",
       description = {
-        "Lets messages go to another chain, and come from there.",
+        "Enable messages to and from another chain.",
         "Each of the two has to be connected to the other.",
-        "Run it again if nobody believes the other chain's validators any more."
+        "Run it again if the other chain's validator set is no longer trusted."
       },
       mixinStandardHelpOptions = true)
   int connect(
@@ -153,7 +153,7 @@ public final class LedgerCommand implements Runnable {
             desk.connect(validators, ledger.isEmpty())
                 ? "Chain "
                     + desk.rsm()
-                    + " believes the "
+                    + " trusts the "
                     + validators.table().size()
                     + " validators of chain "
                     + other
@@ -178,7 +178,7 @@ public final class LedgerCommand implements Runnable {
 
   @Command(
       name = "publish",
-      description = "Shares keys of an etcd cluster with a contract on a chain that is connected.",
+      description = "Publish keys of an etcd cluster to a contract on a connected chain.",
       mixinStandardHelpOptions = true,
       sortOptions = false)
   int publish(
@@ -220,7 +220,7 @@ public final class LedgerCommand implements Runnable {
 
   @Command(
       name = "unshare",
-      description = "Ends a mirror, a reconciliation or a publication on this side. The keys stay.",
+      description = "End a mirror, a reconciliation or a publication on this side. The keys stay.",
       mixinStandardHelpOptions = true)
   int unshare(
       @Mixin LedgerPlace place,
@@ -238,7 +238,7 @@ public final class LedgerCommand implements Runnable {
 
   @Command(
       name = "send",
-      description = "Sends a message to a file that is connected; etcd takes only shared keys.",
+      description = "Send a message to a connected file; etcd accepts only shared keys.",
       mixinStandardHelpOptions = true,
       sortOptions = false)
   int send(

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "init",
     description = {
-      "Makes the key and node.toml of a node beside an etcd member or a file.",
+      "Create the key and node.toml of a node beside an etcd member or a file.",
       "What is there already stays."
     },
     mixinStandardHelpOptions = true,

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "status",
     description = {
-      "Shows what is shared, how far it has come, and what to look at.",
+      "Show shared keys, replication progress and problems.",
       "Given a primary and its copy, it counts what would be lost now."
     },
     mixinStandardHelpOptions = true,

@@ -87,7 +87,7 @@ final class LiveCheck {
               remedy(
                   unreadable,
                   config.chain().contracts().isEmpty()
-                      ? "mend what it names, or the address below [chain]"
+                      ? "fix the reported error, or the address below [chain]"
                       : "see the rpc rows above; if they are ok, correct chain.registry")));
       return Optional.empty();
     }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "message",
     description = {
-      "Shows where a message is. Nodes tell the most; without one, both chains are asked.",
+      "Show a message's status, from a node or, in less detail, from both chains.",
       "Exits with 1 if nobody knows the message."
     },
     mixinStandardHelpOptions = true,

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 /** {@code mallard mirror}: disaster recovery for etcd. */
 @Command(
     name = "mirror",
-    description = "Keeps a copy of an etcd cluster, and switches to it after a disaster.",
+    description = "Replicate an etcd cluster, and fail over to the copy after a disaster.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = LedgerStatusCommand.class,
@@ -38,8 +38,8 @@ public final class MirrorCommand implements Runnable {
   @Command(
       name = "start",
       description = {
-        "Makes one cluster the copy of another: first all keys, then every change.",
-        "Run it again to copy all keys anew, or with the two swapped after a promotion."
+        "Make one cluster the copy of another: first all keys, then every change.",
+        "Run it again to resynchronize all keys, or with the two swapped after a promotion."
       },
       mixinStandardHelpOptions = true,
       sortOptions = false)
@@ -126,8 +126,8 @@ public final class MirrorCommand implements Runnable {
   @Command(
       name = "promote",
       description = {
-        "Makes a copy the primary: it takes writes, and no more of the former one.",
-        "The former primary is not asked: keep its clients away from it."
+        "Promote a copy to primary: it accepts writes and stops replicating the former primary.",
+        "The former primary is not contacted: stop its clients from using it."
       },
       mixinStandardHelpOptions = true,
       sortOptions = false)

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "run",
     aliases = "node",
-    description = "Runs one validator's bridge node until SIGTERM or Ctrl-C.",
+    description = "Run one validator's bridge node until SIGTERM or Ctrl-C.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {

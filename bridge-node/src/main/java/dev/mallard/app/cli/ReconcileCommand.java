@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 /** {@code mallard reconcile}: two organisations share keys. */
 @Command(
     name = "reconcile",
-    description = "Shares some keys of an etcd cluster with another owner's, both ways.",
+    description = "Synchronize selected keys of an etcd cluster with another owner's, both ways.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = LedgerStatusCommand.class,
@@ -37,7 +37,7 @@ public final class ReconcileCommand implements Runnable {
   @Command(
       name = "start",
       description = {
-        "Declares this side's rules. Keys cross once the other side has the same.",
+        "Declare this side's rules. Synchronization starts once both sides' rules match.",
         "Each prefix option may be given more than once."
       },
       mixinStandardHelpOptions = true,

@@ -21,10 +21,7 @@ import picocli.CommandLine.Spec;
 /** {@code mallard status}: a bridge at a glance. */
 @Command(
     name = "status",
-    description = {
-      "Shows how many messages have crossed, and how the nodes are.",
-      "Exits with 1 if a node is not ready."
-    },
+    description = {"Show message counts and node health.", "Exits with 1 if a node is not ready."},
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class StatusCommand implements Callable<Integer> {

@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "transfer",
     description = {
-      "Sends coins or tokens to another chain. With --wait exits with 0 only if they arrived."
+      "Send native or ERC-20 tokens to another chain. With --wait, exit with 0 only if they arrived."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false)
@@ -202,7 +202,7 @@ public final class TransferCommand implements Callable<Integer> {
     BridgeAddress sent = COIN.equals(token) ? BridgeAddress.ZERO : address("--token", token);
     BigInteger units = amount().movePointRight(here.decimals(sent)).toBigInteger();
     require(units.signum() > 0, "--amount " + amount + " is not above 0");
-    require(deadline >= 0, "--deadline " + deadline + " lies in the past");
+    require(deadline >= 0, "--deadline " + deadline + " is in the past");
     return new TransferRequest(
         sent,
         units,

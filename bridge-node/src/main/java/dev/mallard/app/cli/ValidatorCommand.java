@@ -29,8 +29,7 @@ import picocli.CommandLine.Spec;
 /** {@code mallard validator}: who validates a chain, and how that changes while it runs. */
 @Command(
     name = "validator",
-    description =
-        "Joins a chain's validators, leaves them, changes the key, and shows who they are.",
+    description = "Join, leave or list a chain's validator set, or rotate a bridge key.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
@@ -68,7 +67,7 @@ public final class ValidatorCommand implements Runnable {
   @Command(
       name = "join",
       description = {
-        "Makes this node a validator of its chain, with a bond.",
+        "Bond stake and add this node to its chain's validator set.",
         "Where a staking module holds the stake, --key operates the validator there, and bonds nothing.",
         "Run again, it bonds what is missing to --bond, and tells the registry where the node is now.",
         "Who has left comes back by it."
@@ -140,7 +139,7 @@ public final class ValidatorCommand implements Runnable {
 
   @Command(
       name = "leave",
-      description = "Takes this node out of its chain's validators with the end of the epoch.",
+      description = "Remove this node from its chain's validator set at the end of the epoch.",
       mixinStandardHelpOptions = true,
       sortOptions = false,
       footer = {
@@ -155,7 +154,7 @@ public final class ValidatorCommand implements Runnable {
   @Command(
       name = "rotate-key",
       description = {
-        "Gives this node's place and bond to another bridge key, with the next epoch.",
+        "Move this node's membership and bond to another bridge key at the next epoch.",
         "Each key has a node of its own, and for a while both run."
       },
       mixinStandardHelpOptions = true,
@@ -205,7 +204,8 @@ public final class ValidatorCommand implements Runnable {
 
   @Command(
       name = "withdraw",
-      description = "Pays the bond of this node back, once it has left and the bond is free.",
+      description =
+          "Withdraw this node's bond after it has left and the unbonding period has ended.",
       mixinStandardHelpOptions = true,
       sortOptions = false)
   int withdraw(@Mixin ConfigOptions config, @Mixin WorkOptions options) throws IOException {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "status",
     description = {
-      "Shows who validates, with what stake, and what changes with the next epoch.",
+      "Show the validator set, its stakes and the changes pending for the next epoch.",
       "Says of the node whose configuration is here whether it may be stopped."
     },
     mixinStandardHelpOptions = true,

@@ -93,8 +93,8 @@ final class ValidatorText {
   private String next(Member member) {
     if (member.isSlashed()) {
       return outlook.isStakeElsewhere()
-          ? "out for good: it lied"
-          : "out: it lied, and lost its bond";
+          ? "tombstoned for misbehaviour"
+          : "tombstoned and slashed for misbehaviour";
     }
     if (!member.isListed()) {
       return member.isActive() ? "leaves" : "has left, " + bond(member);
@@ -143,7 +143,7 @@ final class ValidatorText {
     String node = "The node of " + key.toHex();
     if (own.isSlashed() && outlook.isStakeElsewhere()) {
       return List.of(
-          node + " is out for good: the key signed what the chain never sent.",
+          node + " is tombstoned (permanently excluded): the key signed what the chain never sent.",
           "The stake of its operator does not count any more, with another key either.");
     }
     if (own.isSlashed()) {

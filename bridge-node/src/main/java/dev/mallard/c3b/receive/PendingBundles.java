@@ -133,6 +133,6 @@ public final class PendingBundles {
         pending.size() <= bundlesMax, () -> pending.size() + " bundles pending of " + bundlesMax);
     Invariant.check(
         offeredBytes >= 0 && (!pending.isEmpty() || offeredBytes == 0),
-        () -> offeredBytes + " unbelieved bytes in " + pending.size() + " bundles");
+        () -> offeredBytes + " unconfirmed bytes in " + pending.size() + " bundles");
   }
 }

@@ -18,7 +18,7 @@ sealed interface Verdict {
             + " that you trust, into chain.trusted-block and restart"),
     OTHER_CHAIN("it is of another chain"),
     NOT_NEWER("it is not newer than the last proven one"),
-    FROM_THE_FUTURE("its time lies in the future; check this machine's clock"),
+    FROM_THE_FUTURE("its time is in the future; check this machine's clock"),
     OTHER_COMMIT("its signatures are for another block"),
     OTHER_HASH("its hash is not that of chain.trusted-block"),
     OTHER_VALIDATORS("its validators are not those that the header names"),

@@ -45,8 +45,8 @@ public final class ContractErrors {
       WrongSignatureCount(uint256,uint256)
       WrongSigner()
       TableNotStored()
-      TableEnded(uint256) the validators who certified this are believed since {0 time} no more: this chain's council names the present ones, see `mallard council`
-      TableStillCounts(uint256) the validators known there are believed until {0 time}: only then others can be named
+      TableEnded(uint256) the validator set that signed this certificate expired at {0 time}; renew it with `mallard council propose Inbox.renewTable CHAIN`
+      TableStillCounts(uint256) the registered validator set is trusted until {0 time} and cannot be replaced before then
       UnsoundTable() these are no newer validators than those that are known
       OnlyInbox(address) {0} is not the bridge's Inbox: nobody else may call this
       NoLie(uint64,uint64)
@@ -71,7 +71,7 @@ public final class ContractErrors {
       AlreadyMade(uint256) proposal {0} is done already
       TooFewAgree(uint256,uint256) too few agree
       NotReady(uint256) it waits until {0 time}
-      TooLate(uint256) it was open until {0 time}: propose it anew
+      TooLate(uint256) it was open until {0 time}: propose it again
       NoPrice(uint64) messages to chain {0} have no price yet: ask the administrator to set one
       GasLimitOutside(uint256,uint256,uint256) the gas of {0} is not between {1} and {2}
       DeadlineOutside(uint256,uint256,uint256) the deadline {0} is not between {1} and {2}: name a time to come, in seconds since 1970

@@ -209,7 +209,7 @@ public final class EvmConnector implements ChainConnector {
       throws ChainUnavailableException {
     RpcCall call = RpcCall.view(options.inbox(), BridgeAbi.tableEnd(source), at);
     return pool.read(
-        "until when the Inbox believes the validators of chain " + source,
+        "the end of the Inbox's trusting period for the validators of chain " + source,
         endpoint ->
             Optional.of(
                 Instant.ofEpochSecond(

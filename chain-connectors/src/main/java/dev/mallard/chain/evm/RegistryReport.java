@@ -195,7 +195,7 @@ final class RegistryReport implements LieReport {
               : Stage.OPEN;
       default ->
           throw new ChainUnavailableException(
-              "the StakeRegistry refuses the report of a lie: " + refusal.get());
+              "the StakeRegistry refuses the misbehaviour report: " + refusal.get());
     };
   }
 
@@ -210,7 +210,7 @@ final class RegistryReport implements LieReport {
       throw new ChainUnavailableException(
           "the chain's RPC says that "
               + signer
-              + " lied, and the StakeRegistry that it did not: check the chain's node");
+              + " misbehaved, and the StakeRegistry that it did not: check the chain's node");
     }
     return tell(step.get(), "what was sent to chain " + destination);
   }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "attack",
     description = {
-      "Attacks the nodes of a running network, and shows what they make of it.",
+      "Attack the nodes of a running network, and report how they respond.",
       "Honest transfers go on meanwhile. Exits with 0 only if all nodes withstood."
     },
     mixinStandardHelpOptions = true)

@@ -33,8 +33,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "bench",
     description =
-        "Measures how much crosses between two clusters on this machine, and what it costs: Mallard"
-            + " step by step, and other ways to do it.",
+        "Benchmark throughput and CPU cost between two local clusters: Mallard at each"
+            + " protection level, and baseline protocols.",
     subcommands = {
       BenchCommand.Quick.class,
       BenchCommand.Full.class,
@@ -210,8 +210,7 @@ final class BenchCommand {
   /** {@code mallard bench show}. */
   @Command(
       name = "show",
-      description =
-          "Shows a run that was written with --json: its tables, or a page, or each picture as a file.",
+      description = "Render a run saved with --json as tables, a page, or one file per chart.",
       mixinStandardHelpOptions = true)
   static final class Show implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -249,8 +248,7 @@ final class BenchCommand {
   @Command(
       name = "parts",
       description =
-          "Measures single parts by themselves: codec, hash chain, quacks, schedule, journal. Five"
-              + " minutes.",
+          "Run microbenchmarks: codec, hash chain, quacks, schedule, journal. Five" + " minutes.",
       mixinStandardHelpOptions = true)
   static final class Parts implements Callable<Integer> {
     @Parameters(
@@ -270,7 +268,7 @@ final class BenchCommand {
   /** {@code mallard bench compare}. */
   @Command(
       name = "compare",
-      description = "Compares two runs that were written with --json.",
+      description = "Compare two runs saved with --json.",
       mixinStandardHelpOptions = true)
   static final class Compare implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "burst",
     description =
-        "Sends many transfers at once from the first chain to the second, and measures how the bridge"
+        "Send a burst of transfers from the first chain to the second, and measure how the bridge"
             + " keeps up.",
     mixinStandardHelpOptions = true)
 final class BurstCommand implements Callable<Integer> {

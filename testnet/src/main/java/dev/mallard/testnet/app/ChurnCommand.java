@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "churn",
     description = {
-      "Lets validators of every chain leave and come back with another stake, until stopped.",
+      "Make validators of every chain leave and rejoin with a different stake, until stopped.",
       "That gives each chain an epoch every thirty seconds; each is a line, once all others know it."
     },
     mixinStandardHelpOptions = true)

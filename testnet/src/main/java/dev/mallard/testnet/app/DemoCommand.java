@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "demo",
     description = {
-      "Value crosses between chains while nodes are being killed.",
+      "Transfer value between chains while nodes are being killed.",
       "Starts two chains or more and a bridge node process for each validator, sends transfers all"
           + " ways, kills a validator of each chain, halts one chain, cuts a node off from its peers,"
           + " lets validators join, leave and change, and checks what came of it.",

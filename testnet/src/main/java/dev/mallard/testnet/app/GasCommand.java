@@ -12,7 +12,7 @@ import picocli.CommandLine.Unmatched;
  */
 @Command(
     name = "gas",
-    description = "Measures the gas of deliveries; --json FILE writes it as JSON.",
+    description = "Measure the gas cost of deliveries; --json FILE writes it as JSON.",
     mixinStandardHelpOptions = true)
 final class GasCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 /** {@code mallard testnet heal}. */
 @Command(
     name = "heal",
-    description = "Ends what `testnet partition` began, and waits until the node is ready.",
+    description = "Undo `testnet partition`, and wait until the node is ready.",
     mixinStandardHelpOptions = true)
 final class HealCommand implements Callable<Integer> {
   private static final Duration PATIENCE = Duration.ofSeconds(30);

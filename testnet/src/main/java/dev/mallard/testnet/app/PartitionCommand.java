@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "partition",
     description = {
-      "Cuts a running node off from all its peers, as a broken network does.",
+      "Partition a running node from all its peers.",
       "Its connections end and new ones fail; its chain and REST stay reachable."
     },
     mixinStandardHelpOptions = true)

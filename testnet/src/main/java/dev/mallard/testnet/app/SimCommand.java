@@ -45,8 +45,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "sim",
     description = {
-      "Runs whole clusters of two to four chains in one thread with virtual time, under every"
-          + " fault, from one seed.",
+      "Simulate two to four chains and their nodes deterministically from a seed, with"
+          + " virtual time and fault injection.",
       "Every guarantee is checked after every step. Exits with 0 if all held, with 1 if one was"
           + " broken; docs/SIMULATOR.md tells how to read what it prints."
     },

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "stake",
     description = {
-      "Gives a validator another stake, which counts from the next epoch on.",
+      "Change a validator's stake, effective from the next epoch.",
       "A bond is never paid back in part: for less, the validator leaves and comes back, which takes a minute.",
       "On a BFT chain its operator delegates or undelegates."
     },

@@ -23,8 +23,7 @@ import picocli.CommandLine.Spec;
 /** {@code mallard testnet}: networks that live until they are stopped. */
 @Command(
     name = "testnet",
-    description =
-        "Starts, shows, harms and stops a local network of chains and their bridge nodes.",
+    description = "Manage a local network of chains and bridge nodes, and inject faults.",
     mixinStandardHelpOptions = true,
     subcommands = {
       AttackCommand.class,
@@ -48,7 +47,7 @@ final class TestnetCommand implements Runnable {
 
   @Command(
       name = "up",
-      description = "Starts a network and returns when every node is ready.",
+      description = "Start a network and wait until every node is ready.",
       mixinStandardHelpOptions = true)
   int up(@Mixin FolderOption folder, @Mixin StartOptions start)
       throws IOException, StartFailedException {
@@ -74,7 +73,7 @@ final class TestnetCommand implements Runnable {
 
   @Command(
       name = "status",
-      description = "Shows what runs; exits with 1 if something has ended or is unhealthy.",
+      description = "List the processes; exit with 1 if any has stopped or is unhealthy.",
       mixinStandardHelpOptions = true)
   int status(
       @Mixin FolderOption folder,
@@ -99,7 +98,7 @@ final class TestnetCommand implements Runnable {
   @Command(
       name = "kill",
       description = {
-        "Ends processes as a power cut would (kill -9).",
+        "Kill processes without a graceful shutdown (kill -9).",
         "Bridge nodes, as in node-31337-2, and chain nodes, as in chain-71001-2."
       },
       mixinStandardHelpOptions = true)
@@ -115,7 +114,7 @@ final class TestnetCommand implements Runnable {
 
   @Command(
       name = "restart",
-      description = "Starts processes again; those that run are ended first.",
+      description = "Restart processes, stopping any that are still running.",
       mixinStandardHelpOptions = true)
   int restart(
       @Mixin FolderOption folder,
@@ -129,7 +128,7 @@ final class TestnetCommand implements Runnable {
 
   @Command(
       name = "halt",
-      description = "Stops a whole chain, which keeps its blocks; the bridge nodes run on.",
+      description = "Halt a chain, preserving its blocks; the bridge nodes keep running.",
       mixinStandardHelpOptions = true)
   int halt(
       @Mixin FolderOption folder,
@@ -141,10 +140,7 @@ final class TestnetCommand implements Runnable {
         "chain " + chain + " stands still; ./mallard testnet resume " + chain + " ends that");
   }
 
-  @Command(
-      name = "resume",
-      description = "Lets a chain go on that was halted.",
-      mixinStandardHelpOptions = true)
+  @Command(name = "resume", description = "Resume a halted chain.", mixinStandardHelpOptions = true)
   int resume(
       @Mixin FolderOption folder,
       @Parameters(paramLabel = "CHAIN", description = "Its id, as in 31337.") long chain)
@@ -186,7 +182,7 @@ final class TestnetCommand implements Runnable {
 
   @Command(
       name = "down",
-      description = "Stops every process of a network and removes its files.",
+      description = "Stop every process of a network and remove its files.",
       mixinStandardHelpOptions = true)
   int down(@Mixin FolderOption option) throws IOException {
     NetworkFolder folder = option.folder();

@@ -13,7 +13,7 @@ public record Attack(String name, Attacker attacker, String what, Deed deed) {
   /** Who can do it. */
   public enum Attacker {
     /** Reaches the peer port, and has no key that anybody knows. */
-    STRANGER("a stranger"),
+    STRANGER("a third party"),
     /** Reaches the REST port, without a token. */
     CLIENT("a REST client"),
     /** One validator of each side, with its real keys: its own node is stopped meanwhile. */

@@ -80,7 +80,7 @@ public final class AttackRun implements AutoCloseable {
       NetworkState.Node node = side.nodes().get(index.getAsInt());
       network.killNode(number, index.getAsInt());
       liars.add(new LyingNode(side, network.state().others(side), node));
-      progress.onStep(node.process().name() + " is stopped; a liar has its keys");
+      progress.onStep(node.process().name() + " is stopped; a Byzantine node has its keys");
     }
   }
 
@@ -216,7 +216,8 @@ public final class AttackRun implements AutoCloseable {
       becomeLiars();
     }
     liars.clear();
-    progress.onStep("the stopped nodes come back, while strangers fill all peer ports");
+    progress.onStep(
+        "the stopped nodes come back, while unauthenticated clients fill all peer ports");
     try (Scene crowd = new Scene(network, watch, List.of(), progress)) {
       StrangerAttacks.crowd(crowd, honest().stream().map(NodeWatch.Watched::node).toList());
       return mend();

@@ -57,7 +57,7 @@ enum MallardContender implements Contender {
   /** Encrypted. */
   TLS("mallard +tls", "as above; the network need not be trusted"),
   /** Signed as well. */
-  SIGNED("mallard +signatures", "as above; up to a third may lie"),
+  SIGNED("mallard +signatures", "as above; up to a third may be Byzantine"),
   /** Written down as well, as validators do it. */
   DURABLE("mallard +disk", "as above; nothing lost though all lose power");
 

@@ -47,7 +47,7 @@ final class ChainChurn implements AutoCloseable {
               + side.chainId()
               + ", epoch "
               + (told + 1)
-              + ": not yet taken up by "
+              + ": not yet adopted by "
               + records.behind(told + 1));
     }
     EpochOutlook outlook = desk.outlook();

@@ -45,7 +45,7 @@ public record EpochChange(
     for (TakenUp other : takenUp) {
       line.append("; chain ")
           .append(other.chain())
-          .append(" took it up after ")
+          .append(" adopted it after ")
           .append(other.seconds())
           .append(" s with ")
           .append(other.gas())

@@ -93,7 +93,7 @@ public final class ValidatorDesk implements AutoCloseable {
               + " has left, and its bond is not free after "
               + PATIENCE.toMinutes()
               + " minutes; "
-              + outlook().obstacle().orElse("another chain has not taken up the new epoch"));
+              + outlook().obstacle().orElse("another chain has not adopted the new epoch"));
     }
     join(node, stake);
   }

@@ -171,7 +171,7 @@ public final class ContractDemo {
             + validators.getLast().name());
     lost.kill();
     validators.getLast().killNow();
-    network.say("a new member replaces it; a stranger on chain sends a key too");
+    network.say("a new member replaces it; a third party on chain sends a key too");
     byte[] forged =
         Bytes.fromHexString(
                 FunctionEncoder.encodeConstructor(
@@ -250,7 +250,7 @@ public final class ContractDemo {
                     == Outcome.FAILED.code())
             .count();
     report.check(
-        "a stranger can't write to the cluster",
+        "a third party can't write to the cluster",
         failed == 1 && cluster.get("in/forged").isEmpty(),
         failed + " message failed");
     long epoch =
@@ -260,7 +260,7 @@ public final class ContractDemo {
     report.check(
         "a change of members is an epoch",
         epoch > 1 && epoch == cluster.ask(desk -> desk.table().table().epoch().number()),
-        "the Inbox believes epoch " + epoch);
+        "the Inbox trusts epoch " + epoch);
   }
 
   private List<History.Write> changes() throws IOException {

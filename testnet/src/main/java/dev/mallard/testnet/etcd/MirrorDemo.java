@@ -142,7 +142,7 @@ public final class MirrorDemo {
         epoch.number() > 1
             && copy.ask(desk -> desk.link(new RsmId(primary.id())).believed().epoch())
                 .equals(epoch),
-        "the copy believes epoch " + epoch);
+        "the copy trusts epoch " + epoch);
     network.say("kill -9: member and node " + primary.machines().get(1).name());
     primary.machines().get(1).kill();
     network.await("records by way of the newcomer", traffic.caughtUp(RECORDS_A_SECOND));

@@ -42,7 +42,7 @@ public enum Clause {
   DLV_4("outcomes come back as receipts, and value is conserved."),
   DLV_5("who is seen to be down is not waited for long; whoever is wrong about it sends twice."),
   EPOCH_4("who has left may stop when its node says so, and nothing is lost by it."),
-  EPOCH_8("present validators sign again what is believed no more, and nothing else.");
+  EPOCH_8("current validators re-sign bundles whose certificates have expired, and nothing else.");
 
   private final String meaning;
 

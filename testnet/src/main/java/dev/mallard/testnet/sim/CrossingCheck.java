@@ -144,7 +144,11 @@ final class CrossingCheck extends PairCheck {
     check(
         Clause.LOSS_1,
         ends.equals(first) || isStandIn || missed[from.node()].get(Math.toIntExact(sequence)),
-        () -> from.name() + " resends " + sequence + ", which only liars told it was missing");
+        () ->
+            from.name()
+                + " resends "
+                + sequence
+                + ", which only Byzantine replicas told it was missing");
     check(
         Clause.LOSS_1,
         !pair.isLossless(),

@@ -75,7 +75,7 @@ final class EvidenceCheck extends PairCheck {
       check(
           Clause.CERT_3,
           kept.containsAll(contradicted),
-          () -> "shown by liars " + contradicted + ", evidence is kept of " + kept);
+          () -> "shown by Byzantine replicas " + contradicted + ", evidence is kept of " + kept);
     }
   }
 }

@@ -45,7 +45,12 @@ final class PlanRules {
     String name = plan.sideName(side);
     BigInteger lying = stake(plan, table, plan.nodesOf(side).filter(plan.liars()::containsKey));
     if (lying.compareTo(model.r().units()) > 0) {
-      return "liars of side " + name + " have stake " + lying + ", at most r = " + model.r();
+      return "Byzantine replicas of side "
+          + name
+          + " have stake "
+          + lying
+          + ", at most r = "
+          + model.r();
     }
     BigInteger failing =
         stake(
@@ -55,7 +60,7 @@ final class PlanRules {
                 .filter(node -> plan.liars().containsKey(node) || plan.isLostForEver(node)));
     return failing.compareTo(model.u().units()) <= 0
         ? ""
-        : "liars of side "
+        : "Byzantine replicas of side "
             + name
             + " and replicas that never come back have stake "
             + failing

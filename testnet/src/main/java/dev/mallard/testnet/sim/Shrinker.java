@@ -109,7 +109,7 @@ public final class Shrinker {
     progress.accept(
         String.format(
             Locale.ROOT,
-            "run %d: %s[%s] with %d + %d replicas, %d faults, %d liars, %d transfers a side, healed"
+            "run %d: %s[%s] with %d + %d replicas, %d faults, %d Byzantine, %d transfers a side, healed"
                 + " at %d ms",
             now.runs(),
             what,

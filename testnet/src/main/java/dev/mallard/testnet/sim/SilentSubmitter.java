@@ -9,7 +9,7 @@ import dev.mallard.chain.SubmissionStatus;
 final class SilentSubmitter implements DeliverySubmitter {
   @Override
   public Submission submit(Delivery delivery) {
-    return new Submission.CannotPay("a liar does not want to");
+    return new Submission.CannotPay("a Byzantine replica withholds the delivery");
   }
 
   @Override

@@ -208,7 +208,7 @@ public record SimPlan(
         .forEach(f -> text.append(f).append('\n'));
     new TreeMap<>(liars)
         .forEach((node, acts) ->
-            text.append("liar ").append(nameOf(node)).append(' ').append(acts).append('\n'));
+            text.append("Byzantine ").append(nameOf(node)).append(' ').append(acts).append('\n'));
     return text.append("healed at ").append(healAtMillis).append(" ms").toString();
   }
 

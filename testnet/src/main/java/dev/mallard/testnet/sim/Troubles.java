@@ -79,7 +79,8 @@ final class Troubles {
         world.chain(halt.side()).halt(halt.to() - halt.from());
       }
       case Fault.TablesEnd end -> {
-        world.tell("chain " + world.plan.sideName(end.side()) + " believes nobody any more");
+        world.tell(
+            "chain " + world.plan.sideName(end.side()) + " no longer trusts any validator set");
       }
       case Fault.NewEpoch next -> {
         StakeTable table = world.plan.tables(next.side()).get(++epochs[next.side()]);

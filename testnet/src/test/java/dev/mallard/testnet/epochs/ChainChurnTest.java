@@ -31,12 +31,12 @@ final class ChainChurnTest {
         churn.look();
         assertEquals(List.of(), told);
         churn.change();
-        assertEquals(List.of("chain 81, epoch 2: not yet taken up by [82]"), told);
+        assertEquals(List.of("chain 81, epoch 2: not yet adopted by [82]"), told);
         network.takeUp(0);
         churn.look();
         String left = told.getLast();
         assertTrue(left.startsWith("chain 81, epoch 2: node-81-1 left; ended with "), left);
-        assertTrue(left.contains("; chain 82 took it up after "), left);
+        assertTrue(left.contains("; chain 82 adopted it after "), left);
         network.pass(0, EPOCH);
         churn.change();
         network.pass(0, EPOCH);

@@ -68,7 +68,7 @@ public class PlanFileTest {
           "seed" : 42           | "seeds" : 42            | property
           "seed" : 42,          | ''                      | property
           "u": 33, "r": 33      | "u": 50, "r": 33        | total stake must be at least 2u + r + 1 = 134
-          "u": 33, "r": 33      | "u": 33, "r": 34        | stake that may lie is part of the stake that may fail
+          "u": 33, "r": 33      | "u": 33, "r": 34        | Byzantine stake is part of the stake that may fail
           "blockMillis": 200    | "blockMillis": 0        | positive block times
           "phiBits": 256        | "phiBits": 2560         | phiBits 2560 > windowBundles 1024
           "isReordering": false | "isReordering": "maybe" | line 10
@@ -78,7 +78,7 @@ public class PlanFileTest {
           "faults" : []         | "faults" : [{"fault": "Crash", "node": 9, "from": 1, "to": 2}] | there is no node 9, only 0 to 7
           "faults" : []         | "faults" : [{"fault": "Crash", "node": 1, "from": 2, "to": 1}] | must begin before it ends and before 60000 ms
           "liars" : {}          | "liars" : {"1": ["SINGS"]}   | SINGS
-          "liars" : {}          | "liars" : {"0": ["NO_ACKS"]} | liars of side a have stake 40, at most r = 33
+          "liars" : {}          | "liars" : {"0": ["NO_ACKS"]} | Byzantine replicas of side a have stake 40, at most r = 33
           """)
   void aPlanThatIsWrongIsRefusedWithTheReason(String right, String wrong, String message) {
     String text = text("calm.json");

@@ -135,7 +135,7 @@ public final class Clerk implements AutoCloseable {
                   .ifUnchanged(office, 0)
                   .put(office, Key.of(endpoint.toString()).toBytes(), granted))
           .isPresent()) {
-        LOG.info("chain {}: this node is the clerk now", desk.rsm());
+        LOG.info("chain {}: this node is now the leader (lease holder)", desk.rsm());
         lease = granted;
       }
     }
@@ -193,7 +193,7 @@ public final class Clerk implements AutoCloseable {
         failures.remove(Thread.currentThread());
         backoffNanos = HELD_UP.toNanos();
       } catch (IOException | RuntimeException e) {
-        LOG.debug("the clerk tries again", e); // health tells it
+        LOG.debug("the leader retries", e); // health tells it
         failures.put(
             Thread.currentThread(),
             e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString());

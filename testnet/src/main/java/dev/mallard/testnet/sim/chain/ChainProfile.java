@@ -93,7 +93,8 @@ public record ChainProfile(
 
   private static void requireChance(int perMille) {
     if (perMille < 0 || perMille > PER_MILLE) {
-      throw new IllegalArgumentException("a chance lies in 0..1000 thousandths, got " + perMille);
+      throw new IllegalArgumentException(
+          "a probability must be in 0..1000 thousandths, got " + perMille);
     }
   }
 }

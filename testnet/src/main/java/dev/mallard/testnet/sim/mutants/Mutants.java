@@ -136,7 +136,7 @@ public final class Mutants {
             WrongJournal.in(j -> WrongJournal.without(j, w -> w instanceof StoreWrite.Evidence))),
         new Planted(
             "accumulator-forgotten",
-            "after a restart the accumulator begins anew",
+            "after a restart the accumulator is reset",
             WrongJournal.in(j -> WrongJournal.remembering(j, Mutants::withoutAccumulator))),
         new Planted(
             "sequence-skipped",
@@ -288,7 +288,7 @@ public final class Mutants {
     return List.of(
         new Planted(
             "epochs-endless",
-            "former validators are believed beyond the end of their epoch",
+            "former validators are trusted beyond the end of their epoch",
             TableMutants.endlessEpochs()),
         new Planted(
             "inbox-timeless",
@@ -304,7 +304,7 @@ public final class Mutants {
             MessageMutants.askingNeighboursOnly()),
         new Planted(
             "renewals-unasked",
-            "nobody signs again what those had certified who are believed no more",
+            "bundles certified by an expired validator set are not re-signed",
             MessageMutants.without(PeerMessage.RenewMessage.class)),
         new Planted(
             "epochs-forgotten",
@@ -336,7 +336,7 @@ public final class Mutants {
             TableMutants.scheduleOfFormers()),
         new Planted(
             "inbox-unheard",
-            "a node does not take up who validates now from its own Inbox",
+            "a node does not adopt the current validator set from its own Inbox",
             EpochMutants.deafToInbox()),
         new Planted(
             "leavers-stop-at-once",
@@ -372,7 +372,7 @@ public final class Mutants {
             NeighbourMutants.wrongRecords()),
         new Planted(
             "speaks-for-another",
-            "a chain's replicas are believed about the traffic with another one",
+            "a chain's replicas are trusted about the traffic with another one",
             NeighbourMutants.wrongSpeaker()));
   }
 

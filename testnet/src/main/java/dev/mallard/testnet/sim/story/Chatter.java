@@ -61,7 +61,8 @@ final class Chatter {
       String since = String.format(Locale.ROOT, "in %d s: ", spanMillis / 1_000);
       span.lies.forEach((liar, lies) ->
           lines.add(
-              new Line(end, Long.MAX_VALUE - 1, names.of(liar), since + "lies: " + lies(lies))));
+              new Line(
+                  end, Long.MAX_VALUE - 1, names.of(liar), since + "misbehaviour: " + lies(lies))));
       if (!span.counts.isEmpty()) {
         lines.add(new Line(end, Long.MAX_VALUE, "", since + counts(span.counts)));
       }

@@ -64,7 +64,7 @@ final class FaultLayer {
 
   private static String name(Fault.RpcKind kind) {
     return switch (kind) {
-      case DOWN -> "away";
+      case DOWN -> "offline";
       case STALE -> "stale";
       case DROPS_LOGS -> "drops logs";
       case BREAKS_FINALITY -> "on a wrong fork";

@@ -92,12 +92,12 @@ final class Frame {
         !acts.isEmpty() ? "#fdf2f8" : plan.indexOf(node) % 2 == 0 ? "#fafbfd" : "#ffffff";
     svg.rect(8, y - height / 2, scale.right() - 8, height, "fill=\"" + background + "\"");
     svg.line(Scale.LEFT, y, scale.right(), y, "stroke=\"#e2e8f0\"");
-    svg.open("", acts.isEmpty() ? "" : "liar: " + new TreeSet<>(acts));
+    svg.open("", acts.isEmpty() ? "" : "Byzantine: " + new TreeSet<>(acts));
     svg.text(20, y + 4, "class=\"lane\"", plan.nameOf(node));
     svg.text(46, y + 4, "class=\"stake\"", "stake " + stake(node));
     if (!acts.isEmpty()) {
       svg.rect(116, y - 7, 25, 14, "rx=\"7\" fill=\"#be185d\"");
-      svg.text(128.5, y + 3.4, "class=\"tag\" style=\"fill:#fff\" text-anchor=\"middle\"", "liar");
+      svg.text(128.5, y + 3.4, "class=\"tag\" style=\"fill:#fff\" text-anchor=\"middle\"", "Byz");
     }
     svg.close();
   }

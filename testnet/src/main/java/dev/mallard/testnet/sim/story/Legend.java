@@ -25,8 +25,8 @@ final class Legend {
     mark("held", "class=\"fab\"", "held");
     mark("quack", "class=\"fab\"", "quack");
     mark("executed", "class=\"fab\"", "executed, up to");
-    mark("kept", "", "liar keeps a bundle");
-    mark("tick", "", "other lie");
+    mark("kept", "", "bundle withheld");
+    mark("tick", "", "misbehaviour");
     x = 20;
     y = SECOND_ROW;
     svg.rect(x + 8, y - 11, 7, 14, "rx=\"1.5\" class=\"fab\"");

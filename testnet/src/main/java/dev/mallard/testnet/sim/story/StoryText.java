@@ -11,7 +11,7 @@ import java.util.Locale;
 public final class StoryText {
   private static final String LEGEND =
       """
-      Times are seconds since the run began. a0, a1 … and b0, b1 … are replicas, ! marks liars; a-b 3 is bundle 3 from a to b.
+      Times are seconds since the run began. a0, a1 … and b0, b1 … are replicas, ! marks Byzantine ones; a-b 3 is bundle 3 from a to b.
       Lines "in n s" count what is frequent in the n seconds before them.
       """;
 

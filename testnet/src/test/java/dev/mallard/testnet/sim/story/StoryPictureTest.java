@@ -30,7 +30,7 @@ class StoryPictureTest {
       assertTrue(texts.contains(RUN.plan().nameOf(node)));
     }
     assertTrue(
-        texts.containsAll(List.of("chain a", "chain b", "liar", "down", "cut off", "faults over")),
+        texts.containsAll(List.of("chain a", "chain b", "Byz", "down", "cut off", "faults over")),
         texts::toString);
     assertTrue(texts.contains("all guarantees held"));
     for (String mark : List.of("certified", "held", "quack", "executed", "lost", "kept", "tick")) {

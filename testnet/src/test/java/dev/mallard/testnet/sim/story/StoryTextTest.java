@@ -60,7 +60,7 @@ class StoryTextTest {
   @Test
   void liarsAreMarkedAndTheirLiesCounted() {
     assertTold("b1! -> a\\d +bundle b-a \\d crosses");
-    assertTold("b1! +in 1 s: lies: \\d+ acks? changed, 3 local copies withheld");
+    assertTold("b1! +in 1 s: misbehaviour: \\d+ acks? changed, 3 local copies withheld");
   }
 
   @Test
