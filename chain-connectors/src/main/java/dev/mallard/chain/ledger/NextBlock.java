@@ -243,7 +243,7 @@ final class NextBlock {
         || !delivery.epoch().equals(link.believed().epoch())) {
       return Optional.of(
           new Submission.Refused(
-              "nobody believes the validators of chain "
+              "there is no trusted validator set for chain "
                   + source
                   + " of epoch "
                   + delivery.epoch()
