@@ -124,7 +124,7 @@ final class AbciBridgeTest {
               chain.port(node) + 3);
       Path file = Files.writeString(chain.home(node).resolve("node.toml"), text);
       switch (ConfigFile.read(file, Map.of(), Map.of())) {
-        case ConfigReading.Sound(var config) ->
+        case ConfigReading.Sound(var config, _) ->
             nodes.put(chain.home(node), MallardNode.start(config));
         case ConfigReading.Unsound(var mistakes) -> throw new AssertionError(mistakes);
       }

@@ -91,7 +91,7 @@ final class LedgerSide implements AutoCloseable {
     keys.get(member).save(node, new SecureRandom());
     Path file = Files.writeString(node.resolve("node.toml"), config(member, other));
     switch (ConfigFile.read(file, Map.of(), Map.of())) {
-      case ConfigReading.Sound(var config) -> nodes.add(MallardNode.start(config));
+      case ConfigReading.Sound(var config, _) -> nodes.add(MallardNode.start(config));
       case ConfigReading.Unsound(var mistakes) ->
           throw new IllegalStateException(mistakes.toString());
     }
