@@ -15,6 +15,6 @@ final class PeersHandler implements Operation {
 
   @Override
   public void handle(Exchange exchange) {
-    exchange.sendJson(PeersJson.of(view.status().identity(), view.peers()));
+    exchange.sendJson(PeersJson.of(view.status(), view.peers()));
   }
 }

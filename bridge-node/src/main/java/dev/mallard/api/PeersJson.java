@@ -10,12 +10,12 @@ import java.util.TreeMap;
 final class PeersJson {
   private PeersJson() {}
 
-  static JsonObject of(NodeStatus.Identity identity, List<NodeView.Peer> peers) {
+  static JsonObject of(NodeStatus node, List<NodeView.Peer> peers) {
     JsonArray sides = new JsonArray();
-    PeerSide.of(identity, peers).forEach(side -> sides.add(side(side)));
+    PeerSide.of(node.identity(), peers).forEach(side -> sides.add(side(side)));
     JsonArray rows = new JsonArray();
     peers.forEach(peer -> rows.add(peer(peer)));
-    return new JsonObject().put("sides", sides).put("peers", rows);
+    return new JsonObject().put("version", node.version()).put("sides", sides).put("peers", rows);
   }
 
   private static JsonObject side(PeerSide side) {
@@ -42,6 +42,12 @@ final class PeersJson {
     if (status.lastSeenMillis() != 0) {
       json.put("lastSeenAt", Times.ofMillis(status.lastSeenMillis()))
           .put("lastSeenMillis", status.lastSeenMillis());
+    }
+    if (!status.release().isEmpty()) {
+      json.put("version", status.release());
+    }
+    if (status.wireVersion() != 0) {
+      json.put("wireVersion", status.wireVersion());
     }
     JsonObject faults = new JsonObject();
     new TreeMap<>(status.faults()).forEach((fault, count) -> faults.put(fault.name(), count));

@@ -19,6 +19,7 @@ import dev.mallard.store.BridgeStore;
 import dev.mallard.store.RecordStore;
 import dev.mallard.store.StoreIdentity;
 import dev.mallard.store.StoreLimits;
+import dev.mallard.wire.Release;
 import io.netty.channel.Channel;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -122,7 +123,7 @@ public final class MallardNode implements AutoCloseable {
             board,
             new NodeHealth(board, sharing, chain::sendingProblem),
             store,
-            NodeVersion.text(),
+            Release.version(),
             System.currentTimeMillis());
     NodeMetrics metrics =
         new NodeMetrics(

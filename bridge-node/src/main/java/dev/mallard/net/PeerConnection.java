@@ -1,7 +1,6 @@
 package dev.mallard.net;
 
 import dev.mallard.c3b.PeerFault;
-import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.certify.Introduction;
 import dev.mallard.certify.SignedContact;
 import dev.mallard.stake.Hash32;
@@ -37,13 +36,10 @@ import org.slf4j.LoggerFactory;
 final class PeerConnection implements FrameIntake.Sink {
   private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
 
-  /** To read and decrypt so many bytes costs about as much as a signature. */
-  private static final int BYTES_LIKE_A_MESSAGE = 16 << 10;
-
   /** A closed connection is given this long until the peer has read what was on its way. */
   private static final int FLUSH_SECONDS_MAX = 3;
 
-  /** So many TLS records cost about as much; correct peers fill theirs with a frame or 16 KiB. */
+  /** So many TLS records cost as much as a signature; correct peers fill theirs. */
   static final int RECORDS_LIKE_A_MESSAGE = 64;
 
   /** Where a connection stands; only ever forward. */
@@ -285,13 +281,13 @@ final class PeerConnection implements FrameIntake.Sink {
       case PeerMessage.Hello hello when messages.size() == 1 -> onHello(hello);
       case PeerMessage.ForeignHello(int protocol) -> {
         if (!hasSaidHello) { // all that every version understands
-          outlet.sendFirst(List.of(new PeerMessage.ForeignHello(WireFormat.VERSION)));
+          outlet.sendFirst(List.of(new PeerMessage.ForeignHello(WireFormat.VERSION_MIN)));
         }
         close(
             "it speaks protocol "
                 + protocol
                 + ", this node "
-                + WireFormat.VERSION
+                + WireFormat.VERSION_MIN
                 + ": upgrade the older one");
       }
       default -> fault(PeerFault.BAD_FRAME, "it did not begin with a Hello");
@@ -358,6 +354,7 @@ final class PeerConnection implements FrameIntake.Sink {
 
   private void onUp(Set<RsmId> agreed) {
     state = State.UP;
+    outlet.sendFirst(List.of(PeerMessage.VersionOffer.own()));
     outlet.open(link().queue());
     link().onSeen();
     onGreeted.accept(link().id());
@@ -391,11 +388,18 @@ final class PeerConnection implements FrameIntake.Sink {
       return;
     }
     link().onSeen();
-    quietUntilNanos = readNanos + link().takeNanos(work(messages, sizeBytes), readNanos);
+    quietUntilNanos = readNanos + link().takeNanos(InboundWork.of(messages, sizeBytes), readNanos);
     List<PeerMessage> content = new ArrayList<>(messages.size());
     for (PeerMessage message : messages) {
       switch (message) {
         case PeerMessage.Ping ping -> {}
+        case PeerMessage.VersionOffer offer -> {
+          Optional<String> problem = link().onOffer(this, offer);
+          if (problem.isPresent()) {
+            close(problem.get());
+            return;
+          }
+        }
         case PeerMessage.ContactsMessage(var told) ->
             take(told, pressure.add(MessageSize.bytes(message), told.size()));
         default -> content.add(message);
@@ -430,19 +434,6 @@ final class PeerConnection implements FrameIntake.Sink {
           e);
       processed.run();
     }
-  }
-
-  /** Most messages have one signature to check; certificates and large ones cost more. */
-  private static int work(List<PeerMessage> messages, int sizeBytes) {
-    int work = messages.size() + sizeBytes / BYTES_LIKE_A_MESSAGE;
-    for (PeerMessage message : messages) {
-      if (message instanceof PeerMessage.CertificateMessage(Certificate certificate)) {
-        work += certificate.signatures().size();
-      } else if (message instanceof PeerMessage.ContactsMessage(var told)) {
-        work += told.size();
-      }
-    }
-    return work;
   }
 
   private void resumeSoon() {

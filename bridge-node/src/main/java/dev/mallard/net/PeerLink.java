@@ -9,10 +9,12 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.wire.MessageSize;
 import dev.mallard.wire.PeerMessage;
+import dev.mallard.wire.WireFormat;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -46,6 +48,10 @@ final class PeerLink {
   /** Chains for which the peer and this node sign for the same Inbox. */
   private volatile Set<RsmId> agreed = Set.of();
 
+  /** Of the connection in use ([WIRE-1]). */
+  private volatile int wireVersion = WireFormat.VERSION_MIN;
+
+  private String release = "";
   private volatile long lastSeenMillis;
   private volatile long goneNanos = System.nanoTime();
   private long dropped;
@@ -120,6 +126,7 @@ final class PeerLink {
   /**
    * Queues a message; false when it was dropped. What is about a chain that the peer does not
    * serve, or for which it signs for another Inbox, is not sent: it could only take that for a lie.
+   * Nor is a message of a later wire version than the one agreed.
    */
   boolean send(PeerMessage message) {
     int sizeBytes = MessageSize.bytes(message);
@@ -140,8 +147,10 @@ final class PeerLink {
 
   private boolean isUnderstood(PeerMessage message) {
     Optional<StreamId> stream = message.subject();
-    return stream.isEmpty()
-        || (agreed.contains(stream.get().source()) && agreed.contains(stream.get().destination()));
+    return message.wireVersion() <= wireVersion
+        && (stream.isEmpty()
+            || (agreed.contains(stream.get().source())
+                && agreed.contains(stream.get().destination())));
   }
 
   /**
@@ -156,11 +165,33 @@ final class PeerLink {
       before.closeSoon("replaced by a newer connection");
     }
     agreed = both;
+    wireVersion = WireFormat.VERSION_MIN;
+    release = "";
     queue.open();
     connection = up;
     lastError = "";
     log.onUp(nowMillis());
     listener.onConnected(id());
+  }
+
+  /** Adopts the highest common wire version; if there is none, says so for an operator. */
+  synchronized Optional<String> onOffer(PeerConnection from, PeerMessage.VersionOffer offer) {
+    PeerMessage.VersionOffer own = PeerMessage.VersionOffer.own();
+    OptionalInt common = own.highestInCommon(offer);
+    if (connection == from) {
+      release = offer.release();
+      wireVersion = common.orElse(WireFormat.VERSION_MIN);
+    }
+    return common.isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            "it runs "
+                + offer.release()
+                + " with wire versions "
+                + (offer.lowest() + " to " + offer.highest())
+                + ", this node "
+                + (own.lowest() + " to " + own.highest())
+                + ": upgrade the older one");
   }
 
   /** A connection is gone that was up, unless it was replaced before. */
@@ -259,6 +290,8 @@ final class PeerLink {
         dropped,
         faults,
         signsFor,
-        lastError);
+        lastError,
+        release,
+        connection != null ? wireVersion : 0);
   }
 }

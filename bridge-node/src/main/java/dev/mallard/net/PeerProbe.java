@@ -118,7 +118,7 @@ public final class PeerProbe {
               "it speaks protocol "
                   + protocol
                   + ", this node "
-                  + WireFormat.VERSION
+                  + WireFormat.VERSION_MIN
                   + ": upgrade the older one");
       default -> throw new IOException("what answers there does not begin with a Hello");
     };

@@ -17,6 +17,9 @@ import java.util.Map;
  *     stake names another Inbox than this node's {@code chain.inbox} or {@code remote.inbox}, this
  *     node's file is wrong; if few do, theirs are
  * @param lastError why the last attempt to connect failed, empty if it did not
+ * @param release the version of its program, as it claimed on its last connection; empty if it
+ *     named none
+ * @param wireVersion agreed for the connection; 0 without one
  */
 public record PeerStatus(
     ReplicaId id,
@@ -27,7 +30,9 @@ public record PeerStatus(
     long dropped,
     Map<PeerFault, Long> faults,
     List<SigningDomain> signsFor,
-    String lastError) {
+    String lastError,
+    String release,
+    int wireVersion) {
   public PeerStatus {
     faults = Map.copyOf(faults);
     signsFor = List.copyOf(signsFor);

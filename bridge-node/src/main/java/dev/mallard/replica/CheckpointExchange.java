@@ -21,12 +21,12 @@ import java.util.Set;
 
 /**
  * Requests checkpoints of the outgoing stream from the other chain's nodes, and serves theirs
- * ([CATCH-2]). A request is an Ask for an entry that cannot exist, which nodes without checkpoints
- * leave unanswered; the response is the bundle. Any thread.
+ * ([CATCH-2]). A request is an Ask for an entry that cannot exist, and goes only to peers of wire
+ * version 10 or later; the response is the bundle. Any thread.
  */
 final class CheckpointExchange {
   /** An Ask for this index plus k requests bundle k. */
-  static final long REQUEST_BASE = 1L << 62;
+  static final long REQUEST_BASE = PeerMessage.AskMessage.CHECKPOINT_BASE;
 
   /** Each peer is served one bundle in this time ([G-4]). */
   private static final long SERVE_MILLIS = 1_000;

@@ -78,7 +78,7 @@ final class MessageDecoder {
       throw new MalformedException("a Hello of another protocol");
     }
     int protocol = in.u8();
-    if (protocol != WireFormat.VERSION) {
+    if (protocol != WireFormat.VERSION_MIN) {
       in.skipRest();
       return new PeerMessage.ForeignHello(protocol);
     }
@@ -116,7 +116,9 @@ final class MessageDecoder {
       Contact contact = new Contact(replica, endpoint, in.atLeast("time of a contact", 0));
       contacts.add(new SignedContact(contact, AttestationLayout.readSignature(in)));
     }
-    return new PeerMessage.ContactsMessage(contacts);
+    PeerMessage.ContactsMessage message = new PeerMessage.ContactsMessage(contacts);
+    Optional<PeerMessage.VersionOffer> offer = VersionOfferLayout.read(message);
+    return offer.isPresent() ? offer.get() : message;
   }
 
   private static PeerMessage readFacts(WireReader in) throws MalformedException {

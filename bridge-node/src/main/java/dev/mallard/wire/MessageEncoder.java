@@ -57,6 +57,8 @@ final class MessageEncoder {
         told.facts().forEach(fact -> writeFact(fact, out));
       }
       case PeerMessage.ContactsMessage(var contacts) -> writeContacts(contacts, out);
+      case PeerMessage.VersionOffer offer ->
+          writeContacts(VersionOfferLayout.asContacts(offer).contacts(), out);
       case PeerMessage.Ping ping -> {}
     }
   }
@@ -75,6 +77,7 @@ final class MessageEncoder {
       case PeerMessage.AskMessage ask -> WireFormat.ASK;
       case PeerMessage.FactMessage fact -> WireFormat.FACT;
       case PeerMessage.ContactsMessage contacts -> WireFormat.CONTACTS;
+      case PeerMessage.VersionOffer offer -> WireFormat.CONTACTS;
       case PeerMessage.Ping ping -> WireFormat.PING;
     };
   }
@@ -85,7 +88,7 @@ final class MessageEncoder {
   }
 
   private static void writeHello(PeerMessage.Hello hello, WireWriter out) {
-    writeHelloStart(WireFormat.VERSION, out);
+    writeHelloStart(WireFormat.VERSION_MIN, out);
     Introduction said = hello.said();
     out.rsm(said.rsm());
     writeReplica(said.called(), out);

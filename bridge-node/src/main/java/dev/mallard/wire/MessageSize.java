@@ -73,6 +73,7 @@ public final class MessageSize {
                   .mapToInt(signed ->
                       CONTACT_FIXED_BYTES + ContactsLayout.endpoint(signed.contact()).size())
                   .sum();
+      case PeerMessage.VersionOffer offer -> bytes(VersionOfferLayout.asContacts(offer));
       case PeerMessage.Ping ping -> WireFormat.MESSAGE_PREFIX_BYTES;
     };
   }

@@ -14,12 +14,18 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StreamId;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** What one bridge node says to another. Decoded means well-formed, not believed. */
 public sealed interface PeerMessage {
   /** The stream that it is about; empty if it is about none. */
   default Optional<StreamId> subject() {
     return Optional.empty();
+  }
+
+  /** The lowest version of the format in which it may be sent ([WIRE-1]). */
+  default int wireVersion() {
+    return WireFormat.VERSION_MIN;
   }
 
   /**
@@ -31,6 +37,39 @@ public sealed interface PeerMessage {
 
   /** A Hello of another version of this format: more than the version can't be read. */
   record ForeignHello(int protocol) implements PeerMessage {}
+
+  /**
+   * The message after the Hello: the versions of the format that the sender speaks ([WIRE-1]).
+   *
+   * @param release the version of the sender's program
+   */
+  record VersionOffer(int lowest, int highest, String release) implements PeerMessage {
+    public VersionOffer {
+      if (!isValid(lowest, highest, release)) {
+        throw new IllegalArgumentException("not a valid offer: " + lowest + " to " + highest);
+      }
+    }
+
+    /** This program's. */
+    public static VersionOffer own() {
+      return new VersionOffer(WireFormat.VERSION_MIN, WireFormat.VERSION_MAX, Release.version());
+    }
+
+    static boolean isValid(int lowest, int highest, String release) {
+      return lowest >= 1
+          && lowest <= highest
+          && highest <= 0xff
+          && Release.VERSION.matcher(release).matches();
+    }
+
+    /** The highest version in both offers, if there is one. */
+    public OptionalInt highestInCommon(VersionOffer other) {
+      int common = Math.min(highest, other.highest);
+      return common >= Math.max(lowest, other.lowest)
+          ? OptionalInt.of(common)
+          : OptionalInt.empty();
+    }
+  }
 
   /** To local peers of the source ([CERT-1]), or to who asked for it at the destination. */
   record AttestationMessage(SignedAttestation signed) implements PeerMessage {
@@ -106,6 +145,14 @@ public sealed interface PeerMessage {
    * a {@link BundleMessage} answers ([CATCH-2]).
    */
   record AskMessage(StreamId stream, long index) implements PeerMessage {
+    /** No entry has an index above this. */
+    public static final long CHECKPOINT_BASE = 1L << 62;
+
+    @Override
+    public int wireVersion() {
+      return index > CHECKPOINT_BASE ? WireFormat.VERSION_CHECKPOINTS : WireFormat.VERSION_MIN;
+    }
+
     @Override
     public Optional<StreamId> subject() {
       return Optional.of(stream);

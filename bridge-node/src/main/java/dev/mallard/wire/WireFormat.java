@@ -4,12 +4,18 @@ package dev.mallard.wire;
  * The numbers of the wire format. All integers are big-endian and of fixed width.
  *
  * <p>A frame is {@code u32 length} and then messages; a message is {@code u8 type, u32 length} and
- * its content. A Hello begins with {@link #MAGIC} and {@code u8 version} for ever, so that two
- * versions can tell each other apart.
+ * its content. A Hello always begins with {@link #MAGIC} and {@code u8 version}. Later versions
+ * keep the Hello of {@link #VERSION_MIN}, and only add messages ([WIRE-1]).
  */
 public final class WireFormat {
-  /** The version that Hello speaks of; a change of any layout raises it. */
-  public static final int VERSION = 9;
+  /** The version that every Hello names, and that holds until the peer offers a higher one. */
+  public static final int VERSION_MIN = 9;
+
+  /** The first version with checkpoint requests ([CATCH-2]). */
+  static final int VERSION_CHECKPOINTS = 10;
+
+  /** The highest version that this program speaks. */
+  public static final int VERSION_MAX = VERSION_CHECKPOINTS;
 
   /** {@code u32 length} before each frame. */
   public static final int FRAME_PREFIX_BYTES = Integer.BYTES;

@@ -32,7 +32,7 @@ public record WireLimits(
           + CertificateLayout.BITMAP_BYTES_MAX
           + StakeTable.VALIDATORS_MAX * Signature.BYTES;
 
-  /** The limits of format version {@link WireFormat#VERSION}. */
+  /** The limits of every supported version of the format. */
   public static WireLimits defaults() {
     return new WireLimits(4 << 20, 1 << 10, 2 << 20, 4096, 16_384, 4096, StakeTable.VALIDATORS_MAX);
   }

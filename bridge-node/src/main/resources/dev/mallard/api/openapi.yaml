@@ -772,6 +772,7 @@ components:
       type: object
       required: [sides, peers]
       properties:
+        version: { type: string, description: The version of this node's program. }
         sides:
           type: array
           description: Both chains. The own chain counts this node as connected.
@@ -800,6 +801,8 @@ components:
         index: { type: integer }
         endpoint: { type: string }
         connected: { type: boolean }
+        version: { type: string, description: "The version of its program, as it claims; absent for 0.1.0 and until it connects." }
+        wireVersion: { type: integer, description: The highest wire version that both nodes speak; absent without a connection. }
         lastSeenAt: { type: string, description: When its last frame came; absent for never. }
         lastSeenMillis: { type: integer }
         stake: { type: string }

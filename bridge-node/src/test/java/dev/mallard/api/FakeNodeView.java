@@ -103,7 +103,9 @@ public final class FakeNodeView implements NodeView {
             1,
             connected ? Map.of() : Map.of(PeerFault.BAD_FRAME, 3L),
             List.of(),
-            connected ? "" : "connection refused");
+            connected ? "" : "connection refused",
+            connected && index == 0 ? "0.2.0" : "",
+            connected ? 10 - Math.min(index, 1) : 0);
     return new Peer(status, rsm + "/" + index, index, Stake.of(stake), stake / 100.0);
   }
 

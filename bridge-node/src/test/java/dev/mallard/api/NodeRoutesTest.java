@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,18 @@ final class NodeRoutesTest {
     assertFalse(away.containsKey("lastSeenAt"));
     assertEquals(3, away.getJsonObject("faults").getLong("BAD_FRAME"));
     assertEquals(3, away.getLong("faultsTotal"));
+  }
+
+  @Test
+  void peersShowTheirVersionsWhereKnown() throws Exception {
+    JsonObject answer = rest.json("/v1/peers");
+    assertEquals(rest.json("/v1/status").getString("version"), answer.getString("version"));
+    assertEquals(
+        List.of("null 9", "null null", "0.2.0 10", "null 9"),
+        answer.getJsonArray("peers").stream()
+            .map(JsonObject.class::cast)
+            .map(peer -> peer.getString("version") + " " + peer.getInteger("wireVersion"))
+            .toList());
   }
 
   @Test

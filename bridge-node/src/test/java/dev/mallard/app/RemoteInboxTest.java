@@ -54,7 +54,9 @@ class RemoteInboxTest {
               List.of(
                   new SigningDomain(Blocks.STREAM.source(), address(9)),
                   new SigningDomain(REMOTE, address(inbox))),
-              "refused"));
+              "refused",
+              "",
+              0));
     }
     return RemoteInbox.problem(new SigningDomain(REMOTE, address(1)), TABLE, peers);
   }

@@ -154,7 +154,7 @@ class GreetingTest {
     try (RawPeer old = RawPeer.tls(fixture.port(1), fixture.identity(0))) {
       old.send(List.of(new PeerMessage.ForeignHello(2)));
       byte[] answer = old.readFrame();
-      assertEquals(WireFormat.VERSION, answer[answer.length - 1]);
+      assertEquals(WireFormat.VERSION_MIN, answer[answer.length - 1]);
       old.awaitClosed();
     }
 

@@ -12,8 +12,8 @@ import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
 /**
- * The bytes of its version, as nodes in the field know them: one frame a line, in hex. If this
- * fails the format has changed: raise {@link WireFormat#VERSION} and write a new file.
+ * The bytes of version 9, as released nodes know them: one frame a line, in hex. These layouts must
+ * not change: add a message instead, and raise {@link WireFormat#VERSION_MAX}.
  */
 class GoldenFramesTest {
   private final FrameCodec codec = new FrameCodec(WireLimits.defaults());
@@ -21,7 +21,7 @@ class GoldenFramesTest {
   @Test
   void theFormatIsTheOneOfItsVersion() throws IOException {
     List<PeerMessage> messages = new PeerMessages(2026).oneOfEach();
-    List<String> golden = golden("frames-v" + WireFormat.VERSION + ".hex");
+    List<String> golden = golden("frames-v" + WireFormat.VERSION_MIN + ".hex");
 
     assertEquals(golden, messages.stream().map(this::hex).toList());
     for (int i = 0; i < messages.size(); i++) {

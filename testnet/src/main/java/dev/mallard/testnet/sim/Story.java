@@ -308,6 +308,7 @@ public final class Story {
       case PeerMessage.Hello m -> Kind.NOTE;
       case PeerMessage.ForeignHello m -> Kind.NOTE;
       case PeerMessage.ContactsMessage m -> Kind.NOTE;
+      case PeerMessage.VersionOffer m -> Kind.NOTE;
       case PeerMessage.Ping m -> Kind.NOTE;
     };
   }
@@ -326,6 +327,7 @@ public final class Story {
       case PeerMessage.Hello m -> 0;
       case PeerMessage.ForeignHello m -> 0;
       case PeerMessage.ContactsMessage m -> 0;
+      case PeerMessage.VersionOffer m -> 0;
       case PeerMessage.Ping m -> 0;
     };
   }

@@ -1,0 +1,26 @@
+package dev.mallard.net;
+
+import dev.mallard.c3b.stream.Certificate;
+import dev.mallard.wire.PeerMessage;
+import java.util.List;
+
+/** What a frame costs its receiver, in signature checks: the unit of a peer's rate limit. */
+final class InboundWork {
+  /** To read and decrypt so many bytes costs about as much as a signature. */
+  private static final int BYTES_LIKE_A_MESSAGE = 16 << 10;
+
+  private InboundWork() {}
+
+  /** Most messages have one signature to check; certificates and large ones cost more. */
+  static int of(List<PeerMessage> messages, int sizeBytes) {
+    int work = messages.size() + sizeBytes / BYTES_LIKE_A_MESSAGE;
+    for (PeerMessage message : messages) {
+      if (message instanceof PeerMessage.CertificateMessage(Certificate certificate)) {
+        work += certificate.signatures().size();
+      } else if (message instanceof PeerMessage.ContactsMessage(var told)) {
+        work += told.size();
+      }
+    }
+    return work;
+  }
+}

@@ -1,0 +1,56 @@
+package dev.mallard.wire;
+
+import dev.mallard.c3b.stream.Signature;
+import dev.mallard.certify.Contact;
+import dev.mallard.certify.SignedContact;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.wire.PeerMessage.ContactsMessage;
+import dev.mallard.wire.PeerMessage.VersionOffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * A version offer travels as the contact of the zero key ([WIRE-1]). A node of version 9 bans a
+ * peer for any unknown message, but skips the contact of a key that is no validator's. The
+ * contact's time holds {@code u8 lowest, u8 highest}, and its signature the zero-padded release.
+ */
+final class VersionOfferLayout {
+  private static final ReplicaId NO_VALIDATOR = new ReplicaId(new RsmId(1), BridgeAddress.ZERO);
+  private static final Endpoint NO_ENDPOINT = new Endpoint("version", 1);
+
+  private VersionOfferLayout() {}
+
+  static ContactsMessage asContacts(VersionOffer offer) {
+    long versions = (long) offer.lowest() << Byte.SIZE | offer.highest();
+    byte[] release = offer.release().getBytes(StandardCharsets.US_ASCII);
+    return new ContactsMessage(
+        List.of(
+            new SignedContact(
+                new Contact(NO_VALIDATOR, NO_ENDPOINT, versions),
+                new Signature(Bytes.wrap(Arrays.copyOf(release, Signature.BYTES))))));
+  }
+
+  /** The offer that these contacts encode; empty if they are anything else. */
+  static Optional<VersionOffer> read(ContactsMessage message) {
+    if (message.contacts().size() != 1
+        || !message.contacts().getFirst().contact().replica().equals(NO_VALIDATOR)) {
+      return Optional.empty();
+    }
+    SignedContact only = message.contacts().getFirst();
+    long versions = only.contact().writtenMillis();
+    int lowest = (int) (versions >> Byte.SIZE) & 0xff;
+    int highest = (int) versions & 0xff;
+    String release =
+        new String(only.signature().compact().toArray(), StandardCharsets.US_ASCII).trim();
+    return VersionOffer.isValid(lowest, highest, release)
+        ? Optional.of(new VersionOffer(lowest, highest, release))
+            .filter(offer -> asContacts(offer).equals(message))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,114 @@
+package dev.mallard.net;
+
+import static dev.mallard.net.NetworkFixture.id;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.stake.StreamId;
+import dev.mallard.wire.DecodedFrame;
+import dev.mallard.wire.FrameCodec;
+import dev.mallard.wire.PeerMessage;
+import dev.mallard.wire.PeerMessage.AskMessage;
+import dev.mallard.wire.PeerMessage.VersionOffer;
+import dev.mallard.wire.Release;
+import dev.mallard.wire.WireFormat;
+import dev.mallard.wire.WireLimits;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Peers agree on the highest wire version that both speak. */
+@Tag("WIRE-1")
+class WireVersionTest {
+  private static final StreamId STREAM = new StreamId(NetworkFixture.RSM, NetworkFixture.OTHER_RSM);
+  private static final PeerMessage OF_VERSION_9 = new AskMessage(STREAM, 1);
+  private static final PeerMessage OF_VERSION_10 =
+      new AskMessage(STREAM, AskMessage.CHECKPOINT_BASE + 1);
+
+  private final NetworkFixture fixture = new NetworkFixture(3);
+  private final FakeListener listener = new FakeListener();
+  private final PeerNetwork network = fixture.start(1, listener);
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  @Test
+  void twoCurrentNodesUseTheHighestVersion() {
+    PeerNetwork other = fixture.start(0, new FakeListener());
+
+    awaitVersion(WireFormat.VERSION_MAX);
+    assertEquals(Release.version(), status().release());
+    Eventually.holds("the other agrees", () -> other.send(id(1), OF_VERSION_10));
+    Eventually.holds("it arrives", () -> listener.count() == 1);
+  }
+
+  @Test
+  void aPeerThatOffersNothingIsSentOnlyVersion9() throws IOException {
+    try (RawPeer released = fixture.greeted(0, 1)) {
+      assertEquals(
+          new DecodedFrame.Decoded(List.of(VersionOffer.own())),
+          new FrameCodec(WireLimits.defaults()).decode(Bytes.wrap(released.readFrame())));
+      awaitVersion(9);
+
+      assertEquals("", status().release());
+      assertTrue(network.send(id(0), OF_VERSION_9));
+      assertFalse(network.send(id(0), OF_VERSION_10));
+    }
+  }
+
+  @Test
+  void aNewerPeerIsMetAtThisNodesHighestVersion() throws IOException {
+    try (RawPeer newer = fixture.greeted(0, 1)) {
+      newer.send(List.of(new VersionOffer(9, WireFormat.VERSION_MAX + 3, "7.0.0-rc.1")));
+
+      awaitVersion(WireFormat.VERSION_MAX);
+      assertEquals("7.0.0-rc.1", status().release());
+    }
+  }
+
+  @Test
+  void aPeerThatRollsBackIsSentVersion9Again() throws IOException {
+    try (RawPeer upgraded = fixture.greeted(0, 1)) {
+      upgraded.send(List.of(VersionOffer.own()));
+      awaitVersion(WireFormat.VERSION_MAX);
+    }
+    try (RawPeer _ = fixture.greeted(0, 1)) {
+      awaitVersion(9);
+      assertEquals("", status().release());
+      assertFalse(network.send(id(0), OF_VERSION_10));
+    }
+  }
+
+  @Test
+  void withoutACommonVersionThePeerIsRefusedWithoutBlame() throws IOException {
+    try (RawPeer future = fixture.greeted(0, 1)) {
+      future.send(List.of(new VersionOffer(200, 201, "99.0.0"), OF_VERSION_9));
+      future.awaitClosed();
+    }
+
+    Eventually.holds(
+        () -> status().toString(),
+        () -> status().lastError().contains("99.0.0 with wire versions 200 to 201"));
+    assertEquals(0, status().wireVersion());
+    assertEquals(0, listener.count());
+    assertEquals(Map.of(), NetworkFixture.faults(network));
+  }
+
+  private void awaitVersion(int version) {
+    Eventually.holds(() -> status().toString(), () -> status().wireVersion() == version);
+  }
+
+  private PeerStatus status() {
+    return network.statuses().stream()
+        .filter(status -> status.id().equals(id(0)))
+        .findFirst()
+        .orElseThrow();
+  }
+}
