@@ -184,6 +184,12 @@ contract Outbox is Guarded, IOutbox {
         return (set.gasMax, set.entriesMax, set.payloadBytesMax, isFixed);
     }
 
+    /// @notice The version of this Outbox and the contracts deployed with it. Programs refuse a higher `major` than they know;
+    /// a higher `minor` only adds. A deployment without this function is version 1.0.
+    function VERSION() external pure returns (uint16 major, uint16 minor) {
+        return (1, 1);
+    }
+
     /// @notice Opens the way to a chain, once the Inbox accepts what comes from there: receipts must find back.
     function connect(uint64 destination) external {
         if (msg.sender != inbox) revert OnlyInbox(msg.sender);

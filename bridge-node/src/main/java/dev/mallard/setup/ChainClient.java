@@ -22,6 +22,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -82,7 +83,23 @@ public final class ChainClient implements AutoCloseable {
 
   /** The chain of a chain file, with the file's overrides. */
   public static ChainClient connect(ChainFile file) throws IOException {
-    return connect(file.rpc(), file.profile());
+    return connect(file.rpc(), file.profile(), file.outbox());
+  }
+
+  /** The chain of a deployment; IOException also if its contracts are newer than this program. */
+  public static ChainClient connect(URI rpc, ChainProfile overrides, BridgeAddress outbox)
+      throws IOException {
+    ChainClient chain = connect(rpc, overrides);
+    try {
+      Optional<String> newer = chain.node.contractsVersion(outbox).problem();
+      if (newer.isPresent()) {
+        throw new IOException("chain " + chain.chainId + ": " + newer.get());
+      }
+      return chain;
+    } catch (IOException unusable) {
+      chain.close();
+      throw unusable;
+    }
   }
 
   /**
@@ -264,16 +281,30 @@ public final class ChainClient implements AutoCloseable {
 
   /** In words, where a contract gave a reason. */
   private static String reason(Response<?> answer) {
+    return reason(answer, ERRORS::explain);
+  }
+
+  private static String reason(Response<?> answer, Function<byte[], String> ofRevertData) {
     Matcher data = REVERT_DATA.matcher(String.valueOf(answer.getError().getData()));
     return data.find()
-        ? ERRORS.explain(HexFormat.of().parseHex(data.group(1)))
+        ? ofRevertData.apply(HexFormat.of().parseHex(data.group(1)))
         : answer.getError().getMessage();
   }
 
   private String revertReason(String hash) throws IOException {
+    return replayFailure(hash).map(ChainClient::reason).orElse("unknown");
+  }
+
+  /** The name of the error with which a transaction reverted, or else the chain node's text. */
+  public String revertError(String hash) throws IOException {
+    return replayFailure(hash).map(answer -> reason(answer, ERRORS::nameOf)).orElse("unknown");
+  }
+
+  /** Repeats a transaction as a call at the end of its block; empty if that succeeds. */
+  private Optional<EthCall> replayFailure(String hash) throws IOException {
     var transaction = ok(web3j.ethGetTransactionByHash(hash).send()).getTransaction();
     if (transaction.isEmpty()) {
-      return "unknown";
+      return Optional.empty();
     }
     var sent = transaction.get();
     Transaction again =
@@ -287,7 +318,7 @@ public final class ChainClient implements AutoCloseable {
             sent.getInput());
     EthCall answer =
         web3j.ethCall(again, DefaultBlockParameter.valueOf(sent.getBlockNumber())).send();
-    return answer.hasError() ? reason(answer) : "unknown";
+    return Optional.of(answer).filter(EthCall::hasError);
   }
 
   /** Calls a view function in the newest block. */

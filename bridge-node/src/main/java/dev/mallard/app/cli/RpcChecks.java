@@ -1,6 +1,7 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.config.NodeConfig;
@@ -45,7 +46,7 @@ final class RpcChecks {
       if (report.problems().isEmpty()) {
         rows.add(finalized(part, node.block("finalized")));
       }
-      rows.add(code(part, "outbox", contracts.outbox(), node));
+      rows.add(outbox(part, node));
       rows.add(code(part, "inbox", contracts.inbox(), node));
       rows.add(code(part, "registry", contracts.registry(), node));
       if (contracts.bridge().isPresent()) {
@@ -106,6 +107,19 @@ final class RpcChecks {
                 part,
                 "knows no finalized block",
                 "use a node that serves the block tag \"finalized\", or wait for its first one"));
+  }
+
+  private CheckRow outbox(String part, EvmNode node) throws IOException {
+    BridgeAddress outbox = contracts.outbox();
+    if (!node.hasCode(outbox)) {
+      return code(part, "outbox", outbox, node);
+    }
+    ContractsVersion version = node.contractsVersion(outbox);
+    String detail = "contract outbox at " + outbox.toHex() + ", contracts version " + version;
+    return version
+        .problem()
+        .map(remedy -> CheckRow.fail(part, detail, remedy))
+        .orElse(CheckRow.ok(part, detail));
   }
 
   private static CheckRow code(String part, String name, BridgeAddress address, EvmNode node)

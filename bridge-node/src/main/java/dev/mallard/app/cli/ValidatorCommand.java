@@ -271,7 +271,8 @@ public final class ValidatorCommand implements Runnable {
     BridgeSigner key = node.identity().key().open(SignatureSchemes.fastest());
     NodeConfig.Contracts contracts = node.chain().requireContracts();
     try (ChainClient chain =
-        ChainClient.connect(contracts.rpcUrls().getFirst(), contracts.profile())) {
+        ChainClient.connect(
+            contracts.rpcUrls().getFirst(), contracts.profile(), contracts.outbox())) {
       Owned owned =
           new Owned(node, contracts, chain, Wallet.open(chain, options.open(terminal)), key);
       WorkOptions.End end = options.carryOut(change.works(owned), terminal, out);

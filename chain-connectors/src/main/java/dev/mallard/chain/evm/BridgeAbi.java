@@ -8,6 +8,7 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Locale;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.FunctionEncoder;
@@ -23,6 +24,7 @@ import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.abi.datatypes.generated.Uint8;
 import org.web3j.abi.datatypes.generated.Uint96;
 import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
 
 /** The calls and events of Outbox and Inbox that the connector speaks ([OUT-1], [DLV-1]). */
 final class BridgeAbi {
@@ -152,5 +154,12 @@ final class BridgeAbi {
 
   private static Uint64 uint64(RsmId rsm) {
     return new Uint64(rsm.value());
+  }
+
+  /** Whether deployed code, in hex, pushes a function's selector, as its dispatcher does. */
+  static boolean dispatches(String code, String signature) {
+    String push4 = "63";
+    return code.toLowerCase(Locale.ROOT)
+        .contains(push4 + Numeric.cleanHexPrefix(selector(signature)));
   }
 }

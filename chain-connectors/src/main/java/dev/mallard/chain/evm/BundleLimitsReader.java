@@ -6,14 +6,12 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import java.util.Locale;
 import java.util.Optional;
 import org.web3j.utils.Numeric;
 
 /** Reads the bundle limits that an Outbox has recorded for a stream ([OUT-3]). */
 public final class BundleLimitsReader {
   private static final String LIMITS = "limits(uint64)";
-  private static final String PUSH4 = "63";
 
   private BundleLimitsReader() {}
 
@@ -23,12 +21,8 @@ public final class BundleLimitsReader {
    * own failure can look like a revert.
    */
   public static boolean isVersion1(String outboxCode) {
-    String code = outboxCode.toLowerCase(Locale.ROOT);
-    return dispatches(code, "firstEpoch(uint64)") && !dispatches(code, LIMITS);
-  }
-
-  private static boolean dispatches(String code, String signature) {
-    return code.contains(PUSH4 + Numeric.cleanHexPrefix(BridgeAbi.selector(signature)));
+    return BridgeAbi.dispatches(outboxCode, "firstEpoch(uint64)")
+        && !BridgeAbi.dispatches(outboxCode, LIMITS);
   }
 
   /** The limits at a finalized block; unavailable as long as they can still change. */

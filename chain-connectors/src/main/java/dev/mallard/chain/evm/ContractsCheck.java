@@ -42,7 +42,10 @@ final class ContractsCheck {
     boolean isOutboxNamed = outboxOfInbox.equals(Optional.of(outbox));
     boolean isInboxNamed = inboxOfOutbox.equals(Optional.of(inbox));
     if (isOutboxNamed && isInboxNamed) {
-      return lateStart(endpoint, outgoing);
+      Optional<String> newer = ContractsVersion.read(endpoint::ask, outbox).problem();
+      return newer.isPresent()
+          ? List.of(wrong("outbox", outbox, newer.get()))
+          : lateStart(endpoint, outgoing);
     }
     if (outboxOfInbox.isPresent() && !isOutboxNamed && (isInboxNamed || inboxOfOutbox.isEmpty())) {
       return List.of(

@@ -113,6 +113,11 @@ public final class EvmNode {
         > 0;
   }
 
+  /** The version of the deployment that an Outbox belongs to. */
+  public ContractsVersion contractsVersion(BridgeAddress outbox) throws IOException {
+    return ContractsVersion.read(call -> RpcRetry.ask(endpoint, call), outbox);
+  }
+
   /** Makes a test chain do something; IOException if it refuses. */
   public void order(String method, Object... params) throws IOException {
     String _ = ask(method, params);
