@@ -300,6 +300,13 @@ public final class BridgeDesk implements Teller, ChainTruth, AutoCloseable {
   }
 
   @Override
+  public void noteRevertReasons() throws IOException {
+    for (Counter counter : counters) {
+      counter.logs().noteRevertReasons();
+    }
+  }
+
+  @Override
   public Set<Long> refunded(StreamId stream) throws IOException {
     return counter(stream.source()).logs().refunded(stream.destination().value());
   }

@@ -22,6 +22,9 @@ public interface ChainTruth {
    */
   List<StreamEvidence.DeliveryTransaction> deliveries(StreamId stream) throws IOException;
 
+  /** Finds why new deliveries failed. Call it often: chain nodes prune the state that tells. */
+  void noteRevertReasons() throws IOException;
+
   /** Entries of the stream whose sender got back what it had sent. */
   Set<Long> refunded(StreamId stream) throws IOException;
 

@@ -210,38 +210,47 @@ public final class Checks {
     return delivery.lastIndex() >= delivery.firstIndex()
         && delivery.lastIndex() > accepted
         && (delivery.firstIndex() == accepted + 1
-            || (delivery.firstIndex() <= accepted && excused(delivery)));
+            || (delivery.firstIndex() <= accepted && isDuringFaults(delivery)));
   }
 
+  /** Each node may lose one race a stream, on average, and only during faults ([DLV-2]). */
   private Check noFailedDeliveries() {
     List<String> violations = new ArrayList<>();
-    int excused = 0;
+    int lostInAll = 0;
     for (StreamEvidence stream : evidence.streams()) {
+      List<DeliveryTransaction> lost =
+          stream.lostRaces().stream().filter(this::isDuringFaults).toList();
+      lostInAll += lost.size();
+      if (lost.size() > evidence.nodes().size()) {
+        violations.add(
+            String.format(
+                Locale.ROOT,
+                "%s: %d lost races, more than the %d allowed",
+                stream.stream(),
+                lost.size(),
+                evidence.nodes().size()));
+      }
       for (DeliveryTransaction delivery : stream.deliveries()) {
-        if (delivery.successful()) {
-          continue;
-        }
-        if (excused(delivery)) {
-          excused++;
-        } else {
+        if (!delivery.successful() && !lost.contains(delivery)) {
           violations.add(
               String.format(
                   Locale.ROOT,
-                  "%s: %s of %s in block %d",
+                  "%s: %s of %s in block %d (%s)",
                   stream.stream(),
                   delivery.hash(),
                   delivery.submitter(),
-                  delivery.block()));
+                  delivery.block(),
+                  delivery.revertReason().orElseThrow()));
         }
       }
     }
     return check(
-        "no failed delivery transaction while nothing breaks or changes",
+        "no failed delivery transaction, except a few lost races during faults",
         violations,
-        excused == 0 ? "none at all" : excused + " at other times");
+        lostInAll == 0 ? "none at all" : "lost races: " + lostInAll);
   }
 
-  private boolean excused(DeliveryTransaction delivery) {
+  private boolean isDuringFaults(DeliveryTransaction delivery) {
     return evidence.killWindow().contains(delivery.blockSeconds());
   }
 

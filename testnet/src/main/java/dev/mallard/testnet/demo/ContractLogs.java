@@ -8,9 +8,13 @@ import dev.mallard.testnet.localnet.NetworkState;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import org.web3j.abi.EventEncoder;
 import org.web3j.crypto.Hash;
 import org.web3j.protocol.core.methods.response.EthBlock;
@@ -36,9 +40,12 @@ final class ContractLogs {
   private final ChainClient chain;
   private final NetworkState.Contracts contracts;
   private final long firstBlock;
+  private final Map<String, String> revertReasons = new HashMap<>();
+  private long unreadBlock;
 
   ContractLogs(ChainClient chain, NetworkState.Contracts contracts, long firstBlock) {
     this.firstBlock = firstBlock;
+    this.unreadBlock = firstBlock;
     this.chain = chain;
     this.contracts = contracts;
   }
@@ -93,22 +100,40 @@ final class ContractLogs {
 
   /** Every transaction that called the Inbox with entries from a chain. */
   List<DeliveryTransaction> deliveries(long source) throws IOException {
-    List<DeliveryTransaction> deliveries = new ArrayList<>();
+    return deliveries(firstBlock, chain.latestBlock(), from -> from == source);
+  }
+
+  /** Finds why new deliveries failed, before a pruning chain node drops the state that tells. */
+  void noteRevertReasons() throws IOException {
     long newest = chain.latestBlock();
-    for (long number = firstBlock; number <= newest; number++) {
+    var _ = deliveries(unreadBlock, newest, from -> true);
+    unreadBlock = newest + 1;
+  }
+
+  private List<DeliveryTransaction> deliveries(long first, long last, LongPredicate sources)
+      throws IOException {
+    List<DeliveryTransaction> deliveries = new ArrayList<>();
+    for (long number = first; number <= last; number++) {
       EthBlock.Block block = chain.block(number);
       for (EthBlock.TransactionResult<?> result : block.getTransactions()) {
         if (result.get() instanceof EthBlock.TransactionObject transaction
             && contracts.inbox().equalsIgnoreCase(transaction.getTo())
-            && transaction.getInput().startsWith(DELIVER)) {
-          DeliveryTransaction delivery = delivery(block, transaction);
-          if (source == arguments(transaction).number(0)) {
-            deliveries.add(delivery);
-          }
+            && transaction.getInput().startsWith(DELIVER)
+            && sources.test(arguments(transaction).number(0))) {
+          deliveries.add(delivery(block, transaction));
         }
       }
     }
     return deliveries;
+  }
+
+  private String revertReason(String hash) throws IOException {
+    String known = revertReasons.get(hash);
+    if (known == null) {
+      known = chain.revertError(hash);
+      revertReasons.put(hash, known);
+    }
+    return known;
   }
 
   private static AbiWords arguments(EthBlock.TransactionObject transaction) {
@@ -133,7 +158,7 @@ final class ContractLogs {
         block.getNumber().longValueExact(),
         block.getTimestamp().longValueExact(),
         transaction.getFrom(),
-        receipt.isStatusOK(),
+        receipt.isStatusOK() ? Optional.empty() : Optional.of(revertReason(transaction.getHash())),
         firstIndex,
         firstIndex + count - 1,
         receipt.getGasUsed().longValueExact());

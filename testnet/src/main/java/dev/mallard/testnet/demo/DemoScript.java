@@ -236,6 +236,7 @@ public final class DemoScript {
 
   private void show() throws IOException {
     book.refresh();
+    truth.noteRevertReasons();
     showNodes();
   }
 

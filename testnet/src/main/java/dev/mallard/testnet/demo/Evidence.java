@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * All that the checks look at.
  *
- * @param killWindow when nodes were down or catching up; failed deliveries are excused only then
+ * @param killWindow when nodes were down or catching up; lost races are excused only then
  */
 public record Evidence(
     List<Settled> transfers,

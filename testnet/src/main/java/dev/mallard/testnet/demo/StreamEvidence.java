@@ -2,7 +2,9 @@ package dev.mallard.testnet.demo;
 
 import dev.mallard.chain.Outcome;
 import dev.mallard.stake.StreamId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What the two chains say of one stream, read from their blocks and not from any node.
@@ -22,11 +24,26 @@ public record StreamEvidence(
     executions = List.copyOf(executions);
   }
 
+  /** Deliveries that reverted only because earlier ones had carried all their entries. */
+  public List<DeliveryTransaction> lostRaces() {
+    List<DeliveryTransaction> lost = new ArrayList<>();
+    long accepted = 0;
+    for (DeliveryTransaction delivery : deliveries) {
+      if (delivery.successful()) {
+        accepted = Math.max(accepted, delivery.lastIndex());
+      } else if (delivery.revertReason().orElseThrow().equals("AlreadyDelivered")
+          && delivery.lastIndex() <= accepted) {
+        lost.add(delivery);
+      }
+    }
+    return lost;
+  }
+
   /**
    * A transaction to the Inbox.
    *
    * @param blockSeconds time of its block
-   * @param successful false if it reverted
+   * @param revertReason the name of the error, if it reverted
    * @param firstIndex first entry it carried, whether that was new or not
    * @param lastIndex last entry it carried
    * @param gas that it used
@@ -36,10 +53,15 @@ public record StreamEvidence(
       long block,
       long blockSeconds,
       String submitter,
-      boolean successful,
+      Optional<String> revertReason,
       long firstIndex,
       long lastIndex,
-      long gas) {}
+      long gas) {
+    /** False if it reverted. */
+    public boolean successful() {
+      return revertReason.isEmpty();
+    }
+  }
 
   /** An entry that the Inbox accepted. */
   public record Execution(long index, Outcome outcome) {}

@@ -39,10 +39,10 @@ final class BurstTest {
         Executions.of(
             List.of(
                 List.of(
-                    Runs.delivery(10, true, 1, 50),
-                    Runs.delivery(11, false, 51, 90),
-                    Runs.delivery(12, true, 51, 90)),
-                List.of(Runs.delivery(10, true, 1, 10), Runs.delivery(11, true, 11, 20))));
+                    Runs.delivery(10, 1, 50),
+                    Runs.reverted(11, "Gap", 51, 90),
+                    Runs.delivery(12, 51, 90)),
+                List.of(Runs.delivery(10, 1, 10), Runs.delivery(11, 11, 20))));
     assertEquals(5, executions.deliveries());
     assertEquals(1, executions.failed());
     assertEquals(5 * 100_000.0 / 110, executions.gasEach());

@@ -7,10 +7,16 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.testnet.demo.DemoTransfer.Purpose;
 import dev.mallard.testnet.demo.StreamEvidence.DeliveryTransaction;
 import dev.mallard.testnet.demo.StreamEvidence.Execution;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ChecksTest {
+  private static final String LOST_RACE = "AlreadyDelivered";
+  private static final List<String> FAILED_DELIVERY =
+      List.of("no failed delivery transaction, except a few lost races during faults");
+
   @Test
   void aRunWithoutViolationHoldsEveryCheck() {
     assertEquals(List.of(), broken(Runs.good()));
@@ -45,7 +51,7 @@ final class ChecksTest {
     Settled executed = Runs.settled(1, Purpose.EXPIRE, TransferState.EXECUTED);
     assertEquals(List.of(), broken(Runs.withTransfers(List.of(executed))));
     List<DeliveryTransaction> late =
-        List.of(Runs.delivery(Runs.DEADLINE + 1, true, 1, 2), Runs.delivery(1_005, true, 3, 3));
+        List.of(Runs.delivery(Runs.DEADLINE + 1, 1, 2), Runs.delivery(1_005, 3, 3));
     Evidence run = Runs.withStream(stream(List.of(1L, 2L, 3L), late, executions()));
     assertEquals(List.of(name), broken(Runs.withTransfers(run, List.of(executed))));
   }
@@ -96,34 +102,52 @@ final class ChecksTest {
 
   private static Evidence withOverlapAt(long seconds) {
     List<DeliveryTransaction> overlapping =
-        List.of(Runs.delivery(900, true, 1, 2), Runs.delivery(seconds, true, 2, 3));
+        List.of(Runs.delivery(900, 1, 2), Runs.delivery(seconds, 2, 3));
     return Runs.withStream(stream(List.of(1L, 2L, 3L), overlapping, executions()));
   }
 
   @Test
   void aDeliveryThatNoTransactionAccountsForIsSeen() {
-    List<DeliveryTransaction> missing = List.of(Runs.delivery(900, true, 1, 2));
+    List<DeliveryTransaction> missing = List.of(Runs.delivery(900, 1, 2));
     Evidence run = Runs.withStream(stream(List.of(1L, 2L, 3L), missing, executions()));
     assertEquals(
         List.of("exactly one successful delivery transaction per bundle range"), broken(run));
   }
 
   @Test
-  void aFailedDeliveryIsExcusedOnlyWhileNodesAreDown() {
-    String name = "no failed delivery transaction while nothing breaks or changes";
-    assertEquals(List.of(), broken(withFailedDeliveryAt(1_000)));
-    assertEquals(List.of(), broken(withFailedDeliveryAt(1_010)));
-    assertEquals(List.of(name), broken(withFailedDeliveryAt(999)));
-    assertEquals(List.of(name), broken(withFailedDeliveryAt(1_012)));
+  void aLostRaceIsExcusedOnlyWhileNodesAreDown() {
+    assertEquals(List.of(), broken(withFailed(Runs.reverted(1_000, LOST_RACE, 1, 2), 1)));
+    assertEquals(List.of(), broken(withFailed(Runs.reverted(1_010, LOST_RACE, 1, 2), 1)));
+    assertEquals(FAILED_DELIVERY, broken(withFailed(Runs.reverted(999, LOST_RACE, 1, 2), 1)));
+    assertEquals(FAILED_DELIVERY, broken(withFailed(Runs.reverted(1_012, LOST_RACE, 1, 2), 1)));
   }
 
-  private static Evidence withFailedDeliveryAt(long seconds) {
-    List<DeliveryTransaction> failed =
-        List.of(
-            Runs.delivery(900, true, 1, 2),
-            Runs.delivery(seconds, false, 1, 2),
-            Runs.delivery(1_005, true, 3, 3));
-    return Runs.withStream(stream(List.of(1L, 2L, 3L), failed, executions()));
+  @Test
+  void noOtherRevertReasonIsExcused() {
+    for (String reason : List.of("Gap", "WrongSigner", "out of gas", "unknown")) {
+      assertEquals(FAILED_DELIVERY, broken(withFailed(Runs.reverted(1_005, reason, 1, 2), 1)));
+    }
+  }
+
+  /** The reason is read at the end of the block, after later deliveries too. */
+  @Test
+  void aDeliveryThatFailedBeforeTheWinnerLostNoRace() {
+    assertEquals(FAILED_DELIVERY, broken(withFailed(Runs.reverted(1_005, LOST_RACE, 3, 3), 1)));
+  }
+
+  @Test
+  void lostRacesAreBounded() {
+    int nodes = Runs.good().nodes().size();
+    DeliveryTransaction lost = Runs.reverted(1_005, LOST_RACE, 1, 2);
+    assertEquals(List.of(), broken(withFailed(lost, nodes)));
+    assertEquals(FAILED_DELIVERY, broken(withFailed(lost, nodes + 1)));
+  }
+
+  private static Evidence withFailed(DeliveryTransaction failed, int times) {
+    List<DeliveryTransaction> all = new ArrayList<>(Collections.nCopies(times, failed));
+    all.addFirst(Runs.delivery(900, 1, 2));
+    all.addLast(Runs.delivery(1_005, 3, 3));
+    return Runs.withStream(stream(List.of(1L, 2L, 3L), all, executions()));
   }
 
   @Test

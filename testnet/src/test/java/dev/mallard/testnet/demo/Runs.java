@@ -14,6 +14,7 @@ import dev.mallard.testnet.epochs.EpochChange;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What a run without any fault has to show, to be spoilt by tests. */
 final class Runs {
@@ -44,7 +45,7 @@ final class Runs {
             new StreamEvidence(
                 OUT,
                 List.of(1L, 2L, 3L),
-                List.of(delivery(900, true, 1, 2), delivery(1_005, true, 3, 3)),
+                List.of(delivery(900, 1, 2), delivery(1_005, 3, 3)),
                 List.of(
                     new Execution(1, Outcome.EXECUTED),
                     new Execution(2, Outcome.FAILED),
@@ -52,7 +53,7 @@ final class Runs {
             new StreamEvidence(
                 BACK,
                 List.of(1L),
-                List.of(delivery(901, true, 1, 1)),
+                List.of(delivery(901, 1, 1)),
                 List.of(new Execution(1, Outcome.EXECUTED)))),
         List.of(supply(100, 100, 7, 7)),
         List.of(node("node-31337-0", true, true, true), node("node-31338-0", true, false, false)),
@@ -81,9 +82,18 @@ final class Runs {
         Map.of(Stage.SENT, sent, Stage.FINALIZED, sent + 2_000, Stage.EXECUTED, sent + 3_500));
   }
 
-  static DeliveryTransaction delivery(long seconds, boolean successful, long first, long last) {
+  static DeliveryTransaction delivery(long seconds, long first, long last) {
+    return transaction(seconds, Optional.empty(), first, last);
+  }
+
+  static DeliveryTransaction reverted(long seconds, String reason, long first, long last) {
+    return transaction(seconds, Optional.of(reason), first, last);
+  }
+
+  private static DeliveryTransaction transaction(
+      long seconds, Optional<String> revertReason, long first, long last) {
     return new DeliveryTransaction(
-        "0xd" + seconds, seconds, seconds, "0xab", successful, first, last, 100_000);
+        "0xd" + seconds, seconds, seconds, "0xab", revertReason, first, last, 100_000);
   }
 
   static SupplyEvidence supply(long before, long circulating, long locked, long wrapped) {
