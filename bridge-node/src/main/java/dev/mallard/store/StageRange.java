@@ -118,16 +118,32 @@ record StageRange(
     return out.blob(outcomes).blob(note).endArray();
   }
 
-  static StageRange decode(long first, RecordReader in) throws StoreException {
+  static StageRange decode(int kind, long first, RecordReader in) throws StoreException {
     return in.whole(
         VERSION,
         r ->
             new StageRange(
-                first,
-                r.u64(),
-                r.u64(),
-                r.u8() == 1 ? Optional.of(r.hash()) : Optional.empty(),
-                r.blob(),
-                r.blob()));
+                    first,
+                    r.u64(),
+                    r.u64(),
+                    r.u8() == 1 ? Optional.of(r.hash()) : Optional.empty(),
+                    r.blob(),
+                    r.blob())
+                .checked(kind));
+  }
+
+  /** Throws now what its accessors would throw later, so that the record is named as damaged. */
+  private StageRange checked(int kind) {
+    if (!outcomes.isEmpty() && outcomes.size() - 1 != last - first) {
+      throw new IllegalArgumentException(
+          outcomes.size() + " outcomes for messages " + first + " to " + last);
+    }
+    for (byte code : outcomes.toArrayUnsafe()) {
+      Outcome _ = Outcome.ofCode(code & 0xff);
+    }
+    if (kind != StageTable.REASON) {
+      var _ = delay();
+    }
+    return this;
   }
 }

@@ -140,6 +140,7 @@ final class StageTable {
   StageRange decode(RecordStore.Row row) throws StoreException {
     byte[] key = row.key();
     return StageRange.decode(
+        StoreKeys.kindOfStage(key),
         StoreKeys.numberAtEnd(key),
         new RecordReader(row.value(), database.naming(Family.MESSAGE_STAGE, key)));
   }

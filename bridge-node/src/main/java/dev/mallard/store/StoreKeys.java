@@ -65,6 +65,11 @@ final class StoreKeys {
         .array();
   }
 
+  /** The kind in a key of {@link #stage}. */
+  static int kindOfStage(byte[] key) {
+    return key[STREAM_BYTES] & 0xff;
+  }
+
   static byte[] arrival(long arrival) {
     return ByteBuffer.allocate(Long.BYTES).putLong(arrival).array();
   }
