@@ -18,3 +18,20 @@ class_path_of() {
   printf '%s:' "$1"/{contracts-abi,stake-registry,chain-connectors,bridge-node,testnet}/target/classes
   cat "$libraries"
 }
+
+# Prints the class path of the dependencies of $1/pom.xml, and keeps it in the file $2.
+tool_class_path() {
+  ./mvnw -q -f "$1/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath \
+    "-Dmdep.outputFile=$PWD/$2" >&2 && cat "$2"
+}
+
+install_package() {
+  if [ "$EUID" -ne 0 ] || ! command -v apt-get >/dev/null; then
+    echo "Install Debian's package $1, or its equivalent." >&2
+    return 1
+  fi
+  apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends "$1" >/dev/null
+}
+
+# Installs Debian's package $2 unless the command $1 exists.
+require_command() { command -v "$1" >/dev/null || install_package "$2"; }

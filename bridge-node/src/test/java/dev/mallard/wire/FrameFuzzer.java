@@ -1,0 +1,55 @@
+package dev.mallard.wire;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
+
+/** A peer's bytes never throw, and a well-formed frame has exactly one encoding. */
+public final class FrameFuzzer {
+  private static final FrameCodec CODEC = new FrameCodec(WireLimits.defaults());
+
+  private FrameFuzzer() {}
+
+  /** One frame of each kind, without its length. */
+  public static List<byte[]> seeds() {
+    List<PeerMessage> messages = new ArrayList<>(new PeerMessages(1, 8).oneOfEach());
+    messages.add(PeerMessage.VersionOffer.own());
+    return messages.stream().map(message -> content(List.of(message))).toList();
+  }
+
+  /** Reads the input as a frame's content, and as a connection's bytes. */
+  public static void fuzzerTestOneInput(byte[] input) {
+    if (CODEC.decode(Bytes.wrap(input)) instanceof DecodedFrame.Decoded(var messages)
+        && messages.stream().noneMatch(PeerMessage.ForeignHello.class::isInstance)) {
+      assertArrayEquals(input, content(messages));
+    }
+    assertEquals(frames(input, input.length), frames(input, 7));
+  }
+
+  private static byte[] content(List<PeerMessage> messages) {
+    Bytes frame = Bytes.wrap(FrameCodecTest.join(CODEC.encode(messages)));
+    return frame.slice(WireFormat.FRAME_PREFIX_BYTES).toArray();
+  }
+
+  private static List<FrameAssembler.Step> frames(byte[] input, int chunkBytes) {
+    FrameAssembler assembler = new FrameAssembler();
+    List<FrameAssembler.Step> steps = new ArrayList<>();
+    for (int at = 0; at < input.length; at += chunkBytes) {
+      ByteBuffer chunk = ByteBuffer.wrap(input, at, Math.min(chunkBytes, input.length - at));
+      while (chunk.hasRemaining()) {
+        FrameAssembler.Step step = assembler.read(chunk, CODEC.limits().frameBytesMax());
+        if (!(step instanceof FrameAssembler.Step.NeedsMore)) {
+          steps.add(step);
+        }
+        if (step instanceof FrameAssembler.Step.BadLength) {
+          return steps;
+        }
+      }
+    }
+    return steps;
+  }
+}

@@ -1,0 +1,59 @@
+package dev.mallard.chain.etcd.share;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.proto.ProtoMessage;
+import dev.mallard.stake.BridgeAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Malformed protocol buffers are refused with an {@link IllegalArgumentException}, and what is read
+ * can be written and read again.
+ */
+public final class ProtobufFuzzer {
+  private static final Rules RULES =
+      new Rules(
+          7,
+          Rules.Kind.MIRROR,
+          List.of(new Share(Key.of("a/"), Key.of("b/"), Share.Way.IN)),
+          BridgeAddress.ZERO,
+          0);
+
+  private ProtobufFuzzer() {}
+
+  /** Rules, a batch of changes, and a receiver's progress. */
+  public static List<byte[]> seeds() {
+    RecoveryPoint point = new RecoveryPoint(RULES.term(), 5, true, 9);
+    Change put = Change.of(Change.Kind.PUT, 0, KeyRange.of(Key.of("k")), Bytes.of(1), 4);
+    Change delete = Change.of(Change.Kind.DELETE, 0, KeyRange.below(Key.of("d")), Bytes.EMPTY, 5);
+    return List.of(
+        RULES.write().toBytes().toArray(),
+        new Batch(List.of(put, delete), /* isSnapshot= */ false, point).write().toBytes().toArray(),
+        new Applied(3, List.of(Outcome.EXECUTED), 1, point).toBytes().toArray());
+  }
+
+  /** Reads the input as each kind of message. */
+  public static void fuzzerTestOneInput(byte[] input) {
+    Bytes bytes = Bytes.wrap(input);
+    check(bytes, in -> Optional.of(Rules.read(in)), rules -> rules.write().toBytes());
+    check(bytes, in -> Batch.read(in, RULES), batch -> batch.write().toBytes());
+    check(bytes, in -> Optional.of(Applied.read(in)), Applied::toBytes);
+  }
+
+  private static <T> void check(
+      Bytes input, Function<ProtoMessage, Optional<T>> read, Function<T, Bytes> write) {
+    Optional<T> value;
+    try {
+      value = read.apply(new ProtoMessage(input));
+    } catch (IllegalArgumentException refused) {
+      return;
+    }
+    value.ifPresent(it -> assertEquals(value, read.apply(new ProtoMessage(write.apply(it)))));
+  }
+}

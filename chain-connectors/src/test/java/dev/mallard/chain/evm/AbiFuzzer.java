@@ -1,0 +1,83 @@
+package dev.mallard.chain.evm;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.stake.Hash32;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
+
+/** An endpoint's ABI data is read, or refused with an {@link EndpointFaultException}. */
+public final class AbiFuzzer {
+  private static final int WORD_BYTES = 32;
+  private static final BlockHead HEAD = new BlockHead(new BlockRef(1, Hash32.ZERO), Hash32.ZERO, 1);
+  private static final Hash32 ONE = Hash32.of(words(1));
+  private static final Hash32 DELAYED =
+      BridgeAbi.topic("TransferDelayed(uint64,uint64,uint256,uint256)");
+  private static final ContractErrors ERRORS = new ContractErrors();
+
+  private interface Reading {
+    Object of(byte[] data) throws EndpointFaultException;
+  }
+
+  private static final List<Reading> READINGS = readings();
+
+  private AbiFuzzer() {}
+
+  private static List<Reading> readings() {
+    List<Reading> all = new ArrayList<>();
+    all.add(data -> SentLog.read(log(BridgeAbi.SENT, data)));
+    all.add(data -> PayoutEvents.decode(log(DELAYED, data), HEAD, List.of()));
+    all.add(data -> RegistryAnswer.decode(new AbiReader(data)));
+    all.add(data -> new AbiReader(data).addresses(0));
+    all.add(data -> new AbiReader(data).numbers(1, 96));
+    for (Hash32 event : InboxEventDecoder.EVENTS) {
+      all.add(data -> InboxEventDecoder.decode(log(event, data), HEAD));
+    }
+    return List.copyOf(all);
+  }
+
+  /** A Sent and a Delivered event, an answer, a validator set, and two revert reasons. */
+  public static List<byte[]> seeds() {
+    return List.of(
+        words(7, 90_000, 1, 0, 5, 224, 9, 2, 0),
+        words(1, 1, 1, 9, 7, 192, 0),
+        words(1, 128, 1, 4, 0),
+        words(96, 1, 1, 1, 32, 7, 4, 96, 0),
+        revert("Error(string)", words(32, 3, 0)),
+        revert("NotReady(uint256)", words(1_800_000_000)));
+  }
+
+  /** Reads the input as each kind of event, as a validator set and as a revert reason. */
+  public static void fuzzerTestOneInput(byte[] input) {
+    for (Reading reading : READINGS) {
+      try {
+        var _ = reading.of(input);
+      } catch (EndpointFaultException refused) {
+        // The only failure allowed.
+      }
+    }
+    assertTrue(ERRORS.explain(input).chars().noneMatch(Character::isISOControl));
+  }
+
+  private static LogRecord log(Hash32 event, byte[] data) {
+    return new LogRecord(
+        HEAD.ref(), Hash32.ZERO, 0, List.of(event, ONE, ONE, ONE), new AbiReader(data));
+  }
+
+  private static byte[] revert(String error, byte[] arguments) {
+    return Bytes.concatenate(Bytes.fromHexString(BridgeAbi.selector(error)), Bytes.wrap(arguments))
+        .toArray();
+  }
+
+  private static byte[] words(long... numbers) {
+    ByteBuffer words = ByteBuffer.allocate(numbers.length * WORD_BYTES);
+    for (int i = 0; i < numbers.length; i++) {
+      words.putLong((i + 1) * WORD_BYTES - Long.BYTES, numbers[i]);
+    }
+    return words.array();
+  }
+}

@@ -1,0 +1,18 @@
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Writes each fuzz target's {@code seeds()} into FOLDER/TARGET. Arguments: FOLDER TARGET... */
+final class Seeds {
+  private Seeds() {}
+
+  public static void main(String[] args) throws Exception {
+    for (String target : List.of(args).subList(1, args.length)) {
+      Path corpus = Files.createDirectories(Path.of(args[0], target));
+      List<?> seeds = (List<?>) Class.forName(target).getMethod("seeds").invoke(null);
+      for (int i = 0; i < seeds.size(); i++) {
+        Files.write(corpus.resolve("seed-" + i), (byte[]) seeds.get(i));
+      }
+    }
+  }
+}
