@@ -26,7 +26,7 @@ contract Guestbook is MallardApp {
 
     constructor(IOutbox outbox_) MallardApp(outbox_) {}
 
-    /// Names the book on another chain: no other is believed.
+    /// Names the book on another chain: no other is trusted.
     function meet(uint64 chain, address book) external {
         if (msg.sender != owner) revert OnlyOwner(msg.sender);
         _setPeer(chain, book);

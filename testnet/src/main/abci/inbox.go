@@ -20,7 +20,7 @@ var (
 	errDelivered = errors.New("already delivered")
 	errGap       = errors.New("an entry is not the next one")
 	errSequence  = errors.New("the bundle's number does not fit")
-	errEpochEnds = errors.New("others certify what follows a table")
+	errEpochEnds = errors.New("entries after a validator set update need the new set's certificate")
 )
 
 // delivery is a run of entries and a certificate for its end. Whoever submits it is trusted with nothing.

@@ -18,7 +18,7 @@ const (
 
 var (
 	errEpoch   = errors.New("the certificate is of another epoch")
-	errExpired = errors.New("the source's table has expired")
+	errExpired = errors.New("the source's validator set has expired")
 	errStake   = errors.New("too little stake has signed")
 )
 

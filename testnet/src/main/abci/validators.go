@@ -23,8 +23,8 @@ var (
 	errNoValidator = errors.New("only validators vote")
 	errBusy        = errors.New("vote again after the next block")
 	errMember      = errors.New("these validators would be unsound")
-	errTable       = errors.New("that chain or its table can't be taken up")
-	errStillCounts = errors.New("that chain's table still counts")
+	errTable       = errors.New("that chain or its validator set cannot be registered")
+	errStillCounts = errors.New("that chain's validator set has not expired")
 
 	endpointForm = regexp.MustCompile(`^[\w.:\[\]-]{1,259}$`)
 )

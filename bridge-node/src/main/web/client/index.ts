@@ -172,7 +172,7 @@ export class Mallard {
   /**
    * The message that a transaction has sent; undefined if the node doesn't know any (yet).
    *
-   * @param from its chain: another one that lies can claim any hash
+   * @param from its chain: a Byzantine chain can claim any hash
    */
   async messageOf(transaction: Hex, from: number, signal?: AbortSignal): Promise<Message | undefined> {
     const { messages } = await this.messages({ tx: transaction }, signal);

@@ -8,7 +8,7 @@ const PAUSE_MILLIS_MAX = 5_000;
 
 export interface FollowOptions {
   signal?: AbortSignal;
-  /** Hears that the node is away, and with `undefined` that it is back. */
+  /** Called when the node is unreachable, and with `undefined` that it is back. */
   onAway?: (error: MallardError | undefined) => void;
 }
 
@@ -42,7 +42,7 @@ export class SentMessage {
 
   /**
    * The message at once and after each change, until nothing more will happen. Events tell of changes; where they don't
-   * come through, or the node is away, it is asked again, so that no state is missed for good.
+   * come through, or the node is unreachable, it is polled, so that the final state is never missed.
    */
   async *stages({ signal, onAway }: FollowOptions = {}): AsyncGenerator<Message> {
     let last = '';

@@ -11,7 +11,7 @@ uint8 constant EXPIRED = 3;
 interface IMessageReceiver {
     /// @notice Called by the Inbox, with the gas limit that the sender chose and without coins. If it reverts, the
     /// message has failed: nothing stops, and it is not tried again unless its sender has it kept (`FLAG_KEEP`).
-    /// @dev Anybody may call: believe the Inbox only, and of the senders those that you know on that chain. A receiver
+    /// @dev Any account can call this: trust only the Inbox, and only senders that you know on that chain. A receiver
     /// may return something for a sender that wants an answer: up to 1,024 bytes, as they are. The name makes its
     /// selector, 00884f96, the first that a contract compares.
     /// @param source chain that the message left
@@ -26,7 +26,7 @@ interface IMessageReceiver {
 interface IReceiptReceiver {
     /// @notice Called by the Inbox of the chain that sent, with 300,000 of gas and without coins. If it reverts, the
     /// answer is kept, and anybody may bring it again with more gas (`retry` of the Inbox).
-    /// @dev Anybody may call: believe the Inbox only. A chain whose validators lie can make up outcomes, answers and
+    /// @dev Any account can call this: trust only the Inbox. A Byzantine chain can forge outcomes, answers and
     /// payloads: give nothing back for what you did not send there, and nothing twice.
     /// @param destination chain that the message went to
     /// @param index its number in the stream to there

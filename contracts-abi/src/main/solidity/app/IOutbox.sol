@@ -30,7 +30,7 @@ interface IOutboxErrors {
 
 /// @title Where messages leave a chain; most contracts use it through `MallardApp`
 interface IOutbox is IOutboxErrors {
-    /// @notice Who brings messages and answers to this chain: receivers believe its calls only.
+    /// @notice Delivers messages and answers on this chain; receivers must trust only its calls.
     function inbox() external view returns (address);
 
     /// @notice What a message costs now, in wei. A contract that asks and sends in one transaction pays exactly that;

@@ -15,8 +15,8 @@ interface ITokenBridge {
     /// @param recipient who gets them there; the address of a contract here may be nobody's there
     /// @param deadline latest time of arrival, in seconds; 0 for none
     /// @param callGas gas for the recipient's code, which is called then, even without data, and what it doesn't take
-    /// comes back; 0 for no call. A plain account is given some only if a token that goes home is unusually dear to
-    /// move
+    /// comes back; 0 for no call. An externally owned account needs some only if a token that returns to its
+    /// origin chain is unusually expensive to transfer
     /// @param refundTo who gets value that is over now, and everything if the transfer fails; zero for the caller. A
     /// contract must name somebody: itself, or the user that it sends for
     /// @return index the message's number in the stream to that chain
@@ -49,8 +49,8 @@ interface ITokenBridge {
         view
         returns (address token, uint64 readyAt, address recipient, uint64 chain, uint256 amount);
 
-    /// @notice Pays what had to wait, once its time has come and no pause is on. Anybody may call from a plain account;
-    /// a contract only for itself, because nobody else chooses in the middle of what its recipient is paid.
+    /// @notice Pays what had to wait, once its time has come and no pause is on. Any externally owned account may call;
+    /// a contract may call only for itself, so that no third party chooses the call stack in which a recipient is paid.
     function release(uint256 id) external;
 
     /// @notice As `release`, to an account that the recipient names; only the recipient may call.

@@ -6,7 +6,7 @@ interface ITokenReceiver {
     /// @notice Called by the TokenBridge after the tokens have arrived, if their sender gave gas for it. A revert, or
     /// any other answer, sends them back: a contract that takes every call and knows nothing of tokens would keep them
     /// for ever.
-    /// @dev Anybody may call: believe the TokenBridge only.
+    /// @dev Any account can call this: trust only the TokenBridge.
     /// @param token the token's address here; zero for the native coin, which has come before the call and not with it
     /// @param amount what has arrived
     /// @param source chain that it came from

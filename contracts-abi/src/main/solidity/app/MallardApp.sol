@@ -8,7 +8,7 @@ import {FLAG_ANSWER, FLAG_ASK, FLAG_KEEP, IOutbox, IOutboxErrors} from "./IOutbo
 /// @notice Inherit from it and deploy on each chain. Tell each contract who its peers are (`_setPeer`), send (`_send`)
 /// and ask (`_ask`), and write what shall happen then: `_onMessage` on the other chain, `_onOutcome` and `_onAnswer`
 /// back here.
-/// @dev It believes the Inbox and its peers, nobody else, and takes each outcome once, only for what it has sent.
+/// @dev It trusts only the Inbox and its peers, and takes each outcome once, only for what it has sent.
 abstract contract MallardApp is IMessageReceiver, IReceiptReceiver, IOutboxErrors {
     uint256 private constant ANSWER_BYTES_MAX = 1024; // more the Inbox cuts off
 
@@ -16,10 +16,10 @@ abstract contract MallardApp is IMessageReceiver, IReceiptReceiver, IOutboxError
     IOutbox public immutable outbox;
     /// @notice Who brings messages and answers here.
     address public immutable inbox;
-    /// @notice The contract on another chain that is believed, and that messages go to.
+    /// @notice The contract on another chain that is trusted, and that messages go to.
     mapping(uint64 chain => address peer) public peers;
-    /// @dev The hash of each message that is under way; its last bit says whether it is a question. A chain that lies
-    /// can make up outcomes, but neither for what was never sent nor with another payload.
+    /// @dev The hash of each message in flight; its last bit says whether it is a query. A Byzantine chain
+    /// can forge outcomes, but neither for what was never sent nor with another payload.
     mapping(uint64 chain => mapping(uint64 index => uint256 note)) private notes;
 
     event PeerSet(uint64 indexed chain, address peer);
@@ -40,7 +40,7 @@ abstract contract MallardApp is IMessageReceiver, IReceiptReceiver, IOutboxError
     /// @notice For functions that send: whoever calls pays the fee with the call, and gets back what is over. The
     /// contract's own coins stay where they are.
     /// @dev Once in a call: two such functions in one, or a multicall, would count the same coins twice. Coins that come in
-    /// while the function runs count as change too: where others can deposit some, call no stranger's code in it, such as
+    /// while the function runs count as change too: where others can deposit some, call no untrusted code in it, such as
     /// a token's. Without this modifier the contract pays, as it must where it sends from `_onMessage`.
     modifier callerPays() {
         uint256 own = address(this).balance - msg.value;
@@ -54,7 +54,7 @@ abstract contract MallardApp is IMessageReceiver, IReceiptReceiver, IOutboxError
     }
 
     /// @notice Names the contract on another chain, or nobody any more with the zero address. Whoever can call what
-    /// calls this decides who is believed: protect it.
+    /// calls this decides which peer is trusted: protect it.
     function _setPeer(uint64 chain, address peer) internal {
         peers[chain] = peer;
         emit PeerSet(chain, peer);
@@ -168,7 +168,7 @@ abstract contract MallardApp is IMessageReceiver, IReceiptReceiver, IOutboxError
         return outbox.send{value: fee}(chain, to, gas, flags, deadline, payload);
     }
 
-    /// Where there is no peer, nobody is believed: a chain that lies can send as address zero.
+    /// Without a peer no sender is trusted: a Byzantine chain can send as address zero.
     function _peerOn(uint64 chain) private view returns (address peer) {
         peer = peers[chain];
         if (peer == address(0)) revert NoPeer(chain);

@@ -2,6 +2,7 @@ package dev.mallard.testnet.bench;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,6 +21,12 @@ public record BenchReport(
     List<Course> crashes,
     List<Course> turnovers,
     Optional<RealPath> realPath) {
+
+  /** Runs are compared by these names, which stored runs of 0.1.0 spell differently. */
+  private static final Map<String, String> RENAMED =
+      Map.of(
+          "nobody lies", "all honest",
+          "a third lies about what it holds", "a third sends false acknowledgements");
 
   /**
    * A burst of transfers in both directions.
@@ -114,6 +121,10 @@ public record BenchReport(
    * @param paper what Picsou's authors measured; empty if they did not ask
    */
   public record Answer(String title, String paper, List<Row> rows) {
+    public Answer {
+      title = RENAMED.getOrDefault(title, title);
+    }
+
     /** Names of its steps. */
     List<String> steps() {
       return rows.stream().map(Row::step).distinct().toList();
@@ -143,5 +154,9 @@ public record BenchReport(
       double fastest,
       double megabytesASecond,
       double cpuMicros,
-      double wireBytes) {}
+      double wireBytes) {
+    public Row {
+      step = RENAMED.getOrDefault(step, step);
+    }
+  }
 }

@@ -122,7 +122,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
   }
 
   private static Experiment withLiars() {
-    List<Step> steps = new ArrayList<>(List.of(new Step("nobody lies", Scene.of(4, SMALL))));
+    List<Step> steps = new ArrayList<>(List.of(new Step("all honest", Scene.of(4, SMALL))));
     for (Lie lie : Lie.values()) {
       for (int bits : new int[] {1, 16, 256}) {
         steps.add(
@@ -135,7 +135,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
       }
     }
     return new Experiment(
-        "a third lies about what it holds",
+        "a third sends false acknowledgements",
         "Fig. 9ii: hardly less, with phi-lists long enough",
         steps,
         List.of(MallardContender.SIGNED));

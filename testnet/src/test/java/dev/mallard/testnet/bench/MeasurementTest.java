@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ final class MeasurementTest {
 
   @ParameterizedTest
   @MethodSource("contenders")
+  @Tag("system")
   void everyContenderDeliversWhatTheSourceSaid(Contender contender) throws IOException {
     Figures figures = new Measurement(contender, Scene.of(4, 1_000), 500).run();
     assertTrue(figures.messagesASecond() > 0, () -> contender.title() + " " + figures);
@@ -79,6 +81,8 @@ final class MeasurementTest {
     BenchComparison.print(report, report, new PrintWriter(compared));
     assertTrue(compared.toString().contains("1.00x"), compared::toString);
     assertTrue(BenchPage.of(report).contains("4 &lt;replicas&gt;"));
+    Files.writeString(file, Files.readString(file).replace("4 <replicas>", "nobody lies"));
+    assertEquals(List.of("all honest"), BenchFile.read(file).answers().getFirst().steps());
     Files.writeString(file, "[]");
     assertThrows(IOException.class, () -> BenchFile.read(file));
   }
