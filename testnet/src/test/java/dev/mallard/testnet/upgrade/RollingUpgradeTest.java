@@ -1,0 +1,183 @@
+package dev.mallard.testnet.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.demo.BridgeDesk;
+import dev.mallard.testnet.demo.HonestTraffic;
+import dev.mallard.testnet.demo.StreamEvidence;
+import dev.mallard.testnet.demo.StreamEvidence.DeliveryTransaction;
+import dev.mallard.testnet.demo.SupplyEvidence;
+import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.NetworkState.Node;
+import dev.mallard.wire.Release;
+import dev.mallard.wire.WireFormat;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A 4 + 4 network that the release has set up is upgraded node by node, under traffic. */
+@Tag("system")
+@Tag("WIRE-1")
+final class RollingUpgradeTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final int VALIDATORS = 4;
+
+  /** Both chains produce a block a second. */
+  private static final long PAUSE_BLOCKS_MAX = 10;
+
+  private final Set<String> upgraded = new HashSet<>();
+
+  @Test
+  void nothingIsLostAndNoStreamPauses(@TempDir Path temp) throws Exception {
+    NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
+    String dir = "--dir=" + folder.root();
+    ReleasedProgram.run("testnet", "up", "--stakes=1,1,1,1/1,1,1,1", dir);
+    try (LocalNetwork network = LocalNetwork.view(folder);
+        BridgeDesk desk = BridgeDesk.open(network.state())) {
+      assertReleasedContracts(network.state());
+      try (HonestTraffic traffic = HonestTraffic.start(network.state())) {
+        awaitRecovery(network, traffic);
+        upgrade(network, traffic, 0, 0);
+
+        String first = nodes(network).getFirst().process().name();
+        network.killNode(0, 0);
+        ReleasedProgram.run("testnet", "restart", first, dir);
+        upgraded.remove(first);
+        awaitRecovery(network, traffic);
+        NetworkState.Running rolledBack =
+            LocalNetwork.view(folder).state().sides().getFirst().nodes().getFirst().process();
+        rolledBack.attach().orElseThrow().close();
+
+        for (int index = 0; index < VALIDATORS; index++) {
+          upgrade(network, traffic, 0, index);
+          upgrade(network, traffic, 1, index);
+        }
+      }
+      for (StreamId stream : desk.streams()) {
+        await("all arrives", () -> desk.executions(stream).size() == desk.sent(stream).size());
+        assertUnbroken(
+            new StreamEvidence(
+                stream, desk.sent(stream), desk.deliveries(stream), desk.executions(stream)));
+      }
+      for (SupplyEvidence supply : desk.supplies()) {
+        assertEquals(supply.locked(), supply.wrapped(), supply.token());
+      }
+    } finally {
+      ReleasedProgram.run("testnet", "down", dir);
+    }
+  }
+
+  private void upgrade(LocalNetwork network, HonestTraffic traffic, int side, int index)
+      throws Exception {
+    network.restartNode(side, index);
+    upgraded.add(network.state().sides().get(side).nodes().get(index).process().name());
+    awaitRecovery(network, traffic);
+  }
+
+  /** All nodes are ready and connected with the right versions, and transfers cross both ways. */
+  private void awaitRecovery(LocalNetwork network, HonestTraffic traffic) throws Exception {
+    for (Node node : nodes(network)) {
+      boolean isUpgraded = upgraded.contains(node.process().name());
+      await(node.process().name() + " is ready", () -> network.api(node).isReady());
+      await("all peers connect", () -> countPeers(node, "connected", "true") == 2 * VALIDATORS - 1);
+      assertEquals(
+          isUpgraded ? Release.version() : ReleasedProgram.VERSION,
+          get(node, "/v1/status").path("version").asString());
+      if (isUpgraded) {
+        String highest = String.valueOf(WireFormat.VERSION_MAX);
+        await(
+            "versions agree",
+            () -> countPeers(node, "wireVersion", highest) == upgraded.size() - 1);
+        assertEquals(upgraded.size() - 1, countPeers(node, "version", Release.version()));
+        assertEquals(2 * VALIDATORS - upgraded.size(), countPeers(node, "wireVersion", "9"));
+      }
+    }
+    long now = System.currentTimeMillis();
+    await("transfers cross", () -> traffic.hasCrossedSince(now));
+    for (Node node : nodes(network)) {
+      assertEquals(2 * VALIDATORS - 1, countPeers(node, "faultsTotal", "0"), "no peer is blamed");
+    }
+  }
+
+  private static void assertReleasedContracts(NetworkState state) throws IOException {
+    for (NetworkState.Side side : state.sides()) {
+      BridgeAddress outbox = BridgeAddress.fromHex(side.contracts().orElseThrow().outbox());
+      assertEquals(
+          ContractsVersion.UNVERSIONED,
+          new EvmNode(URI.create(side.rpcUrl())).contractsVersion(outbox));
+    }
+  }
+
+  private static void assertUnbroken(StreamEvidence stream) {
+    List<Long> executed =
+        stream.executions().stream().map(StreamEvidence.Execution::index).toList();
+    assertEquals(LongStream.rangeClosed(1, executed.size()).boxed().toList(), executed);
+    assertTrue(stream.executions().stream().allMatch(one -> one.outcome() == Outcome.EXECUTED));
+    assertEquals(
+        stream.lostRaces(), stream.deliveries().stream().filter(one -> !one.successful()).toList());
+
+    long[] blocks =
+        stream.deliveries().stream()
+            .filter(DeliveryTransaction::successful)
+            .mapToLong(DeliveryTransaction::block)
+            .toArray();
+    long pause = 0;
+    for (int i = 1; i < blocks.length; i++) {
+      pause = Math.max(pause, blocks[i] - blocks[i - 1]);
+    }
+    String figures = stream.stream() + ": " + executed.size() + " entries, longest pause " + pause;
+    System.out.println(figures + " blocks");
+    assertTrue(blocks.length > 2 * VALIDATORS && pause <= PAUSE_BLOCKS_MAX, figures);
+  }
+
+  private static List<Node> nodes(LocalNetwork network) {
+    return network.state().sides().stream().flatMap(side -> side.nodes().stream()).toList();
+  }
+
+  private static long countPeers(Node node, String field, String value) throws IOException {
+    return get(node, "/v1/peers")
+        .path("peers")
+        .valueStream()
+        .filter(peer -> peer.path(field).asString("").equals(value))
+        .count();
+  }
+
+  private static JsonNode get(Node node, String path) throws IOException {
+    try (InputStream body = URI.create(node.restUrl() + path).toURL().openStream()) {
+      return JsonMapper.shared().readTree(body);
+    }
+  }
+
+  private static void await(String what, Callable<Boolean> condition) {
+    assertTrue(Await.until(TIMEOUT, Duration.ofMillis(250), () -> holds(condition)), what);
+  }
+
+  private static boolean holds(Callable<Boolean> condition) {
+    try {
+      return condition.call();
+    } catch (Exception notYet) {
+      return false;
+    }
+  }
+}
