@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.mallard</groupId>
     <artifactId>mallard-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>bridge-node</artifactId>
@@ -227,7 +227,7 @@
 
   <profiles>
     <profile>
-      <!-- What a validator installs: target/mallard-VERSION-linux-x64.tar.gz. -->
+      <!-- What a validator installs: target/mallard-VERSION-linux-x64.tar.gz and -linux-arm64.tar.gz. -->
       <id>tarball</id>
       <activation>
         <property>
@@ -344,6 +344,22 @@
                 </configuration>
               </execution>
               <execution>
+                <id>native-libraries-arm64</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>unpack-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeArtifactIds>rocksdbjni,secp256k1-kmp-jni-jvm-linux,netty-tcnative-boringssl-static,netty-transport-native-epoll</includeArtifactIds>
+                  <markersDirectory>${project.build.directory}/native-arm64-is-there</markersDirectory>
+                  <includes>**/librocksdbjni-linux-aarch64.so,**/linux-aarch64/*.so,**/*_aarch_64.so</includes>
+                  <outputDirectory>${project.build.directory}/native-arm64</outputDirectory>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                  </fileMappers>
+                </configuration>
+              </execution>
+              <execution>
                 <!-- Without the native libraries for a dozen other systems, 85 MB. -->
                 <id>rocksdb-classes</id>
                 <phase>prepare-package</phase>
@@ -372,7 +388,8 @@
                 </goals>
                 <configuration>
                   <descriptors>
-                    <descriptor>src/main/package/tarball.xml</descriptor>
+                    <descriptor>src/main/package/linux-x64.xml</descriptor>
+                    <descriptor>src/main/package/linux-arm64.xml</descriptor>
                   </descriptors>
                   <finalName>mallard-${project.version}</finalName>
                   <attach>false</attach>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.mallard</groupId>
     <artifactId>mallard-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
 
   <artifactId>contracts-abi</artifactId>
@@ -158,7 +158,7 @@
                 <outputDirectory>${project.build.directory}</outputDirectory>
                 <mapper>
                   <type>merge</type>
-                  <to>mallard-contracts-0.1.0.tgz</to>
+                  <to>mallard-contracts-${project.version}.tgz</to>
                 </mapper>
               </fileSet>
             </configuration>

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TarballIT {
   private static final int SIGTERM_EXIT = 128 + 15;
+  private static final int ELF_MACHINE_AT = 18;
+  private static final byte ELF_AARCH64 = (byte) 183;
   private static final long SECONDS_MAX = 60;
 
   /** All that the launcher calls. */
@@ -44,13 +46,7 @@ final class TarballIT {
   void install(@TempDir Path temporary) throws Exception {
     folder = temporary;
     Path installed = Files.createDirectories(folder.resolve("with a space"));
-    Path archive = Path.of(System.getProperty("mallard.tarball"));
-    Process tar =
-        new ProcessBuilder("tar", "-xzf", archive.toString(), "--strip-components", "1")
-            .directory(installed.toFile())
-            .inheritIO()
-            .start();
-    assertEquals(0, tar.waitFor());
+    unpack(System.getProperty("mallard.tarball"), installed);
     mallard = Files.createSymbolicLink(folder.resolve("mallard"), installed.resolve("bin/mallard"));
     Files.createDirectories(folder.resolve("temporary"));
     Path path = Files.createDirectories(folder.resolve("path"));
@@ -126,6 +122,38 @@ final class TarballIT {
       assertTrue(node.waitFor(SECONDS_MAX, TimeUnit.SECONDS));
     }
     assertEquals(SIGTERM_EXIT, node.exitValue(), text(log));
+  }
+
+  /** Its native libraries cannot run here, but its launcher and classes can. */
+  @Test
+  void theArmPackageHasItsOwnLibrariesAndUsesTheSystemsJava(@TempDir Path arm) throws Exception {
+    unpack(System.getProperty("mallard.tarball").replace("-x64.tar", "-arm64.tar"), arm);
+    try (Stream<Path> files = Files.list(arm.resolve("native"))) {
+      List<Path> libraries = files.toList();
+      assertEquals(4, libraries.size(), libraries::toString);
+      for (Path library : libraries) {
+        assertEquals(ELF_AARCH64, Files.readAllBytes(library)[ELF_MACHINE_AT], library::toString);
+      }
+    }
+
+    ProcessBuilder version = new ProcessBuilder(arm.resolve("bin/mallard").toString(), "--version");
+    version.redirectErrorStream(true).redirectOutput(arm.resolve("output").toFile());
+    version.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    assertEquals(0, version.start().waitFor());
+    assertEquals(run("--version"), text(arm.resolve("output")));
+
+    version.environment().put("JAVA_HOME", arm.toString());
+    assertEquals(78, version.start().waitFor());
+    assertTrue(text(arm.resolve("output")).contains("needs Java 25"));
+  }
+
+  private static void unpack(String archive, Path into) throws Exception {
+    Process tar =
+        new ProcessBuilder("tar", "-xzf", archive, "--strip-components", "1")
+            .directory(into.toFile())
+            .inheritIO()
+            .start();
+    assertEquals(0, tar.waitFor());
   }
 
   private static int live(int port) throws Exception {

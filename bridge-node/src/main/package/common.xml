@@ -1,13 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What a validator unpacks. Libraries in machine code lie in native/, so that none is unpacked at run time. -->
-<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
-          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-          xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <id>linux-x64</id>
-  <formats>
-    <format>tar.gz</format>
-  </formats>
-  <baseDirectory>mallard-${project.version}</baseDirectory>
+<!-- What a validator unpacks on any processor. Libraries in machine code lie in native/, so that none is unpacked at run time. -->
+<component xmlns="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0">
   <files>
     <file>
       <source>src/main/package/mallard</source>
@@ -37,14 +30,6 @@
       <outputDirectory>lib</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>${runtime}</directory>
-      <outputDirectory>runtime</outputDirectory>
-    </fileSet>
-    <fileSet>
-      <directory>${project.build.directory}/native</directory>
-      <outputDirectory>native</outputDirectory>
-    </fileSet>
-    <fileSet>
       <directory>${project.build.directory}/rocksdbjni</directory>
       <outputDirectory>lib/rocksdbjni</outputDirectory>
     </fileSet>
@@ -66,4 +51,4 @@
       </excludes>
     </dependencySet>
   </dependencySets>
-</assembly>
+</component>

@@ -1,0 +1,36 @@
+package dev.mallard.testnet.rules;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Files that repeat the version of {@code pom.xml} have the same one. */
+final class VersionTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          CHANGELOG.md                                  | ## VERSION
+          bridge-node/src/main/package/Dockerfile       | =VERSION
+          bridge-node/src/main/web/client/package.json  | "version": "VERSION"
+          contracts-abi/src/main/npm/package.json       | "version": "VERSION"
+          docs/CONNECTORS.md                            | chain-connectors:VERSION
+          docs/DAPPS.md                                 | mallard-contracts-VERSION.tgz
+          """)
+  void itIsTheSameEverywhere(String file, String text) throws IOException {
+    Matcher version = Pattern.compile("<version>(.*)</version>").matcher(read("pom.xml"));
+    assertTrue(version.find());
+    String expected = text.replace("VERSION", version.group(1));
+    assertTrue(read(file).contains(expected), file + " lacks " + expected);
+  }
+
+  private static String read(String file) throws IOException {
+    return Files.readString(SpecMapTest.ROOT.resolve(file));
+  }
+}
