@@ -6,7 +6,7 @@
 
   <groupId>dev.mallard</groupId>
   <artifactId>mallard-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Mallard</name>
   <description>A bridge node for BFT and proof-of-stake chains.</description>
@@ -40,6 +40,9 @@
     -->
     <lint>-Xlint:all,-classfile,-processing,-serial</lint>
     <nullaway.options>-XepOpt:NullAway:AnnotatedPackages=dev.mallard -XepOpt:NullAway:JSpecifyMode=true</nullaway.options>
+    <!-- Tags of tests that do not run; the profiles system and long add them. -->
+    <tests.excluded>system,long</tests.excluded>
+    <tests.forks>2</tests.forks>
     <!-- The coverage agent of the full build; empty where JaCoCo doesn't run. -->
     <jacoco.agent/>
 
@@ -414,6 +417,8 @@
           <configuration>
             <!-- Bounded, so that several forks and the processes they start fit on a small machine. -->
             <argLine>@{jacoco.agent} -Xmx768m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <excludedGroups>${tests.excluded}</excludedGroups>
+            <forkCount>${tests.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>
@@ -625,6 +630,44 @@
         <forbiddenapis.skip>true</forbiddenapis.skip>
         <spotless.check.skip>true</spotless.check.skip>
         <jacoco.skip>true</jacoco.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <!-- Without Error Prone, which takes most of the compiler's time. -->
+                  <compilerArgs combine.self="override">
+                    <arg>-Xlint:none</arg>
+                  </compilerArgs>
+                  <!-- The next full build finds these files new, and so compiles and checks everything. -->
+                  <excludes>
+                    <exclude>**/package-info.java</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Adds the demos, the Go chains, the browser and Kafka. -->
+      <id>system</id>
+      <properties>
+        <tests.excluded>long</tests.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Before a release: Avalanche, Ethereum and the search for mutants. -Dgroups=long runs them alone. -->
+      <id>long</id>
+      <properties>
+        <tests.excluded/>
+        <tests.forks>1</tests.forks>
       </properties>
     </profile>
   </profiles>

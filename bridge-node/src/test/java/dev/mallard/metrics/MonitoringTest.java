@@ -2,7 +2,6 @@ package dev.mallard.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.mallard.api.FakeNodeView;
 import dev.mallard.store.StoreMetrics;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The alerts, the dashboard and the operators' table speak of metrics that there are. */
@@ -60,11 +60,12 @@ final class MonitoringTest {
   }
 
   @Test
+  @Tag("system")
   void prometheusTakesTheAlerts() throws IOException, InterruptedException {
     boolean isHere =
         Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool")));
-    assumeTrue(isHere, "promtool is not installed");
+    assertTrue(isHere, "install promtool (Debian's package prometheus)");
     Process check =
         new ProcessBuilder("promtool", "check", "rules", ALERTS.toString())
             .redirectErrorStream(true)

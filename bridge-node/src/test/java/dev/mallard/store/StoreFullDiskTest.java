@@ -4,7 +4,6 @@ import static dev.mallard.store.StoreFixtures.OUT;
 import static dev.mallard.store.StoreFixtures.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,8 +61,9 @@ class StoreFullDiskTest {
    */
   @Test
   @Tag("G-3")
+  @Tag("system")
   void aFullFileSystemIsNamedAsSuch() throws Exception {
-    assumeTrue(canMount(), "this user may not mount a small file system");
+    assertTrue(canMount(), "this test needs `unshare -rm` to mount a small file system");
     Path disk = Files.createDirectory(parent.resolve("disk"));
     Path folder = disk.resolve("store");
     Path copy = parent.resolve("copy");

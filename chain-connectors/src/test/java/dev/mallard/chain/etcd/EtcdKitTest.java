@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The kit on a real etcd. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("system")
 final class EtcdKitTest extends LedgerKit {
   @AutoClose private EtcdMember member;
   private int ledgers;

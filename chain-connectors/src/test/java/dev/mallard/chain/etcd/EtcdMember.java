@@ -1,22 +1,19 @@
 package dev.mallard.chain.etcd;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
+import dev.mallard.chain.GoModule;
 import dev.mallard.chain.kit.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * A real etcd cluster of one member: the program in {@code -Dmallard.etcd}, or that of test
- * networks. Without Go its tests are skipped.
+ * networks.
  */
 public final class EtcdMember implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -29,35 +26,9 @@ public final class EtcdMember implements AutoCloseable {
     this.process = process;
   }
 
-  /** Go builds nothing twice. */
   private static String program() throws Exception {
     String given = System.getProperty("mallard.etcd", "");
-    if (!given.isEmpty()) {
-      return given;
-    }
-    String built = Path.of("target", "etcd").toAbsolutePath().toString();
-    Process go;
-    try {
-      go =
-          new ProcessBuilder(
-                  "go",
-                  "build",
-                  "-C",
-                  "../testnet/src/main/etcd",
-                  "-buildvcs=false",
-                  "-ldflags",
-                  "-s -w",
-                  "-o",
-                  built,
-                  ".")
-              .redirectErrorStream(true)
-              .start();
-    } catch (IOException absent) {
-      return Assumptions.abort("no Go to build etcd with");
-    }
-    String said = new String(go.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, go.waitFor(), said);
-    return built;
+    return given.isEmpty() ? GoModule.program("etcd").toString() : given;
   }
 
   /** Returns when it answers. */

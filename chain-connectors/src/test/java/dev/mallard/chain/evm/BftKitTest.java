@@ -12,22 +12,20 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The kit on real consensus, with finality proven by the validators' signatures. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("system")
 final class BftKitTest extends ConnectorKit {
   private Optional<BftNode> node = Optional.empty();
 
   @BeforeAll
   void startChain(@TempDir Path folder) throws Exception {
-    Optional<Path> binary = BftNode.binary();
-    Assumptions.assumeTrue(
-        binary.isPresent(), "no BFT chain to test with: name its program in -Dmallard.bft-chain");
-    node = Optional.of(BftNode.start(binary.orElseThrow(), folder));
+    node = Optional.of(BftNode.start(BftNode.binary(), folder));
   }
 
   @AfterAll

@@ -1,6 +1,7 @@
 package dev.mallard.chain.evm;
 
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.GoModule;
 import dev.mallard.chain.kit.Eventually;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -13,7 +14,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.web3j.crypto.Credentials;
@@ -43,11 +43,11 @@ final class BftNode implements TestNode, AutoCloseable {
     this.rpc = new RawRpc(url());
   }
 
-  /** The chain's program, if somebody has named one. */
-  static Optional<Path> binary() {
+  /** The program in {@code -Dmallard.bft-chain}, or that of test networks. */
+  static Path binary() throws Exception {
     String named = System.getenv().getOrDefault("MALLARD_BFT_CHAIN", "");
     String given = System.getProperty("mallard.bft-chain", named);
-    return given.isEmpty() ? Optional.empty() : Optional.of(Path.of(given));
+    return given.isEmpty() ? GoModule.program("chain") : Path.of(given);
   }
 
   static BftNode start(Path binary, Path folder) throws Exception {

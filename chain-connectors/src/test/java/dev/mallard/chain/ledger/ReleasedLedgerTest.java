@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class ReleasedLedgerTest {
   }
 
   @Test
+  @Tag("system")
   void theReleasedEtcdLedgerOpensWhole() throws Exception {
     try (EtcdMember member = EtcdMember.start(folder);
         EtcdLedger ledger = new EtcdLedger(member.url())) {

@@ -85,11 +85,6 @@ public final class GoProgram {
     return new GoProgram(recipe, sources, cacheFolder(System.getenv()), Errand::run);
   }
 
-  /** Whether this machine has what a build needs. */
-  public static boolean canBuild() {
-    return GoTools.missing(Errand::run).isEmpty();
-  }
-
   static Path cacheFolder(Map<String, String> environment) {
     String caches = environment.getOrDefault("XDG_CACHE_HOME", "");
     Path home = Path.of(System.getProperty("user.home", ""));

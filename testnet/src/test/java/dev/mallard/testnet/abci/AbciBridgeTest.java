@@ -19,11 +19,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Two ABCI chains, with a real bridge node in this process for each validator. */
+@Tag("system")
 final class AbciBridgeTest {
   private final Map<Path, MallardNode> nodes = new HashMap<>();
 

@@ -1,7 +1,6 @@
 package dev.mallard.testnet.abci;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.cometbft.AbciAccount;
@@ -50,7 +49,6 @@ final class AbciChain implements AutoCloseable {
 
   /** Writes its files; nothing runs yet. Skips the test where there is no Go. */
   AbciChain(long id, String powers, String pause, Path parent) throws Exception {
-    assumeTrue(GoProgram.canBuild(), "no Go, so no ABCI chain");
     this.id = new RsmId(id);
     this.folder = parent.resolve("chain-" + id);
     this.program =

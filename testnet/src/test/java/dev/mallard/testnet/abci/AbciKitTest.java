@@ -29,12 +29,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The connector on the real program with one validator: the kit, and an RPC that lies. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("system")
 final class AbciKitTest extends ConnectorKit {
   private static final Pattern NODE = Pattern.compile("(?<=\"data\":\")[^\"]+");
 

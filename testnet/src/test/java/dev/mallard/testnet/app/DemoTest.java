@@ -54,6 +54,7 @@ final class DemoTest {
   @Tag("G-5")
   @Tag("DLV-2")
   @Tag("DLV-4")
+  @Tag("system")
   void valueCrossesWhileNodesAreKilled() throws IOException {
     Path dir = temp.resolve("demo");
     Path json = temp.resolve("demo.json");

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * leaves before its write is over is caught whenever it happens. In the end one is cut off from its
  * peers instead, and all are stopped as operators do it.
  */
+@Tag("system")
 final class NodeKillTest {
   /** Each kills four nodes as they are, and two with a slow disk; then two more are killed. */
   private static final int ROUNDS = 2;

@@ -12,15 +12,12 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An L1 on avalanchego and subnet-evm, connected with an EVM chain. */
-@EnabledIfSystemProperty(
-    named = "mallard.avalanche",
-    matches = "true",
-    disabledReason = "takes minutes: -Dmallard.avalanche=true")
+@Tag("long")
 final class AvalancheNetworkTest {
   @TempDir private Path temp = Path.of("");
 

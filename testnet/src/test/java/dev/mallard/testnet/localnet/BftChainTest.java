@@ -1,7 +1,6 @@
 package dev.mallard.testnet.localnet;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.Wallet;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.crypto.Credentials;
@@ -20,20 +20,13 @@ import org.web3j.crypto.TransactionEncoder;
 import org.web3j.utils.Numeric;
 
 /** The chain alone, with one validator, which makes every block. */
+@Tag("system")
 final class BftChainTest {
   private static final long ID = 71;
   private static final BigInteger GAS = BigInteger.valueOf(21_000);
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   @TempDir private Path temp = Path.of("");
-
-  static void requireGo() {
-    List<String> missing = GoTools.missing(Errand::run);
-    if (!missing.isEmpty()) {
-      tell("tests of BFT chains are left out, for want of " + String.join(", and of ", missing));
-    }
-    assumeTrue(missing.isEmpty(), "no BFT chain");
-  }
 
   static void tell(String line) {
     System.out.println(line);
@@ -46,7 +39,6 @@ final class BftChainTest {
   /** Those that are written in Go, beside what they test. */
   @Test
   void itsOwnTestsHold() throws IOException, StartFailedException {
-    requireGo();
     program(); // shows its progress, where this takes minutes
     String sources = Checkout.find(BftChain.PROGRAM.sources()).orElseThrow().toString();
     Errand tests = Errand.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
@@ -56,7 +48,6 @@ final class BftChainTest {
   /** As deliveries are that no block takes for a while, with those behind them. */
   @Test
   void aTransactionThatIsReplacedDoesNotHaltIt() throws IOException, StartFailedException {
-    requireGo();
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     folder.create();
     List<ChildProcess> started = new ArrayList<>();

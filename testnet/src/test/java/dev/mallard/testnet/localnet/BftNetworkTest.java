@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Four validators with real BFT consensus, connected with an EVM chain. */
+@Tag("system")
 final class BftNetworkTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -31,7 +32,6 @@ final class BftNetworkTest {
   @Tag("G-2")
   @Tag("DLV-2")
   void transfersOutliveWhatHappensToAChain() throws IOException, StartFailedException {
-    BftChainTest.requireGo();
     NetworkPlan plan =
         new NetworkPlan(
             new NetworkFolder(temp.resolve("net")),

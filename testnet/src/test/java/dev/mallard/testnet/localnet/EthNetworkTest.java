@@ -13,15 +13,12 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** geth and Lodestar, connected with an EVM chain. */
-@EnabledIfSystemProperty(
-    named = "mallard.eth",
-    matches = "true",
-    disabledReason = "takes minutes: -Dmallard.eth=true")
+@Tag("long")
 final class EthNetworkTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final Duration LOOK_PAUSE = Duration.ofMillis(500);

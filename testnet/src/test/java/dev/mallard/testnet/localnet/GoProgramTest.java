@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,8 +37,8 @@ final class GoProgramTest {
   }
 
   @Test
+  @Tag("system")
   void itIsBuiltOnceForTheSameSources() throws IOException, StartFailedException {
-    assumeTrue(GoTools.missing(Errand::run).isEmpty(), "no Go");
     Path built = ready(program(HELLO));
     assertEquals("hello", Errand.run(List.of(built.toString())).output());
     assertEquals(1, progress.size(), progress::toString);
@@ -52,8 +52,8 @@ final class GoProgramTest {
   }
 
   @Test
+  @Tag("system")
   void theProgramsOfOneModuleAreBuiltSideBySide() throws IOException, StartFailedException {
-    assumeTrue(GoProgram.canBuild(), "no Go");
     GoProgram root = program(HELLO);
     Path sources = temp.resolve("sources");
     Files.writeString(
@@ -71,8 +71,8 @@ final class GoProgramTest {
   }
 
   @Test
+  @Tag("system")
   void whatDoesNotCompileIsShown() throws IOException {
-    assumeTrue(GoTools.missing(Errand::run).isEmpty(), "no Go");
     GoProgram broken = program(HELLO.replace("println", "printnl"));
     StartFailedException failed = assertThrows(StartFailedException.class, () -> ready(broken));
     assertTrue(String.valueOf(failed.getMessage()).contains("undefined: printnl"));

@@ -32,6 +32,7 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /** The StakeRegistry reads what a real staking module holds, and nobody bonds. */
+@Tag("system")
 final class StakingModuleTest {
   private static final long ID = 72;
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -51,7 +52,6 @@ final class StakingModuleTest {
   @Test
   @Tag("EPOCH-1")
   void stakeCountsFromWhereItIs() throws IOException, StartFailedException {
-    BftChainTest.requireGo();
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     folder.create();
     List<ChildProcess> started = new ArrayList<>();

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One is the primary, and two its copy. */
+@Tag("system")
 final class MirrorTest extends TwoClusters {
   private void start(String here, String there) throws IOException {
     Mirror.start(

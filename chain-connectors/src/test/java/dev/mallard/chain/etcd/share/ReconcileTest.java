@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** One owns {@code 1/}, two owns {@code 2/}, and both write {@code s/}. */
+@Tag("system")
 final class ReconcileTest extends TwoClusters {
   private static final List<Share> SHARES =
       List.of(share("1/", Share.Way.OUT), share("2/", Share.Way.IN), share("s/", Share.Way.BOTH));

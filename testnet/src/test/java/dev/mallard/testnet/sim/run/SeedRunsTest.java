@@ -63,6 +63,7 @@ class SeedRunsTest {
   }
 
   @Test
+  @Tag("long")
   void everyPlantedFaultIsFound() throws InterruptedException {
     List<MutantRuns.Caught> caught =
         new MutantRuns(SeedRunsTest::plan, log).run(Mutants.all(), SEEDS_OF_THE_HARDEST, JOBS);
