@@ -215,7 +215,7 @@ async function measure() {
 const share = (gas, messages) => Math.ceil(gas / messages);
 const help = `Usage: mallard gas [--json FILE]
 Measures what a delivery costs a message, with a certificate of 67 of 100 equal validators, and what it costs to adopt
-the next stake table.
+the next validator set.
   --json FILE   writes it as JSON too`;
 
 function fail(message) {
@@ -247,7 +247,7 @@ for (const { messages, ...gas } of rows) {
   const cells = Object.values(gas).map((value) => `${share(value, messages)} (${value})`.padStart(25));
   console.log(String(messages).padStart(8) + cells.join(''));
 }
-console.log(`a new stake table of ${VALIDATORS} validators: ${tableGas}`);
+console.log(`a new validator set of ${VALIDATORS} validators: ${tableGas}`);
 if (json) {
   const column = (name) => Object.fromEntries(rows.map((row) => [row.messages, share(row[name], row.messages)]));
   const report = {

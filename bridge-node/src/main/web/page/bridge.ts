@@ -46,7 +46,7 @@ export function toError(error: unknown): MallardError {
   if (error instanceof MallardError) return error;
   return new MallardError(
     'refused',
-    `This page has made a mistake: ${error}`,
+    `This page has a bug: ${error}`,
     'Load it again. Nothing that was sent is lost.',
   );
 }

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a line when a row of health turns bad, and one when it is well again; none in between. A
+ * Writes a line when a row of health turns bad, and one when it has recovered; none in between. A
  * row must be bad at two looks in a row, so that a restart or a lost connection is no news.
  */
 final class HealthLog {
@@ -23,7 +23,7 @@ final class HealthLog {
         .removeIf(component -> {
           boolean isOver = rows.stream().noneMatch(r -> !r.ok() && r.component().equals(component));
           if (isOver && bad.getOrDefault(component, 0) > 1) {
-            LOG.info("health: {} is well again", component);
+            LOG.info("health: {} has recovered", component);
           }
           return isOver;
         });

@@ -229,8 +229,8 @@ final class LiveView implements NodeView {
       case LIMIT ->
           "its tokens wait for the rate limit until "
               + Instant.ofEpochMilli(delay.untilMillis())
-              + "; then anybody can release them";
-      case PAUSE -> "its tokens wait for the end of a pause; then anybody can release them";
+              + "; then any account can release them";
+      case PAUSE -> "its tokens wait for the end of a pause; then any account can release them";
       case RELEASED, CANCELLED -> "";
     };
   }

@@ -152,7 +152,7 @@ public final class MessageLife {
     fields.forEach((name, value) -> lines.add("  " + name + ": " + value));
     untakenAnswer.ifPresent(answer ->
         lines.add(
-            "  the contract that sent it did not take its answer: once it can, anybody may retry "
+            "  the contract that sent it did not take its answer: once it can, any account may retry "
                 + answer
                 + " (docs/DAPPS.md, \"What if it fails\")"));
     if (!isSettled()) {

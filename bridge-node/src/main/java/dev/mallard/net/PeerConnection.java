@@ -302,7 +302,7 @@ final class PeerConnection implements FrameIntake.Sink {
     if (speaker.isEmpty() || (peer != null && peer != speaker.get())) {
       isSomebodyElse = true;
       close(
-          "somebody else is there: "
+          "another node is there: "
               + speaker
                   .map(PeerLink::name)
                   .orElse("no validator of chain " + said.rsm() + " that this node knows"));

@@ -56,7 +56,7 @@ final class PeerLink {
   private volatile long goneNanos = System.nanoTime();
   private long dropped;
   private List<SigningDomain> signsFor = List.of();
-  private String lastError = "nobody has told yet where it is";
+  private String lastError = "its address is not known yet";
 
   /**
    * A peer that was not met yet.

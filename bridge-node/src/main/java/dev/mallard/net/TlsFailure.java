@@ -32,7 +32,7 @@ final class TlsFailure {
     String text =
         switch (error) {
           case ClosedChannelException closed -> "the connection was cut";
-          case ConnectTimeoutException silent -> "nobody answers there";
+          case ConnectTimeoutException silent -> "no node answers there";
           case ConnectException refused -> "connection refused: nothing listens there";
           default ->
               Objects.requireNonNullElse(error.getMessage(), error.getClass().getSimpleName());

@@ -166,14 +166,14 @@ public final class ChainConnection {
               + remote
               + " would cost "
               + fee
-              + " coins, more than the Outbox can ask: look at --coin-value and --wei-per-gas");
+              + " native tokens, more than the Outbox can ask: look at --coin-value and --wei-per-gas");
     }
     return new Step(
         "set the price of messages to chain "
             + remote
             + ": "
             + fee
-            + " coins for one with "
+            + " native tokens for one with "
             + USUAL_GAS
             + " of gas",
         80_000,

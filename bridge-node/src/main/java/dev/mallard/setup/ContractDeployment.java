@@ -102,7 +102,7 @@ public final class ContractDeployment {
     }
     steps.add(
         new Step(
-            "tell the Outbox who writes receipts and stake tables",
+            "tell the Outbox who writes receipts and validator sets",
             90_000,
             () ->
                 chain.hasCode(file.outbox().toHex())

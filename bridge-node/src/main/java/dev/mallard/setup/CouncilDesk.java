@@ -276,7 +276,7 @@ public final class CouncilDesk {
                 + id
                 + " names others than validate chain "
                 + other.id()
-                + ": whoever proposed it wants to speak for that chain. Don't agree");
+                + ": its proposer wants to speak for that chain. Don't agree");
       }
     }
     checkBundleLimits(given.call(), given.arguments(), chains);

@@ -87,7 +87,9 @@ public final class FirstEpoch {
       }
       if (isNeeded && !isKnown) {
         throw new IOException(
-            "nobody has registered " + key.toHex() + ", which is to be left out: look at the list");
+            "no validator has registered "
+                + key.toHex()
+                + ", which is to be left out: look at the list");
       }
     }
   }

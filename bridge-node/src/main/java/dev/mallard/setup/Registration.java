@@ -154,7 +154,7 @@ public final class Registration {
     BigInteger missing = wei.subtract(chain.balance(account)).max(BigInteger.ZERO);
     Step fund =
         new Step(
-            "send coins to " + account + ", which pays for deliveries",
+            "send native tokens to " + account + ", which pays for deliveries",
             21_000,
             () -> chain.balance(account).compareTo(wei) >= 0,
             () -> chain.transact(owner, account, missing, "0x"));

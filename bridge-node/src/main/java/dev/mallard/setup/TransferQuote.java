@@ -112,7 +112,7 @@ final class TransferQuote {
               minutes(seconds)),
           request.isCall()
               ? "Send less, or without a call: a call can't wait."
-              : "Send less, or wait; then anybody can release it.",
+              : "Send less, or wait; then any account can release it.",
           request.isCall());
     }
   }

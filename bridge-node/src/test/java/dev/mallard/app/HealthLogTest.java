@@ -36,7 +36,7 @@ class HealthLogTest {
     assertTrue(line.contains("coins: has 1. To do: send some"), line);
     look(true, 100);
     assertEquals(2, lines.written().size());
-    assertEquals("INFO health: coins is well again", lines.written().getLast());
+    assertEquals("INFO health: coins has recovered", lines.written().getLast());
   }
 
   @Test

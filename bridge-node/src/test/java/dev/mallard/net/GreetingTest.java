@@ -50,7 +50,7 @@ class GreetingTest {
             networks[0].isConnected(id(1))
                 && networks[0].isConnected(id(2))
                 && networks[1].isConnected(id(2))
-                && error(networks[0], 3).contains("somebody else is there"));
+                && error(networks[0], 3).contains("another node is there"));
     assertFalse(networks[0].isConnected(id(3)));
     assertFalse(networks[2].isConnected(id(3)));
     assertEquals(
@@ -112,7 +112,7 @@ class GreetingTest {
     fixture.setEndpoint(3, fixture.endpoint(1));
     PeerNetwork caller = fixture.start(0, listener);
     PeerNetwork copied = fixture.start(1, new FakeListener());
-    String reason = "somebody else is there";
+    String reason = "another node is there";
     Eventually.holds(
         () -> caller.statuses().toString(),
         () -> caller.isConnected(id(1)) && error(caller, 3).contains(reason));

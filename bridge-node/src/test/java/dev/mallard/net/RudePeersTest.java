@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replica 0 has the right key and behaves badly towards replica 1. */
+@Tag("system")
 class RudePeersTest {
   private final NetworkFixture fixture = new NetworkFixture(3);
   private final FakeListener listener = new FakeListener();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a process had been told is durable is there after kill -9, and nothing is there by half. */
+@Tag("system")
 class StoreKillTest {
   private static final int KILLS = 12;
   private static final int CUTS = 12;

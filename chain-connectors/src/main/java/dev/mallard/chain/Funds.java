@@ -42,14 +42,19 @@ public record Funds(BridgeAddress account, int chains, BigInteger balance, BigIn
         delivery.signum() == 0
             ? ""
             : ", enough for " + balance.divide(delivery) + " of the largest deliveries";
-    return "account " + account + " has " + coins(balance, RoundingMode.DOWN) + " coins" + left;
+    return "account "
+        + account
+        + " has "
+        + coins(balance, RoundingMode.DOWN)
+        + " native tokens"
+        + left;
   }
 
   /** For people: how much to send where. */
   public String remedy() {
     return "send "
         + coins(cost(DELIVERIES_ENOUGH).subtract(balance).max(BigInteger.ONE), RoundingMode.UP)
-        + " coins or more to "
+        + " native tokens or more to "
         + account
         + " on this chain: without them others must deliver in this node's place";
   }

@@ -116,7 +116,7 @@ public final class StakeTable {
   private static void requireSize(int size) {
     if (size == 0 || size > VALIDATORS_MAX) {
       throw new IllegalArgumentException(
-          "a stake table has 1.." + VALIDATORS_MAX + " validators, got " + size);
+          "a validator set has 1.." + VALIDATORS_MAX + " validators, got " + size);
     }
   }
 

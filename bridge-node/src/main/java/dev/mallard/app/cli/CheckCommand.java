@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
       "came of it, and for a failure what to do; nothing is sent or written.",
       "",
       "Exit codes: 0 all is well, 1 something that --live tried failed, 2 wrong arguments,",
-      "78 mistakes in the configuration."
+      "78 errors in the configuration."
     })
 public final class CheckCommand implements Callable<Integer> {
   private final NodeParts parts;

@@ -54,7 +54,7 @@ final class ConfigOptions {
   }
 
   private void print(List<Mistake> mistakes, PrintWriter err) {
-    String count = mistakes.size() == 1 ? "1 mistake" : mistakes.size() + " mistakes";
+    String count = mistakes.size() == 1 ? "1 error" : mistakes.size() + " errors";
     err.println(file + ": " + count);
     for (Mistake mistake : mistakes) {
       err.println("  " + mistake.key() + " = " + mistake.value());

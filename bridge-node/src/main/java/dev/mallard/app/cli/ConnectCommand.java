@@ -85,7 +85,7 @@ public final class ConnectCommand implements Callable<Integer> {
       names = "--leave-out",
       paramLabel = "KEY",
       description =
-          "The bridge key of somebody who has registered and is not to validate; may be given more than once.")
+          "The bridge key of a registered candidate to exclude; may be given more than once.")
   private List<String> leaveOut = List.of();
 
   @Option(

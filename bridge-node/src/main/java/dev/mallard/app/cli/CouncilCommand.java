@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "One validator proposes. Once two thirds of the stake agree, it waits as long as the",
-      "shortest epoch, and is carried out with the next `approve`. Whoever disagrees",
+      "shortest epoch, and is carried out with the next `approve`. A validator who disagrees",
       "meanwhile may stop it."
     })
 public final class CouncilCommand implements Runnable {
@@ -222,7 +222,7 @@ public final class CouncilCommand implements Runnable {
       name = "approve",
       description = {
         "Approve a proposal.",
-        "If enough agree and it has waited, carries it out: then anybody may run this."
+        "If enough agree and it has waited, carries it out: then any account may run this."
       },
       mixinStandardHelpOptions = true,
       sortOptions = false)

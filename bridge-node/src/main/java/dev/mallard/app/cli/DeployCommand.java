@@ -73,7 +73,7 @@ public final class DeployCommand implements Callable<Integer> {
 
   @Option(
       names = "--bond-min",
-      paramLabel = "COINS",
+      paramLabel = "AMOUNT",
       description = "Least stake of a validator (default: ${DEFAULT-VALUE}).")
   private BigDecimal bondMin = BigDecimal.ONE;
 

@@ -65,7 +65,7 @@ public final class InitCommand implements Callable<Integer> {
       names = "--rpc",
       paramLabel = "URL",
       description =
-          "JSON-RPC of your own node of the chain (default: the one in the chain's file, which is somebody else's).")
+          "JSON-RPC of your own node of the chain (default: the one in the chain's file, which a third party runs).")
   private @Nullable URI rpc;
 
   @Option(
@@ -140,7 +140,7 @@ public final class InitCommand implements Callable<Integer> {
     if (!isNew) {
       tellMissing(node, others, out);
     }
-    out.println("Next: mallard validator join --bond COINS --key OWNER.json");
+    out.println("Next: mallard validator join --bond AMOUNT --key OWNER.json");
     out.println("      (without --bond where a staking module holds the stake)");
     out.flush();
     return ExitCode.OK;

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
     name = "ledger",
     description = {
       "Set up a chain without contracts: an etcd cluster, or a file.",
-      "Whoever may write to it may use these commands."
+      "These commands need write access to it."
     },
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
@@ -172,7 +172,7 @@ public final class LedgerCommand implements Runnable {
       return NamedTable.read(file.id(), Bytes.wrap(CouncilDesk.validatorsOf(file, chain)))
           .orElseThrow(() ->
               new IOException(
-                  "the registry of chain " + file.id() + " names no sound stake table"));
+                  "the registry of chain " + file.id() + " names no sound validator set"));
     }
   }
 

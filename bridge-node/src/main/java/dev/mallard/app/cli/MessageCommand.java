@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
     name = "message",
     description = {
       "Show a message's status, from a node or, in less detail, from both chains.",
-      "Exits with 1 if nobody knows the message."
+      "Exits with 1 if no node knows the message."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false)
@@ -58,7 +58,7 @@ public final class MessageCommand implements Callable<Integer> {
     boolean isKnown = askNodes(id, out) || askChains(id, out);
     if (!isKnown) {
       out.println(
-          "nobody here knows message "
+          "no node here knows message "
               + id
               + ": its number may be wrong, or say whom to ask with --config, --chain or --dir");
     }

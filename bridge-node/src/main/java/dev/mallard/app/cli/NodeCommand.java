@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
       "Environment variables override the file: MALLARD_NET_PORT sets net.port.",
       "The log goes to standard error; MALLARD_LOG_LEVEL=DEBUG makes it talk more.",
       "",
-      "Exit codes: 0 stopped, 1 the node could not start, 2 wrong arguments, 78 mistakes in the",
+      "Exit codes: 0 stopped, 1 the node could not start, 2 wrong arguments, 78 errors in the",
       "configuration; a node that a signal stopped has closed its store in order and ends with 128",
       "and the signal's number (143 for SIGTERM, 130 for Ctrl-C)."
     })

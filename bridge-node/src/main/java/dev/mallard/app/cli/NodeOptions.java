@@ -45,7 +45,7 @@ final class NodeOptions {
         case ConfigReading.Unsound unsound ->
             throw new IOException(
                 file
-                    + " has mistakes ("
+                    + " has errors ("
                     + unsound.mistakes().getFirst().key()
                     + "): see `mallard check --config "
                     + file

@@ -56,7 +56,7 @@ public final class TransferCommand implements Callable<Integer> {
   @Option(
       names = "--amount",
       paramLabel = "N",
-      description = "In whole coins or tokens, as in 1.5 (default: ${DEFAULT-VALUE}).")
+      description = "In whole tokens, as in 1.5 (default: ${DEFAULT-VALUE}).")
   private String amount = "0.001";
 
   @Option(
@@ -133,7 +133,8 @@ public final class TransferCommand implements Callable<Integer> {
       ChainEnd here = new ChainEnd(chains.getFirst(), source, Wallet.open(source, key));
       TransferRequest request = request(here, key);
       Transfer transfer = new Transfer(here, chains.getLast(), request);
-      out.println("The fee is " + WorkOptions.coins(transfer.fee()) + " coins; gas comes on top.");
+      out.println(
+          "The fee is " + WorkOptions.coins(transfer.fee()) + " native tokens; gas comes on top.");
       if (!mayBeSent(request, chains, key.address(), out)) {
         return ExitCode.FAILED;
       }

@@ -83,16 +83,16 @@ public final class ValidatorCommand implements Runnable {
       @Mixin ConfigOptions config,
       @Option(
               names = "--bond",
-              paramLabel = "COINS",
+              paramLabel = "AMOUNT",
               description =
                   "What is bonded, in all (default: what is, or else the least that the registry takes).")
           Optional<BigDecimal> bond,
       @Option(
               names = "--fund",
-              paramLabel = "COINS",
+              paramLabel = "AMOUNT",
               defaultValue = "0",
               description =
-                  "Fills the bridge key's account up to so many coins: it pays for deliveries (default: ${DEFAULT-VALUE}).")
+                  "Fills the bridge key's account up to so many native tokens: it pays for deliveries (default: ${DEFAULT-VALUE}).")
           BigDecimal fund,
       @Mixin WorkOptions options)
       throws IOException {
@@ -176,10 +176,10 @@ public final class ValidatorCommand implements Runnable {
           Path keystore,
       @Option(
               names = "--fund",
-              paramLabel = "COINS",
+              paramLabel = "AMOUNT",
               defaultValue = "0",
               description =
-                  "Fills the other key's account up to so many coins: it pays for deliveries (default: ${DEFAULT-VALUE}).")
+                  "Fills the other key's account up to so many native tokens: it pays for deliveries (default: ${DEFAULT-VALUE}).")
           BigDecimal fund,
       @Mixin WorkOptions options)
       throws IOException {
@@ -191,7 +191,7 @@ public final class ValidatorCommand implements Runnable {
         owned -> {
           if (fund.signum() == 0 && owned.chain().balance(account).signum() == 0) {
             throw new IOException(
-                "account " + account + " of the new key has no coins to pay with: add --fund 1");
+                "account " + account + " of the new key has no balance to pay with: add --fund 1");
           }
           return List.of(
               owned.registration(next.address()).funding(WorkOptions.wei(fund)),
@@ -295,7 +295,7 @@ public final class ValidatorCommand implements Runnable {
     out.println(
         "Its deliveries are paid by its account, which has "
             + WorkOptions.coins(balance)
-            + " coins"
+            + " native tokens"
             + (balance.signum() == 0 ? ": send it some, or run this again with --fund 1." : "."));
     out.println("Next: mallard check --live, until only peers fail; then mallard run");
   }

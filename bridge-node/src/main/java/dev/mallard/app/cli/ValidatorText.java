@@ -122,7 +122,7 @@ final class ValidatorText {
     }
     return "its bond of "
         + amount(member.bonded())
-        + (isInWei ? " wei" : " coins")
+        + (isInWei ? " wei" : " native tokens")
         + member
             .freeAt()
             .filter(free -> free.isAfter(outlook.now()))
@@ -149,7 +149,7 @@ final class ValidatorText {
     if (own.isSlashed()) {
       return List.of(
           node + " has lost its bond: the key signed what the chain never sent.",
-          "If that was not you, somebody else has the key. Make a new one with `mallard init`.");
+          "If that was not you, a third party has the key. Make a new one with `mallard init`.");
     }
     if (own.isListed()) {
       return List.of(node + (own.isActive() ? staying(own) : joining(own)));

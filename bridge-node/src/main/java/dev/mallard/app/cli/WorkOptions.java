@@ -142,7 +142,7 @@ final class WorkOptions {
   private static boolean isAgreed(Terminal terminal) throws IOException {
     return terminal
         .ask("Go on? [y/N] ")
-        .orElseThrow(() -> new IOException("nobody is here to agree: add --yes"))
+        .orElseThrow(() -> new IOException("there is no terminal to confirm on: add --yes"))
         .strip()
         .toLowerCase(Locale.ROOT)
         .startsWith("y");
@@ -156,7 +156,7 @@ final class WorkOptions {
     for (Step step : work.steps()) {
       out.println("  - " + step.what());
     }
-    out.println("  for about " + coins(cost) + " coins; it has " + coins(balance) + ".");
+    out.println("  for about " + coins(cost) + " native tokens; it has " + coins(balance) + ".");
     if (balance.compareTo(cost) < 0) {
       throw new IOException(
           "account "
@@ -165,7 +165,7 @@ final class WorkOptions {
               + work.chain().chainId()
               + " has "
               + coins(balance)
-              + " coins and needs about "
+              + " native tokens and needs about "
               + coins(cost)
               + ": send it some");
     }

@@ -58,7 +58,7 @@ final class CommandsTest {
     CommandRun run =
         check(registered(), "--config", file, "--set", "net.port=0", "--set", "api.prot=1");
     assertEquals(ExitCode.CONFIG, run.exitCode());
-    assertTrue(run.err().contains("2 mistakes"), run.err());
+    assertTrue(run.err().contains("2 errors"), run.err());
     assertTrue(run.err().contains("net.port (--set) = \"0\""), run.err());
     assertTrue(run.err().contains("-> write a number from 1 to 65535"), run.err());
     assertTrue(run.err().contains("did you mean api.port?"), run.err());
@@ -89,7 +89,7 @@ final class CommandsTest {
     String broken = write("broken.toml", "id = 1").toString();
     CommandRun run = chainFiles(own, wrong, broken);
     assertEquals(ExitCode.CONFIG, run.exitCode());
-    assertTrue(run.err().contains("2 mistakes"), run.err());
+    assertTrue(run.err().contains("2 errors"), run.err());
     assertTrue(run.err().contains("api.chain-files = " + wrong), run.err());
     assertTrue(run.err().contains("0b03, and remote.inbox in this configuration is 0x"), run.err());
     assertTrue(run.err().contains("outbox = (nothing)"), run.err());

@@ -71,7 +71,7 @@ final class AbciSubmitter implements DeliverySubmitter {
         .filter(answer -> answer.code() != CODE_DELIVERED)
         .findFirst()
         .<Submission>map(answer -> new Submission.Refused(answer.log()))
-        .orElseGet(() -> new Submission.NotYet("another delivery of it is said to be under way"));
+        .orElseGet(() -> new Submission.NotYet("another delivery of it is reported as pending"));
   }
 
   @Override

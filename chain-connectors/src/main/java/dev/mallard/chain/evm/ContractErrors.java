@@ -48,7 +48,7 @@ public final class ContractErrors {
       TableEnded(uint256) the validator set that signed this certificate expired at {0 time}; renew it with `mallard council propose Inbox.renewTable CHAIN`
       TableStillCounts(uint256) the registered validator set is trusted until {0 time} and cannot be replaced before then
       UnsoundTable() these are no newer validators than those that are known
-      OnlyInbox(address) {0} is not the bridge's Inbox: nobody else may call this
+      OnlyInbox(address) {0} is not the bridge's Inbox: no other account may call this
       NoLie(uint64,uint64)
       NothingToSlash()
       WrongEntryHashes()
@@ -77,7 +77,7 @@ public final class ContractErrors {
       DeadlineOutside(uint256,uint256,uint256) the deadline {0} is not between {1} and {2}: name a time to come, in seconds since 1970
       RecipientNotAllowed(address) what {0} gets is lost: it is a token, a contract of the bridge, or address zero; name an account
       CallNotTaken(address) {0} takes no calls with tokens: it has no code or no onTokenReceived, doesn't answer with its selector, or got too little gas
-      PaymentFailed(address) {0} does not take the payment: it takes no coins, or the token blocks it
+      PaymentFailed(address) {0} does not take the payment: it takes no native tokens, or the token blocks it
       ChangeRefused(address) {0} does not take back what is over: pay the exact fee
       RefundToMissing(address) {0} is a contract: it must name who gets refunds (refundTo)
       CallCannotWait() it would have to wait for a rate limit or a pause, and a call can't: send it later, or without the call
@@ -96,7 +96,7 @@ public final class ContractErrors {
       RegistrationIsClosed(uint256) the first epoch is about to begin: try again once it has begun, or after {0 time}
       BondTooLow(uint256,uint256) a stake of {0} wei is too low: {1} are needed
       AlreadyRegistered(address) {0} has been registered already: only the account that did it can bond more, or give it another key
-      CoinsNotTaken(uint256) no coins are bonded here: delegate them in the chain's staking module
+      CoinsNotTaken(uint256) no tokens are bonded here: delegate them in the chain's staking module
       NoAnswer(address) the chain's staking module does not say what is bonded for {0}
       Barred(address) {0} has signed what this chain never sent: its stake does not count any more
       OnlyOwner(address,address) {1} has not registered {0}: give the key of the account that did

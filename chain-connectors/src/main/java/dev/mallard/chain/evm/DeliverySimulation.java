@@ -19,10 +19,10 @@ import java.util.OptionalLong;
 final class DeliverySimulation {
   private static final long INVALID_PARAMS = -32602;
   private static final Submission BLIND =
-      new Submission.NotYet("this RPC simulates nothing behind a delivery that is under way");
+      new Submission.NotYet("this RPC simulates nothing behind a pending delivery");
 
   private static final Submission NEXT_EPOCH =
-      new Submission.NotYet("the stake table that certifies it is in a delivery under way");
+      new Submission.NotYet("the validator set that certifies it is in a pending delivery");
 
   private final BridgeAddress from;
   private final BridgeAddress inbox;

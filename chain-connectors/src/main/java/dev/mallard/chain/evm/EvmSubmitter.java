@@ -139,7 +139,7 @@ final class EvmSubmitter implements DeliverySubmitter {
     }
     if (verdict.isBlind() && !isBlindnessTold.getAndSet(true)) {
       LOG.info(
-          "stream {}: the chain's RPC knows no state overrides, so one delivery is under way at a"
+          "stream {}: the chain's RPC knows no state overrides, so one delivery is in flight at a"
               + " time; a node that knows them is faster",
           delivery.stream());
     }

@@ -215,7 +215,7 @@ final class FlightQueue {
     List<Flight> before = unmined();
     if (before.size() >= UNMINED_MAX) {
       return Attempt.ended(
-          new Submission.NotYet(before.size() + " transactions of the account are under way"));
+          new Submission.NotYet(before.size() + " transactions of the account are pending"));
     }
     long nonce = nonceFor(parcel, state);
     Offer offer = offer(parcel, offers.get(nonce), state.price());

@@ -77,7 +77,7 @@ final class InboxReader {
       throw new EndpointFaultException(
           "the Inbox "
               + inbox
-              + " knows no stake table of chain "
+              + " knows no validator set of chain "
               + stream.source()
               + ": check its address, or set it up");
     }
@@ -88,7 +88,7 @@ final class InboxReader {
   StakeTable stakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
     RpcCall call = RpcCall.view(inbox, BridgeAbi.stakeTable(source, epoch), "finalized");
     return pool.read(
-        "the stake table of chain " + source + ", epoch " + epoch,
+        "the validator set of chain " + source + ", epoch " + epoch,
         endpoint -> stakeTable(source, epoch, endpoint.ask(call)));
   }
 
@@ -112,7 +112,7 @@ final class InboxReader {
           new FaultModel(new Stake(words.unsigned(2, 256)), new Stake(words.unsigned(3, 256)));
       return new StakeTable(source, epoch, validators, faults);
     } catch (IllegalArgumentException e) {
-      throw new EndpointFaultException("unsound stake table: " + e.getMessage(), e);
+      throw new EndpointFaultException("unsound validator set: " + e.getMessage(), e);
     }
   }
 
@@ -120,7 +120,7 @@ final class InboxReader {
     return new EndpointFaultException(
         "the Inbox "
             + inbox
-            + " has no stake table of chain "
+            + " has no validator set of chain "
             + source
             + " for epoch "
             + epoch

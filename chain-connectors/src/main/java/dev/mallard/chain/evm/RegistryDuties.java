@@ -91,7 +91,7 @@ final class RegistryDuties implements ValidatorDuties {
     if (look.isSlashed()) {
       if (!isLossTold) {
         LOG.error(
-            "the bond of this node's key {} is lost: it signed what the chain never sent. Somebody else may have the key;"
+            "the bond of this node's key {} was slashed: it signed what the chain never sent. A third party may have the key;"
                 + " make a new one, on another machine, with `mallard init`, and join with that",
             calls.key());
       }

@@ -143,7 +143,7 @@ public final class RegistryReader implements ValidatorList {
     try {
       return Registry.of(chain, new Epoch(epoch), answer.entries(), answer.faultModel());
     } catch (IllegalArgumentException unsound) {
-      throw new EndpointFaultException("unsound stake table: " + unsound.getMessage(), unsound);
+      throw new EndpointFaultException("unsound validator set: " + unsound.getMessage(), unsound);
     }
   }
 

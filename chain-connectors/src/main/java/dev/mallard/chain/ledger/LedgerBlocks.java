@@ -75,7 +75,7 @@ final class LedgerBlocks {
     }
     LedgerBlock found = blocks(number, number).getFirst();
     if (found.number() != number) {
-      throw unavailable("block " + number + " is there no more");
+      throw unavailable("block " + number + " is no longer there");
     }
     return found;
   }

@@ -181,7 +181,7 @@ public final class LedgerConnector implements ChainConnector {
             + own
             + ": the messages up to block "
             + upTo.number()
-            + " are not those that it counts: somebody has changed the ledger by hand");
+            + " are not those that it counts: the ledger was changed by hand");
   }
 
   @Override

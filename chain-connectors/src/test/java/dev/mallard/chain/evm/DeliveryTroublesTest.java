@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("DLV-2")
 @Tag("G-2")
+@Tag("system")
 final class DeliveryTroublesTest {
   private static final int STEPS = 60;
   private static final int CALM_BLOCKS_MAX = 60;

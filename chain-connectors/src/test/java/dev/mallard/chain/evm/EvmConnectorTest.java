@@ -250,6 +250,6 @@ final class EvmConnectorTest {
         assertThrows(
             ChainUnavailableException.class,
             () -> chain.inbox(strange, chain.heads().latest().ref()));
-    assertTrue(e.getMessage().contains("knows no stake table of chain 5"), e.getMessage());
+    assertTrue(e.getMessage().contains("knows no validator set of chain 5"), e.getMessage());
   }
 }

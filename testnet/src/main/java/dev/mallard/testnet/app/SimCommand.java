@@ -80,7 +80,7 @@ final class SimCommand implements Callable<Integer> {
 
     @Option(
         names = "--mutants",
-        description = "Plants faults, one at a time, and counts the seeds until each is found.")
+        description = "Runs each mutant, and counts the seeds until each is found.")
     private boolean mutants;
 
     @Option(
@@ -293,7 +293,7 @@ final class SimCommand implements Callable<Integer> {
         found
             + " of "
             + caught.size()
-            + " planted faults were found; median "
+            + " mutants were found; median "
             + MutantRuns.median(caught)
             + " seeds");
     write(RunJson.of(caught), log);

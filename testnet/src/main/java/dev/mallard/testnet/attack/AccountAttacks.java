@@ -87,7 +87,7 @@ final class AccountAttacks {
           transactions * burst.messages()
               + " messages cost "
               + coins(before.subtract(chain.balance(wallet.address())))
-              + " coins");
+              + " native tokens");
     }
   }
 

@@ -84,7 +84,7 @@ public final class MirrorBench {
     traffic.measure(EACH.dividedBy(2));
     double rate = traffic.measure(EACH).recordsASecond();
     traffic.stop();
-    network.await("what is under way", traffic.caughtUp(0));
+    network.await("the changes in flight", traffic.caughtUp(0));
     return rate;
   }
 

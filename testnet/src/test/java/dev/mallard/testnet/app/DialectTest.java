@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The operator's commands bridge a chain of each dialect, and a transfer crosses each way. Error
  * texts are those of the clients that the rows name.
  */
+@Tag("system")
 final class DialectTest {
   @FunctionalInterface
   interface Scenario {

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * here. One validator of each chain keeps its bridge key at a signer; nothing is certified without
  * it.
  */
+@Tag("system")
 final class SetupCommandsTest {
   private static final int VALIDATORS = 2;
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -93,7 +95,7 @@ final class SetupCommandsTest {
       String funded =
           Typed.run(
               "validator", "join", "--config", join, "--fund", "2.5", "--key", owner, "--yes");
-      assertTrue(funded.contains("which has 2.5 coins"), funded);
+      assertTrue(funded.contains("which has 2.5 native tokens"), funded);
       configs.add(config);
     }
     String connected =

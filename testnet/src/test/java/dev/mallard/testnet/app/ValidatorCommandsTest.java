@@ -89,7 +89,7 @@ final class ValidatorCommandsTest {
     String early = refused(first.getFirst(), "withdraw");
     assertTrue(early.contains("the bond is free from"), early);
     pass(Duration.ofDays(7));
-    assertTrue(status().contains("its bond of 25 coins is free"), status());
+    assertTrue(status().contains("its bond of 25 native tokens is free"), status());
     assertTrue(on(first.getFirst(), "withdraw").contains("is no validator"));
     assertFalse(status().contains("has left"), status());
     assertTrue(own(late).contains("validates"), own(late));
@@ -121,7 +121,8 @@ final class ValidatorCommandsTest {
     on(node, "join", "--bond", "30");
     assertTrue(status().contains("joins with 30"), status());
     on(node, "leave");
-    assertTrue(own(node).contains("may be stopped; its bond of 30 coins is free"), own(node));
+    assertTrue(
+        own(node).contains("may be stopped; its bond of 30 native tokens is free"), own(node));
     on(node, "join");
     assertTrue(status().contains("joins with 30"), status());
     assertTrue(refused(node, "withdraw").contains("has not left"));

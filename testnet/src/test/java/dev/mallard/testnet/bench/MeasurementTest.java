@@ -37,6 +37,7 @@ final class MeasurementTest {
   }
 
   @Test
+  @Tag("system")
   void aThirdMayBeDead() throws IOException {
     Scene scene = Scene.of(4, 1_000).withThirdDead();
     Figures figures = new Measurement(MallardContender.SIGNED, scene, 2_000).run();
@@ -46,6 +47,7 @@ final class MeasurementTest {
   /** All that was said arrives, certified by whoever validates at that time. */
   @ParameterizedTest
   @EnumSource(MallardContender.class)
+  @Tag("system")
   void theStakeMayChangeHands(MallardContender contender) throws IOException {
     Scene scene = Scene.of(List.of(40L, 30L, 20L, 10L), 1_000);
     List<Double> course = new Measurement(contender, scene, 1_000).runWithTurnover(10, 2);
@@ -55,6 +57,7 @@ final class MeasurementTest {
 
   @ParameterizedTest
   @EnumSource(Lie.class)
+  @Tag("system")
   void aThirdMayLie(Lie lie) throws IOException {
     Scene scene = Scene.of(4, 1_000).withThirdLying(lie, 256);
     Figures figures = new Measurement(MallardContender.SIGNED, scene, 1_000).run();

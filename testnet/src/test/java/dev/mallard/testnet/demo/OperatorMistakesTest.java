@@ -27,11 +27,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** What an operator does wrong is named where operators look, with what to do. */
+@Tag("system")
 final class OperatorMistakesTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -23,10 +23,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Messages between two files, by way of real nodes: what holds for them holds for any ledger. */
+@Tag("system")
 final class LedgerBridgeTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int MESSAGES = 40;

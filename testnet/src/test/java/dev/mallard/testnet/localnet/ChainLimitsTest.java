@@ -34,6 +34,7 @@ import org.web3j.tx.gas.DefaultGasProvider;
 
 /** Chains with older EVMs and small blocks are bridged, or refused before anything is spent. */
 @Tag("OUT-3")
+@Tag("system")
 final class ChainLimitsTest {
   private static final long LARGE = 30_000_000;
   private static final long SMALL = 8_000_000;

@@ -201,8 +201,8 @@ public final class VirtualRpc implements ChainConnector {
     return chain
         .contracts(source)
         .remote(epoch)
-        .orElseThrow(
-            () -> unavailable("the Inbox has no stake table of " + source + " for epoch " + epoch));
+        .orElseThrow(() ->
+            unavailable("the Inbox has no validator set of " + source + " for epoch " + epoch));
   }
 
   @Override
