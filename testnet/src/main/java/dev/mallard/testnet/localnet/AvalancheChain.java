@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -25,6 +27,7 @@ final class AvalancheChain implements LocalChain {
   private static final int PORTS_PER_NODE = 2;
 
   private static final int ACCOUNTS = 20;
+  private static final int EARLY_NANOS = 100_000_000;
 
   private final AvalanchePrograms programs;
   private final RsmId id;
@@ -128,9 +131,17 @@ final class AvalancheChain implements LocalChain {
     await("does not answer", () -> allHave(0));
   }
 
+  /**
+   * An L1's first block has no designated proposer, so every validator builds one. Four validators
+   * that are all polled never resolve a 2:2 split. One transaction, sent early in a second, makes
+   * them build the same block.
+   */
   @Override
   public void fund(List<String> accounts) throws IOException {
-    BftChain.fund(this, accounts);
+    Await.until(
+        Duration.ofSeconds(2), Duration.ofMillis(10), () -> Instant.now().getNano() < EARLY_NANOS);
+    BftChain.fund(this, accounts.subList(0, 1));
+    BftChain.fund(this, accounts.subList(1, accounts.size()));
   }
 
   /** Nothing to do: the RPC shows only accepted blocks. */

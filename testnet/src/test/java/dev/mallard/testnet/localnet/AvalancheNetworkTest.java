@@ -33,7 +33,7 @@ final class AvalancheNetworkTest {
     NetworkPlan plan =
         new NetworkPlan(
             new NetworkFolder(temp.resolve("net")),
-            StakeSpec.parse("1/1", 2),
+            StakeSpec.parse("1,1/1", 2),
             ChainFamily.parse("avalanche,evm"));
     try (LocalNetwork network = NetworkStarter.start(plan, BftChainTest::tell, begun -> {});
         BridgeDesk desk = BridgeDesk.open(network.state())) {
@@ -61,6 +61,8 @@ final class AvalancheNetworkTest {
 
   private static void assertDefaultBlocks(NetworkState.Side side) throws IOException {
     try (ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl())) {
+      assertEquals(
+          1, chain.block(1).getTransactions().size(), "else validators build rival blocks");
       for (long number = chain.latestBlock(); number > 0; number--) {
         var block = chain.block(number);
         assertEquals(8_000_000, block.getGasLimit().longValueExact());
