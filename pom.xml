@@ -20,6 +20,7 @@
   <!-- A module may import only the ones above it. -->
   <modules>
     <module>contracts-abi</module>
+    <module>contracts-abi/forge</module>
     <module>stake-registry</module>
     <module>chain-connectors</module>
     <module>bridge-node</module>
@@ -40,10 +41,12 @@
     -->
     <lint>-Xlint:all,-classfile,-processing,-serial</lint>
     <nullaway.options>-XepOpt:NullAway:AnnotatedPackages=dev.mallard -XepOpt:NullAway:JSpecifyMode=true</nullaway.options>
-    <!-- Tags of tests that do not run; the profiles system and long add them. -->
-    <tests.excluded>system,long</tests.excluded>
-    <tests.forks>2</tests.forks>
-    <!-- The coverage agent of the full build; empty where JaCoCo doesn't run. -->
+    <!-- JVMs for untagged tests, many of which mostly wait. -->
+    <tests.forks>3</tests.forks>
+    <!-- -Psystem measures coverage and tests the packages. -->
+    <jacoco.skip>true</jacoco.skip>
+    <skipITs>true</skipITs>
+    <!-- The coverage agent; empty where JaCoCo doesn't run. -->
     <jacoco.agent/>
 
     <!-- gates -->
@@ -416,9 +419,7 @@
           <version>3.5.4</version>
           <configuration>
             <!-- Bounded, so that several forks and the processes they start fit on a small machine. -->
-            <argLine>@{jacoco.agent} -Xmx768m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
-            <excludedGroups>${tests.excluded}</excludedGroups>
-            <forkCount>${tests.forks}</forkCount>
+            <argLine>@{jacoco.agent} -Xmx768m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>
@@ -426,6 +427,15 @@
               </configurationParameters>
             </properties>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-test</id>
+              <configuration>
+                <excludedGroups>system,long</excludedGroups>
+                <forkCount>${tests.forks}</forkCount>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -629,7 +639,6 @@
         <enforcer.skip>true</enforcer.skip>
         <forbiddenapis.skip>true</forbiddenapis.skip>
         <spotless.check.skip>true</spotless.check.skip>
-        <jacoco.skip>true</jacoco.skip>
       </properties>
       <build>
         <plugins>
@@ -656,19 +665,54 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds the demos, the Go chains, the browser and Kafka. -->
+      <!-- Adds the demos, the Go chains, the browser and Kafka: one at a time, since each needs both cores. -->
       <id>system</id>
       <properties>
-        <tests.excluded>long</tests.excluded>
+        <jacoco.skip>false</jacoco.skip>
+        <skipITs>false</skipITs>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>system-test</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>system</groups>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
-      <!-- Before a release: Avalanche, Ethereum and the search for mutants. -Dgroups=long runs them alone. -->
+      <!-- Before a release: adds Avalanche, Ethereum and the search for mutants. -->
       <id>long</id>
-      <properties>
-        <tests.excluded/>
-        <tests.forks>1</tests.forks>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>long-test</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>long</groups>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -312,7 +312,7 @@
                     <argument>--add-modules</argument>
                     <argument>java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.management,jdk.unsupported</argument>
                     <argument>--strip-java-debug-attributes</argument>
-                    <argument>--compress=zip-9</argument>
+                    <argument>--compress=zip-6</argument>
                     <argument>--no-header-files</argument>
                     <argument>--no-man-pages</argument>
                     <argument>--generate-cds-archive</argument>

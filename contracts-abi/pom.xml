@@ -14,9 +14,6 @@
   <description>The Solidity contracts and their generated Java wrappers.</description>
 
   <properties>
-    <skipTests>false</skipTests>
-    <!-- -Dcontracts.skipTests skips the contracts' tests alone. -->
-    <contracts.skipTests>${skipTests}</contracts.skipTests>
     <solidity.target>${project.build.directory}/solidity</solidity.target>
     <wrappers>${project.build.directory}/generated-sources/solidity</wrappers>
   </properties>
@@ -352,38 +349,6 @@
             <configuration>
               <skip>${wrappers.areDone}</skip>
               <commandlineArgs>-a ${solidity.target}/RevertingReceiver.abi -b ${solidity.target}/RevertingReceiver.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>test-contracts</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${contracts.skipTests}</skip>
-              <!-- Not through npm's launcher: that one reports success whatever happened. -->
-              <executable>${project.basedir}/node_modules/@foundry-rs/forge-linux-amd64/bin/forge</executable>
-              <arguments>
-                <argument>test</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>test-contracts-on-older-evm</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${contracts.skipTests}</skip>
-              <executable>${project.basedir}/node_modules/@foundry-rs/forge-linux-amd64/bin/forge</executable>
-              <arguments>
-                <argument>test</argument>
-              </arguments>
-              <environmentVariables>
-                <FOUNDRY_PROFILE>berlin</FOUNDRY_PROFILE>
-              </environmentVariables>
             </configuration>
           </execution>
         </executions>

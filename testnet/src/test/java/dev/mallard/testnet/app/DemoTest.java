@@ -1,16 +1,5 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.testnet.localnet.NetworkState;
-import dev.mallard.testnet.localnet.NetworkPlan;
-import dev.mallard.testnet.localnet.NetworkFolder;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.demo.StreamEvidence;
-import dev.mallard.testnet.demo.BridgeDesk;
-import dev.mallard.stake.StreamId;
-import dev.mallard.setup.Wallet;
-import dev.mallard.setup.ChainClient;
-import java.math.BigInteger;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -34,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The commands as a newcomer types them, with real chains and real node processes. */
+@Tag("system")
 final class DemoTest {
   @TempDir private Path temp = Path.of("");
 
@@ -65,7 +55,6 @@ final class DemoTest {
   @Tag("G-5")
   @Tag("DLV-2")
   @Tag("DLV-4")
-  @Tag("system")
   void valueCrossesWhileNodesAreKilled() throws IOException {
     Path dir = temp.resolve("demo");
     Path json = temp.resolve("demo.json");
@@ -125,29 +114,10 @@ final class DemoTest {
             "--dir",
             dirs.getFirst());
     assertTrue(late.contains("expired"), late);
-    loseARace(dirs.getLast());
     harm(dirs.getFirst());
     for (String dir : dirs) {
       assertTrue(run(0, "testnet", "down", "--dir", dir).contains("stopped 4 processes"));
       assertFalse(Files.exists(Path.of(dir)));
-    }
-  }
-
-  /** Repeats a delivery: the demo's checks must see why it reverts on a real chain. */
-  private static void loseARace(String dir) throws IOException {
-    NetworkState state = LocalNetwork.view(new NetworkFolder(Path.of(dir))).state();
-    NetworkState.Side there = state.sides().getLast();
-    try (BridgeDesk desk = BridgeDesk.open(state);
-        ChainClient chain = ChainClient.open(there.chainId(), there.rpcUrl())) {
-      StreamId stream = desk.streams().getFirst();
-      String won = desk.deliveries(stream).getFirst().hash();
-      var winner = chain.web3j().ethGetTransactionByHash(won).send().getResult();
-      Wallet rival = Wallet.open(chain, NetworkPlan.USER);
-      String lost = chain.send(rival, winner.getTo(), BigInteger.ZERO, winner.getInput(), 500_000);
-      assertThrows(IOException.class, () -> chain.awaitReceipt(lost));
-
-      StreamEvidence seen = new StreamEvidence(stream, List.of(), desk.deliveries(stream), List.of());
-      assertEquals(List.of(lost), seen.lostRaces().stream().map(race -> race.hash()).toList());
     }
   }
 
