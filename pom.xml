@@ -43,6 +43,8 @@
     <nullaway.options>-XepOpt:NullAway:AnnotatedPackages=dev.mallard -XepOpt:NullAway:JSpecifyMode=true</nullaway.options>
     <!-- JVMs for untagged tests, many of which mostly wait. -->
     <tests.forks>3</tests.forks>
+    <!-- Most tests end before the optimizing compiler has paid for itself. -->
+    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <!-- -Psystem measures coverage and tests the packages. -->
     <jacoco.skip>true</jacoco.skip>
     <skipITs>true</skipITs>
@@ -404,11 +406,11 @@
                   <arg>${lint}</arg>
                   <arg>-Werror</arg>
                   <arg>-Xpkginfo:always</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <!-- Tests hand null in on purpose and let JUnit fill their fields. -->
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:NullAway:OFF</arg>
                 </compilerArgs>
+                <!-- -Psystem finds these files new, and so compiles all tests again, with Error Prone. -->
+                <testExcludes>
+                  <testExclude>**/package-info.java</testExclude>
+                </testExcludes>
               </configuration>
             </execution>
           </executions>
@@ -419,7 +421,7 @@
           <version>3.5.4</version>
           <configuration>
             <!-- Bounded, so that several forks and the processes they start fit on a small machine. -->
-            <argLine>@{jacoco.agent} -Xmx768m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>@{jacoco.agent} -Xmx768m -XX:+UseSerialGC ${tests.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>
@@ -673,6 +675,24 @@
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <!-- Tests hand null in on purpose and let JUnit fill their fields. -->
+                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                  <testExcludes combine.self="override"/>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>

@@ -13,6 +13,12 @@
   <name>Mallard testnet</name>
   <description>Local networks of real chains and real nodes, the demo, and the mallard command.</description>
 
+  <properties>
+    <!-- The simulator computes for long. -->
+    <tests.compiler>-XX:TieredStopAtLevel=4</tests.compiler>
+    <tests.forks>2</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.mallard</groupId>

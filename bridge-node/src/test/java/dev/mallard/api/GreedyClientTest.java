@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients that ask as fast as they can and never read an answer, against a heap like a node's. */
 @Tag("G-4")
+@Tag("system")
 final class GreedyClientTest {
   private static final int CONNECTIONS = 250;
   private static final int ROUNDS = 300;

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.crypto.ECKeyPair;
@@ -17,6 +18,7 @@ import org.web3j.crypto.Wallet;
 import org.web3j.protocol.ObjectMapperFactory;
 
 /** Keystores as geth writes them ask for 256 MiB; a node has a heap of 128. */
+@Tag("system")
 class GethKeystoreTest {
   @TempDir private Path folder;
 

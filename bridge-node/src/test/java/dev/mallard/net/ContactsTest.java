@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nodes tell each other where all are: one address is enough to begin with. */
 @Tag("EPOCH-6")
+@Tag("system")
 class ContactsTest {
   private final NetworkFixture fixture = new NetworkFixture(4);
 

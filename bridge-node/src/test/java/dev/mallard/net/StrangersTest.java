@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Whoever cannot show that he is a peer learns nothing and costs little. */
+@Tag("system")
 class StrangersTest {
   private final NetworkFixture fixture = new NetworkFixture(3);
   private final FakeListener listener = new FakeListener();

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -27,7 +26,7 @@ final class AvalancheChain implements LocalChain {
   private static final int PORTS_PER_NODE = 2;
 
   private static final int ACCOUNTS = 20;
-  private static final int EARLY_NANOS = 100_000_000;
+  private static final int EARLY_MILLIS = 100;
 
   private final AvalanchePrograms programs;
   private final RsmId id;
@@ -139,7 +138,9 @@ final class AvalancheChain implements LocalChain {
   @Override
   public void fund(List<String> accounts) throws IOException {
     Await.until(
-        Duration.ofSeconds(2), Duration.ofMillis(10), () -> Instant.now().getNano() < EARLY_NANOS);
+        Duration.ofSeconds(2),
+        Duration.ofMillis(10),
+        () -> System.currentTimeMillis() % 1_000 < EARLY_MILLIS);
     BftChain.fund(this, accounts.subList(0, 1));
     BftChain.fund(this, accounts.subList(1, accounts.size()));
   }

@@ -27,12 +27,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Function;
 
 /** Validators come and go on a real chain, by what their operators type; hours pass at once. */
+@Tag("system")
 final class ValidatorCommandsTest {
   private static final RsmId CHAIN = new RsmId(31411);
 

@@ -15,10 +15,12 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On two real chains, without nodes: what is sent waits in the Outbox. */
+@Tag("system")
 final class BridgeSetupTest {
   private static final BigInteger AMOUNT = BigInteger.valueOf(12_345);
 

@@ -21,8 +21,10 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 final class RemoteKeyTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final byte[] TEXT = {1, 2, 3};

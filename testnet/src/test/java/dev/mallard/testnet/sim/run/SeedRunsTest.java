@@ -32,6 +32,7 @@ class SeedRunsTest {
   }
 
   @Test
+  @Tag("system")
   @Tag("G-1")
   @Tag("G-2")
   @Tag("G-3")

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("system")
 final class ScaleRunTest {
   private static final List<ScaleStakes> ALL = List.of(ScaleStakes.values());
   private static final int TRANSFERS = 20;
