@@ -92,7 +92,7 @@ final class BftNode implements TestNode, AutoCloseable {
       throw new IllegalStateException("the chain ended with " + process.exitValue());
     }
     try {
-      return newest().number() >= 2;
+      return Long.decode(rpc.ask("eth_blockNumber").stringValue()) >= 2;
     } catch (UncheckedIOException | IllegalStateException notYet) {
       return false;
     }

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.demo;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,6 +20,7 @@ final class BurstTest {
   private static final int TRANSFERS = 40;
 
   @Test
+  @Tag("system")
   void chainsRepeatWithoutABridgeWhatABurstBroughtThem(@TempDir Path temp)
       throws IOException, StartFailedException {
     NetworkPlan plan = NetworkPlan.of(new NetworkFolder(temp.resolve("net")), "1/1");
