@@ -241,8 +241,10 @@ test('a keyboard is enough, and what is missing gets the focus', FAKE_ONLY, asyn
   const page = await open();
   await connectWallet(page);
   await page.getByRole('button', { name: 'Somebody else' }).press('Enter');
+  await page.locator('#recipient:focus').waitFor(PATIENCE);
   await page.keyboard.type('0x12');
-  await page.getByRole('button', { name: /^Send/ }).press('Enter', PATIENCE);
+  await page.getByRole('button', { name: /^Send/, disabled: false }).press('Enter', PATIENCE);
+  await page.locator('#amount:focus').waitFor(PATIENCE);
   await page.keyboard.type('3');
   await page.keyboard.press('Enter');
   await page.getByText('This is no account.').waitFor(PATIENCE);

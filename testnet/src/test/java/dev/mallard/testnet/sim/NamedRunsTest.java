@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs written by hand, one fault each: how often bundles cross. */
+@Tag("system")
 final class NamedRunsTest {
   private static final int TRANSFERS = 400;
 
