@@ -667,7 +667,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds the demos, the Go chains, the browser and Kafka: one at a time, since each needs both cores. -->
+      <!-- Adds the demos, the Go chains, the browser and Kafka: two at a time, since they mostly wait. -->
       <id>system</id>
       <properties>
         <jacoco.skip>false</jacoco.skip>
@@ -704,6 +704,17 @@
                 </goals>
                 <configuration>
                   <groups>system</groups>
+                  <excludedGroups>alone</excludedGroups>
+                  <forkCount>2</forkCount>
+                </configuration>
+              </execution>
+              <execution>
+                <id>system-test-alone</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>system &amp; alone</groups>
                 </configuration>
               </execution>
             </executions>

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A short run of {@code mallard testnet attack --all-at-once}. */
 @Tag("system")
+@Tag("alone")
 final class AttackTest {
   private static final Duration TIME = Duration.ofSeconds(15);
   private static final Duration PATIENCE = Duration.ofMinutes(2);
