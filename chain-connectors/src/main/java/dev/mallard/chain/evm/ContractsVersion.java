@@ -1,7 +1,14 @@
 package dev.mallard.chain.evm;
 
 import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import org.web3j.protocol.Web3j;
+import org.web3j.protocol.core.DefaultBlockParameterName;
+import org.web3j.protocol.core.Response;
+import org.web3j.protocol.core.methods.request.Transaction;
+import org.web3j.protocol.core.methods.response.EthGetCode;
 import org.web3j.utils.Numeric;
 
 /**
@@ -14,7 +21,7 @@ public record ContractsVersion(long major, long minor) {
   public static final ContractsVersion UNVERSIONED = new ContractsVersion(1, 0);
 
   /** What this program deploys. */
-  public static final ContractsVersion CURRENT = new ContractsVersion(1, 1);
+  public static final ContractsVersion CURRENT = new ContractsVersion(2, 0);
 
   private static final String VERSION = "VERSION()";
 
@@ -33,6 +40,50 @@ public record ContractsVersion(long major, long minor) {
     RpcCall call = RpcCall.view(outbox, BridgeAbi.selector(VERSION), "latest");
     AbiReader fields = new AbiReader(rpc.ask(call).object("the contracts' version").asData());
     return new ContractsVersion(fields.number(0), fields.number(1));
+  }
+
+  /**
+   * Reads it through a web3j client.
+   *
+   * @throws IOException when the chain node does not answer
+   */
+  public static ContractsVersion read(Web3j web3j, String outbox) throws IOException {
+    EthGetCode code = web3j.ethGetCode(outbox, DefaultBlockParameterName.LATEST).send();
+    if (!BridgeAbi.dispatches(resultOf(code), VERSION)) {
+      return UNVERSIONED;
+    }
+    Transaction call =
+        Transaction.createEthCallTransaction(null, outbox, BridgeAbi.selector(VERSION));
+    String answer = resultOf(web3j.ethCall(call, DefaultBlockParameterName.LATEST).send());
+    if (!answer.matches("0x(0{60}\\p{XDigit}{4}){2}")) {
+      throw new IOException("the contract at " + outbox + " reports no valid version");
+    }
+    return new ContractsVersion(
+        Long.parseLong(answer.substring(62, 66), 16), Long.parseLong(answer.substring(126), 16));
+  }
+
+  private static String resultOf(Response<String> response) throws IOException {
+    if (response.hasError() || response.getResult() == null) {
+      throw new IOException("the chain node did not return the contracts' version");
+    }
+    return response.getResult();
+  }
+
+  /** Whether the deployment has notices, claims, stake limits and named attestations. */
+  public boolean isAtLeast2() {
+    return major >= 2;
+  }
+
+  /** What holders and operators of such a deployment must be told; one sentence each. */
+  public List<String> weaknesses() {
+    return isAtLeast2()
+        ? List.of()
+        : List.of(
+            "the administrator can take locked tokens without notice, and destroy delayed payouts",
+            "whoever bonds 2/3 of the stake can become the administrator within a day",
+            "a forgery in the first epoch cannot be slashed, and any forgery ends the stream",
+            "deposits are accepted after the remote validator set has expired",
+            "a bridge key that also serves another deployment can be slashed for true statements");
   }
 
   /** Why this program must not use the deployment, with the remedy. */
