@@ -5,7 +5,6 @@ import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Claimant;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SigningDomain;
-import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.OutboxCursor;
@@ -33,6 +32,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.store.BridgeStore;
+import dev.mallard.store.FinalizedState;
 import dev.mallard.store.MessageRecord;
 import dev.mallard.store.StoreException;
 import io.netty.channel.Channel;
@@ -171,18 +171,17 @@ final class RunningNode implements AutoCloseable {
    * Serves another chain from now on; the streams first, so that nothing arrives before they can
    * take it.
    *
-   * @param first who certified the first bundles that go there
+   * @param origin what was fixed when the chains were connected
    * @param present by whom the Inbox has certificates signed now
-   * @param limits of the bundles that go there
    * @param registry of the own chain, by which checkpoints are verified
    */
   void connect(
       NodeConfig.Remote remote,
-      StakeTable first,
+      FinalizedState.Origin origin,
       BelievedTable present,
-      BundleLimits limits,
       ValidatorList registry)
       throws StoreException {
+    StakeTable first = origin.validators();
     ReplicaValues values =
         new ReplicaValues(
             new Topology(
@@ -195,7 +194,8 @@ final class RunningNode implements AutoCloseable {
             config.chain().inbox(),
             remote.inbox(),
             config.delivery().retentionBundles(),
-            limits);
+            origin.limits(),
+            origin.outboxes());
     LoopLimits pace = pace(config.c3b());
     network.expect(first); // who left may still have to hear from this node
     network.expect(present.start().table());

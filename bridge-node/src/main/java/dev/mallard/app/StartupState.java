@@ -55,7 +55,9 @@ final class StartupState {
     try {
       FinalizedState.Origin origin =
           new FinalizedState.Origin(
-              registry.table(chain.firstEpoch(outgoing)), chain.bundleLimits(outgoing));
+              registry.table(chain.firstEpoch(outgoing)),
+              chain.bundleLimits(outgoing),
+              chain.namedOutboxes(outgoing));
       stored.saveOrigin(remote, origin);
       return origin;
     } catch (ChainUnavailableException e) {

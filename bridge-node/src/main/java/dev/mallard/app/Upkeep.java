@@ -84,7 +84,7 @@ final class Upkeep {
     // First the Inbox: once it knows the other chain, the Outbox knows its first epoch.
     BelievedTable present = state.trusted(remote.id());
     FinalizedState.Origin origin = state.origin(remote.id());
-    node.connect(remote, origin.validators(), present, origin.limits(), registry);
+    node.connect(remote, origin, present, registry);
     LOG.info("chain {} is connected", remote.id());
   }
 

@@ -7,6 +7,7 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +30,15 @@ public final class AttestationDigest {
 
   private record Digested(Attestation attestation, Hash32 digest) {}
 
-  /** For one destination. */
+  /** For one destination, in the version 1 domain. */
   public AttestationDigest(RsmId destination, BridgeAddress inbox) {
-    text = new AttestationText(destination, inbox);
+    this(destination, inbox, Optional.empty());
+  }
+
+  /** For one destination: in the version 2 domain if the connection names the source's Outbox. */
+  public AttestationDigest(
+      RsmId destination, BridgeAddress inbox, Optional<BridgeAddress> sourceOutbox) {
+    text = new AttestationText(destination, inbox, sourceOutbox);
   }
 
   /** What a replica that built a bundle with this header says of it. Any thread. */

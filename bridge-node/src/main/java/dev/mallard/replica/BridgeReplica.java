@@ -65,7 +65,7 @@ public final class BridgeReplica implements AutoCloseable {
             loop,
             new CertificateVerifier(
                 topology.locals(),
-                machines.attestationDigest(values.outgoing().destination(), values.remoteInbox()),
+                machines.outgoingDigest(values),
                 ports.scheme(),
                 machines.accumulator()));
   }
@@ -79,8 +79,7 @@ public final class BridgeReplica implements AutoCloseable {
     Topology topology = values.topology();
     SignerCheck signers = new SignerCheck(ports.scheme());
     int window = values.c3b().windowBundles();
-    AttestationDigest digests =
-        machines.attestationDigest(stream.destination(), values.remoteInbox());
+    AttestationDigest digests = machines.outgoingDigest(values);
     Certifier certifier = machines.certifier(values, recovered.quacked());
     return new SourceStream(
         stream,
@@ -132,7 +131,7 @@ public final class BridgeReplica implements AutoCloseable {
         new Renewal(
             stream,
             topology.remotes(),
-            machines.attestationDigest(stream.destination(), values.localInbox()),
+            machines.incomingDigest(values),
             new SignerCheck(ports.scheme()),
             ports.peers(),
             ports.workers(),

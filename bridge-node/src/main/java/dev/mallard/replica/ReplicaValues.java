@@ -2,9 +2,11 @@ package dev.mallard.replica;
 
 import dev.mallard.c3b.C3bParameters;
 import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
+import java.util.Optional;
 
 /**
  * What a replica is and how it is set, as values.
@@ -14,6 +16,7 @@ import dev.mallard.stake.StreamId;
  * @param remoteInbox that of the other chain
  * @param retentionBundles executed bundles kept for peers that lag ([GC-1])
  * @param bundleLimits of the outgoing stream, as its source chain records them ([OUT-3])
+ * @param outboxes what attestations name ([CERT-1]); empty for the version 1 domain
  */
 public record ReplicaValues(
     Topology topology,
@@ -22,8 +25,9 @@ public record ReplicaValues(
     BridgeAddress localInbox,
     BridgeAddress remoteInbox,
     int retentionBundles,
-    BundleLimits bundleLimits) {
-  /** With the bundle limits of protocol version 1. */
+    BundleLimits bundleLimits,
+    Optional<NamedOutboxes> outboxes) {
+  /** With the bundle limits and the signing domain of protocol version 1. */
   public ReplicaValues(
       Topology topology,
       C3bParameters c3b,
@@ -31,7 +35,15 @@ public record ReplicaValues(
       BridgeAddress localInbox,
       BridgeAddress remoteInbox,
       int retentionBundles) {
-    this(topology, c3b, delivery, localInbox, remoteInbox, retentionBundles, BundleLimits.V1);
+    this(
+        topology,
+        c3b,
+        delivery,
+        localInbox,
+        remoteInbox,
+        retentionBundles,
+        BundleLimits.V1,
+        Optional.empty());
   }
 
   /** From the local chain to the other one. */

@@ -9,11 +9,13 @@ import dev.mallard.certify.Certifier;
 import dev.mallard.certify.SignerRecovery;
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.deliver.DeliveryPlan;
 import dev.mallard.deliver.DeliveryTurns;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.store.RecoveredDestination;
+import java.util.Optional;
 
 /**
  * Makes the state machines of a replica. The defaults are what a node runs; whoever asks what a
@@ -31,8 +33,25 @@ public interface StateMachines {
   }
 
   /** What attestations for an Inbox are signed over ([CERT-1]). */
-  default AttestationDigest attestationDigest(RsmId destination, BridgeAddress inbox) {
-    return new AttestationDigest(destination, inbox);
+  default AttestationDigest attestationDigest(
+      RsmId destination, BridgeAddress inbox, Optional<BridgeAddress> sourceOutbox) {
+    return new AttestationDigest(destination, inbox, sourceOutbox);
+  }
+
+  /** {@link #attestationDigest} of the outgoing stream. */
+  default AttestationDigest outgoingDigest(ReplicaValues values) {
+    return attestationDigest(
+        values.outgoing().destination(),
+        values.remoteInbox(),
+        values.outboxes().map(NamedOutboxes::local));
+  }
+
+  /** {@link #attestationDigest} of the incoming stream. */
+  default AttestationDigest incomingDigest(ReplicaValues values) {
+    return attestationDigest(
+        values.incoming().destination(),
+        values.localInbox(),
+        values.outboxes().map(NamedOutboxes::remote));
   }
 
   /** The source side's core, from the quack frontier on that the disk remembers. */
@@ -70,10 +89,7 @@ public interface StateMachines {
   /** Verifies what the other RSM sends ([RECV-1]). */
   default CertificateVerifier verifier(ReplicaValues values, SignerRecovery scheme) {
     return new CertificateVerifier(
-        values.topology().remotes(),
-        attestationDigest(values.incoming().destination(), values.localInbox()),
-        scheme,
-        accumulator());
+        values.topology().remotes(), incomingDigest(values), scheme, accumulator());
   }
 
   /** Decides who submits ([DLV-2]), of what the disk remembered without a gap and beyond. */

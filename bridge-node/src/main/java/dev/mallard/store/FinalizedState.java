@@ -1,6 +1,7 @@
 package dev.mallard.store;
 
 import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.EpochStart;
@@ -36,8 +37,15 @@ public final class FinalizedState {
    * What is fixed when an outgoing stream is connected.
    *
    * @param validators certify its first bundle
+   * @param outboxes what attestations name ([CERT-1]); empty for the version 1 domain
    */
-  public record Origin(StakeTable validators, BundleLimits limits) {}
+  public record Origin(
+      StakeTable validators, BundleLimits limits, Optional<NamedOutboxes> outboxes) {
+    /** With the version 1 domain. */
+    public Origin(StakeTable validators, BundleLimits limits) {
+      this(validators, limits, Optional.empty());
+    }
+  }
 
   /** Stores the local chain's validators and their endpoints. */
   public void saveRegistry(Registry registry) throws StoreException {
@@ -64,6 +72,16 @@ public final class FinalizedState {
 
   /** Stores the origin of the stream to {@code remote}. */
   public void saveOrigin(RsmId remote, Origin origin) throws StoreException {
+    // First, so that an origin without this record always means the version 1 domain.
+    if (origin.outboxes().isPresent()) {
+      NamedOutboxes named = origin.outboxes().get();
+      write(
+          outboxesKey(remote),
+          new RecordWriter(RECORD_BYTES_MAX, ByteBuffer::allocate)
+              .begin(VERSION)
+              .address(named.local())
+              .address(named.remote()));
+    }
     BundleLimits limits = origin.limits();
     write(
         originKey(remote),
@@ -75,9 +93,11 @@ public final class FinalizedState {
 
   /** See {@link #saveOrigin}. */
   public Optional<Origin> origin(RsmId remote) throws StoreException {
+    Optional<NamedOutboxes> outboxes =
+        read(outboxesKey(remote), in -> new NamedOutboxes(in.address(), in.address()));
     return read(
         originKey(remote),
-        in -> new Origin(table(in), new BundleLimits(in.u32(), in.u32(), in.u64())));
+        in -> new Origin(table(in), new BundleLimits(in.u32(), in.u32(), in.u64()), outboxes));
   }
 
   /** Stores the remote validator set that the local Inbox trusts. */
@@ -100,6 +120,10 @@ public final class FinalizedState {
 
   private static String originKey(RsmId remote) {
     return "finalized-origin-" + remote.value();
+  }
+
+  private static String outboxesKey(RsmId remote) {
+    return "finalized-outboxes-" + remote.value();
   }
 
   private static String trustedKey(RsmId remote) {

@@ -15,6 +15,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.web3j.crypto.StructuredDataEncoder;
@@ -50,6 +51,36 @@ class TypedDataTest {
     assertEquals(
         Numeric.toHexString(new StructuredDataEncoder(json).hashStructuredData()),
         new AttestationDigest(new RsmId(31338), INBOX).of(ATTESTATION).toHex());
+  }
+
+  @Test
+  @Tag("CERT-1")
+  void aNamedOutboxIsTheSaltOfDomainVersion2() throws Exception {
+    BridgeAddress outbox = new RsmId(0xb0c5).asAddress();
+    String json =
+        String.format(
+            java.util.Locale.ROOT,
+            """
+            {"types": {
+              "EIP712Domain": [{"name":"name","type":"string"},{"name":"version","type":"string"},
+                {"name":"chainId","type":"uint256"},{"name":"verifyingContract","type":"address"},
+                {"name":"salt","type":"bytes32"}],
+              "Attestation": [{"name":"source","type":"uint64"},{"name":"destination","type":"uint64"},
+                {"name":"epoch","type":"uint64"},{"name":"sequence","type":"uint64"},{"name":"count","type":"uint64"},
+                {"name":"acc","type":"bytes32"},{"name":"header","type":"bytes32"}]},
+             "primaryType": "Attestation",
+             "domain": {"name":"Mallard","version":"2","chainId":31338,"verifyingContract":"%s","salt":"0x%064x"},
+             "message": {"source":31337,"destination":31338,"epoch":3,"sequence":17,"count":40,"acc":"%s","header":"%s"}}
+            """,
+            INBOX.toHex(),
+            0xb0c5,
+            Blocks.hash(0xabc).toHex(),
+            Blocks.hash(0xdef).toHex());
+    assertEquals(
+        Numeric.toHexString(new StructuredDataEncoder(json).hashStructuredData()),
+        new AttestationDigest(new RsmId(31338), INBOX, Optional.of(outbox))
+            .of(ATTESTATION)
+            .toHex());
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import java.util.Optional;
 
 /**
  * [CERT-1] as the Inbox of an EVM chain checks it: EIP-712, bound to that chain's id and to the
@@ -17,9 +18,18 @@ public final class AttestationText {
 
   private final Hash32 domain;
 
-  /** For one Inbox. */
+  /** For one Inbox, in the version 1 domain. */
   public AttestationText(RsmId destination, BridgeAddress inbox) {
-    domain = TypedData.domain(destination, inbox);
+    this(destination, inbox, Optional.empty());
+  }
+
+  /** For one Inbox: in the version 2 domain if the connection names the source's Outbox. */
+  public AttestationText(
+      RsmId destination, BridgeAddress inbox, Optional<BridgeAddress> sourceOutbox) {
+    domain =
+        sourceOutbox
+            .map(outbox -> TypedData.domain(destination, inbox, outbox))
+            .orElseGet(() -> TypedData.domain(destination, inbox));
   }
 
   /** The text that is signed: the digest is its keccak256. */

@@ -111,6 +111,16 @@ public interface ChainConnector extends AutoCloseable {
     return BundleLimits.V1;
   }
 
+  /**
+   * The Outboxes that attestations of a stream and its reverse name ([CERT-1]), from finalized
+   * state; empty for the version 1 domain. The result never changes; a connector that cannot
+   * establish it throws.
+   */
+  default Optional<NamedOutboxes> namedOutboxes(StreamId outgoing)
+      throws ChainUnavailableException {
+    return Optional.empty();
+  }
+
   /** What this node owes the list of this chain's validators. */
   default ValidatorDuties duties() {
     return before -> {};

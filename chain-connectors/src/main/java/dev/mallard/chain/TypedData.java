@@ -15,6 +15,10 @@ public final class TypedData {
   private static final Hash32 CONTRACT_DOMAIN_TYPE =
       hash("EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)");
 
+  private static final Hash32 SALTED_DOMAIN_TYPE =
+      hash(
+          "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract,bytes32 salt)");
+
   private TypedData() {}
 
   /** Of a type or a name. */
@@ -57,6 +61,17 @@ public final class TypedData {
         hash("1").toBytes(),
         word(chain.value()),
         word(contract));
+  }
+
+  /** Of what a contract checks about one Outbox of another chain. */
+  public static Hash32 domain(RsmId chain, BridgeAddress contract, BridgeAddress sourceOutbox) {
+    return hash(
+        SALTED_DOMAIN_TYPE.toBytes(),
+        hash("Mallard").toBytes(),
+        hash("2").toBytes(),
+        word(chain.value()),
+        word(contract),
+        word(sourceOutbox));
   }
 
   /** What is signed, before it is hashed: 0x1901, the domain, the struct. */

@@ -15,6 +15,7 @@ import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.LieReport;
 import dev.mallard.chain.Mistake;
+import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.SendingProblem;
@@ -232,6 +233,12 @@ public final class EvmConnector implements ChainConnector {
   public BundleLimits bundleLimits(StreamId outgoing) throws ChainUnavailableException {
     requireSource(outgoing);
     return BundleLimitsReader.read(pool, options.outbox(), outgoing, heads().finalized().ref());
+  }
+
+  @Override
+  public Optional<NamedOutboxes> namedOutboxes(StreamId outgoing) throws ChainUnavailableException {
+    requireSource(outgoing);
+    return NamedOutboxesReader.read(pool, options.outbox(), outgoing, heads().finalized().ref());
   }
 
   @Override

@@ -16,6 +16,7 @@ import dev.mallard.testnet.sim.chain.VirtualChain;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -193,7 +194,8 @@ public final class World implements VirtualNetwork.Arrivals {
       }
 
       @Override
-      public AttestationDigest attestationDigest(RsmId destination, BridgeAddress inbox) {
+      public AttestationDigest attestationDigest(
+          RsmId destination, BridgeAddress inbox, Optional<BridgeAddress> sourceOutbox) {
         return attestationDigests.get(sideOf(destination));
       }
     };

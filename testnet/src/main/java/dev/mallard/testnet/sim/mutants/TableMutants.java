@@ -35,7 +35,7 @@ final class TableMutants {
           public CertificateVerifier verifier(ReplicaValues values, SignerRecovery scheme) {
             return new CertificateVerifier(
                 endless(values.topology().remotes()),
-                attestationDigest(values.incoming().destination(), values.localInbox()),
+                incomingDigest(values),
                 scheme,
                 accumulator());
           }
