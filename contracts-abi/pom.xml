@@ -46,6 +46,7 @@
           <include>CosmosStaking.bin</include>
           <include>Council.bin</include>
           <include>Inbox.bin</include>
+          <include>Migrator.bin</include>
           <include>Outbox.bin</include>
           <include>RevertingReceiver.bin</include>
           <include>SharedKeys.bin</include>
@@ -294,6 +295,17 @@
             <configuration>
               <skip>${wrappers.areDone}</skip>
               <commandlineArgs>-a ${solidity.target}/Council.abi -b ${solidity.target}/Council.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>generate-wrapper-migrator</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${wrappers.areDone}</skip>
+              <commandlineArgs>-a ${solidity.target}/Migrator.abi -b ${solidity.target}/Migrator.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
             </configuration>
           </execution>
           <execution>

@@ -26,6 +26,9 @@ abstract contract Certificates {
         virtual
         returns (address key, uint256 stake, uint256 total);
 
+    /// Whether a key is in a table.
+    function _hasKey(address stored, address key) internal view virtual returns (bool);
+
     /// The epoch of a table; 0 if there is none.
     function _epochOf(address stored) internal view virtual returns (uint64 epoch);
 

@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {EcdsaCertificates} from "./EcdsaCertificates.sol";
+import {Guarded} from "./Guarded.sol";
 import {StakeRegistry} from "./StakeRegistry.sol";
 import {StakeTable} from "./Types.sol";
 
@@ -47,6 +48,8 @@ contract Council is EcdsaCertificates {
     error NotReady(uint256 readyAt);
     /// @notice It was proposed too long ago: who still wants it proposes it anew.
     error TooLate(uint256 closedAt);
+    /// @notice The council cannot give its role away: who held two thirds for a day would keep it without any stake.
+    error RoleStays();
 
     constructor(StakeRegistry registry_) {
         registry = registry_;
@@ -55,7 +58,8 @@ contract Council is EcdsaCertificates {
 
     /// @notice Proposes a call, and agrees to it. Only who validates now may: it is for them to read.
     function propose(address target, bytes calldata data) external returns (uint256 id) {
-        if (!registry.isActive(msg.sender)) revert OnlyValidators(msg.sender);
+        if (!registry.isActive(msg.sender) || registry.isSlashed(msg.sender)) revert OnlyValidators(msg.sender);
+        if (bytes4(data) == Guarded.setAdmin.selector) revert RoleStays();
         id = ++count;
         uint256 closesAt = block.timestamp + delaySeconds + OPEN_SECONDS;
         proposals[id] = Proposal(target, 0, uint40(closesAt), false, data);
@@ -98,17 +102,20 @@ contract Council is EcdsaCertificates {
     }
 
     /// @notice Stake of those who agree and validate now, and how much is needed. Once their stake table has ended
-    /// nobody counts until the next epoch: keys whose bonds may be free are believed nowhere ([EPOCH-5]).
+    /// nobody counts until the next epoch: keys whose bonds may be free are believed nowhere ([EPOCH-5]). Nor does
+    /// slashed stake, on either side of the comparison.
     function support(uint256 id) public view returns (uint256 stake, uint256 needed) {
         (address stored,) = registry.epochs(registry.epoch());
         StakeTable memory table = _readTable(stored);
         bool counts = block.timestamp <= _endOf(stored);
+        bool isAnySlashed = registry.slashed() != 0;
         for (uint256 i = 0; i < table.rows.length; i++) {
             uint256 row = table.rows[i];
+            if (isAnySlashed && registry.isSlashed(address(uint160(row)))) continue;
             needed += row >> 160;
             if (counts && agrees[id][address(uint160(row))]) stake += row >> 160;
         }
-        needed -= table.u;
+        needed = needed == 0 ? 1 : needed - (needed - 1) / 3;
     }
 
     function _open(uint256 id) private view returns (Proposal storage p) {

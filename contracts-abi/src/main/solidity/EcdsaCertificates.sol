@@ -86,6 +86,25 @@ abstract contract EcdsaCertificates is Certificates {
         return (address(uint160(row)), row >> 160, total);
     }
 
+    function _hasKey(address stored, address key) internal view override returns (bool found) {
+        (, uint256 facts) = _readHead(stored);
+        assembly ("memory-safe") {
+            let low := 0
+            for { let high := and(facts, 0xffffffff) } lt(low, high) {} {
+                let middle := shr(1, add(low, high))
+                extcodecopy(stored, 0, add(HEAD_BYTES, shl(5, middle)), 32)
+                let there := shl(96, mload(0))
+                if eq(there, shl(96, key)) {
+                    found := 1
+                    break
+                }
+                switch lt(there, shl(96, key))
+                case 1 { low := add(middle, 1) }
+                default { high := middle }
+            }
+        }
+    }
+
     function _epochOf(address stored) internal view override returns (uint64) {
         (uint256 head,) = _readHead(stored);
         return uint64(head >> 192);

@@ -5,9 +5,9 @@ import {Entry} from "./Types.sol";
 
 /// @title Entries as they lie in call data
 /// @notice Reads without the compiler's checks of offsets and ranges. That is sound for an entry whose hash is certified:
-/// all that is read here is hashed by `extend`, word for word, and what is no proper uint64, address … has a hash that no
+/// all that is read here is hashed by `hashOf`, word for word, and what is no proper uint64, address … has a hash that no
 /// Outbox ever had. Should a source whose validators lie certify such a word, it is cut to its type where more could do
-/// harm. Before the certificate is checked only `indexOf` and `extend` may read.
+/// harm. Before the certificate is checked only `indexOf` and `hashOf` may read.
 library EntryData {
     /// @notice The entry at a place within a run.
     function get(Entry[] calldata entries, uint256 i) internal pure returns (Entry calldata e) {
@@ -56,13 +56,9 @@ library EntryData {
         }
     }
 
-    /// @notice Continues a stream's hash chain with an entry ([OUT-1]).
+    /// @notice The hash of an entry ([OUT-1]).
     /// @dev The ten words that Outbox hashes: two of the stream, seven straight from the call data, the payload's hash.
-    function extend(bytes32 acc, uint256 source, uint256 destination, Entry calldata e)
-        internal
-        pure
-        returns (bytes32 next)
-    {
+    function hashOf(Entry calldata e, uint256 source, uint256 destination) internal pure returns (bytes32 hash) {
         bytes calldata payload = payloadOf(e);
         assembly ("memory-safe") {
             let m := mload(0x40)
@@ -71,8 +67,15 @@ library EntryData {
             mstore(m, source)
             mstore(add(m, 32), destination)
             calldatacopy(add(m, 64), e, 224)
+            hash := keccak256(m, 320)
+        }
+    }
+
+    /// @notice Continues a stream's hash chain with an entry's hash.
+    function extend(bytes32 acc, bytes32 hash) internal pure returns (bytes32 next) {
+        assembly ("memory-safe") {
             mstore(0, acc)
-            mstore(32, keccak256(m, 320))
+            mstore(32, hash)
             next := keccak256(0, 64)
         }
     }

@@ -57,8 +57,9 @@ abstract contract Evidence {
         bytes32 acc = accAt[a.destination][a.count];
         bool mayBeTrue = a.count <= sent && a.sequence <= a.count && (acc == 0 || acc == a.acc);
         if (mayBeTrue) revert NoLie(a.destination, a.count);
-        // Bound to the Inbox, as every attestation: a key may serve other bridges between the same chains.
-        bytes32 domain = Signing.domainOf(a.destination, outbox.inboxAt(a.destination));
+        // A key may serve other bridges between the same chains.
+        address named = outbox.outboxAt(a.destination) == address(0) ? address(0) : address(outbox);
+        bytes32 domain = Signing.attestationDomain(a.destination, outbox.inboxAt(a.destination), named);
         bytes32 digest = Signing.attestationDigest(
             domain, outbox.source(), a.destination, a.epoch, a.sequence, a.count, a.acc, a.header
         );

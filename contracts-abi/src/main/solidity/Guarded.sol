@@ -9,10 +9,12 @@ abstract contract Guarded {
     /// @notice Who may pause and resume: nothing is lost meanwhile, things wait.
     address public guardian;
 
-    /// @dev When the last pause of the traffic with a chain began and ends, in seconds.
+    /// @dev When the last pause of the traffic with a chain began and ends, and until when the administrator has prolonged it,
+    /// in seconds.
     struct Pause {
         uint64 start;
         uint64 end;
+        uint64 prolongedUntil;
     }
 
     /// @notice A pause ends by itself after this time.
@@ -34,6 +36,8 @@ abstract contract Guarded {
     error IsPaused();
     error PausedTooRecently(uint256 earliest);
     error NotPaused(uint64 chain);
+    /// @notice Only payouts can be held for longer, in a TokenBridge that the Outbox names.
+    error PauseIsBounded();
 
     constructor(address guardian_) {
         admin = msg.sender;
@@ -60,26 +64,53 @@ abstract contract Guarded {
             if (length < PAUSE_SECONDS_COUNTED) length = PAUSE_SECONDS_COUNTED;
             uint256 earliest = pause.end + REST_TIMES * length;
             if (block.timestamp < earliest) revert PausedTooRecently(earliest);
-            (pause.start, pause.end) = (uint64(block.timestamp), uint64(block.timestamp + PAUSE_SECONDS_MAX));
-        } else if (block.timestamp < pause.end) {
-            pause.end = uint64(block.timestamp);
+            (pause.start, pause.end) = (uint64(block.timestamp), uint64(block.timestamp + _pauseSeconds(chain_)));
+            _disturb(chain_);
+        } else {
+            if (block.timestamp < pause.end) pause.end = uint64(block.timestamp);
+            if (block.timestamp < pause.prolongedUntil) pause.prolongedUntil = uint64(block.timestamp);
         }
         _markPaused(chain_, paused);
         emit Paused(chain_, paused);
     }
 
-    /// @notice Lets a pause go on for as long as a new one. A guardian can't: not for ever must one key stop everything.
+    /// @notice Holds payouts for as long as a new pause would. A guardian can't: not for ever must one key stop everything.
     /// Nor does it rest longer for what others decided: after weeks of attack nobody could stop the next for half a year.
     function prolongPause(uint64 chain_) external onlyAdmin {
         if (!isPaused(chain_)) revert NotPaused(chain_);
-        pauses[chain_] = Pause(uint64(block.timestamp), uint64(block.timestamp + PAUSE_SECONDS_MAX));
+        if (!_holdsPayouts() || !_disturb(chain_)) revert PauseIsBounded();
+        pauses[chain_].prolongedUntil = uint64(block.timestamp + PAUSE_SECONDS_MAX);
         emit Paused(chain_, true);
     }
 
     /// @notice Whether the traffic with a chain is paused here.
     function isPaused(uint64 chain_) public view returns (bool) {
+        return block.timestamp < pausedUntil(chain_);
+    }
+
+    /// @notice When the last pause of the traffic with a chain ends or ended, in seconds; 0 if there was none.
+    function pausedUntil(uint64 chain_) public view returns (uint256) {
+        Pause storage pause = pauses[chain_];
+        return pause.end > pause.prolongedUntil ? pause.end : pause.prolongedUntil;
+    }
+
+    /// Whether the guardian's own, bounded part of a pause is running.
+    function _isPausedByGuardian(uint64 chain_) internal view returns (bool) {
         return block.timestamp < pauses[chain_].end;
     }
+
+    /// How long a pause lasts that begins now.
+    function _pauseSeconds(uint64) internal view virtual returns (uint256) {
+        return PAUSE_SECONDS_MAX;
+    }
+
+    function _holdsPayouts() internal pure virtual returns (bool) {
+        return false;
+    }
+
+    /// Restarts the notices of replacement on both chains, because holders may be unable to leave (`Notices`).
+    /// @return isNoted false if this contract has no say in them
+    function _disturb(uint64 chain_) internal virtual returns (bool isNoted);
 
     /// Puts a mark where every message looks anyway: `isPaused` need be asked only where one is. It may outlast the pause.
     function _markPaused(uint64 chain_, bool mark) internal virtual;

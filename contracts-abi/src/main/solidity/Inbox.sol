@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {EcdsaCertificates} from "./EcdsaCertificates.sol";
 import {EntryData} from "./EntryData.sol";
 import {Guarded} from "./Guarded.sol";
@@ -19,7 +21,8 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
     using EntryData for Entry;
     using EntryData for Entry[];
 
-    /// @dev Two slots, because every delivery reads and writes them all; the epoch is known to the table.
+    /// @dev Two slots, because every delivery reads and writes them all; the epoch is known to the table. The mark
+    /// also stands for a recovery.
     struct Source {
         address table;
         uint48 count;
@@ -28,6 +31,20 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
         bytes32 acc;
     }
 
+    /// @dev What replacements have left of a source's stream ([EPOCH-9]).
+    /// @param count where the last rewind ends; `sequence` is the bundle that ends there
+    /// @param voidUntil the highest index that was ever rewound
+    struct Recovery {
+        bool isUnwinding;
+        uint48 count;
+        uint40 sequence;
+        uint48 voidUntil;
+        uint32 replacements;
+    }
+
+    /// @notice How long a stake table counts at most after it was taken up, unless a source's first one counted longer: the
+    /// longest that a StakeRegistry gives, and a day for the difference of two chains' clocks.
+    uint256 public constant TABLE_SECONDS_MAX = 31 days;
     /// @notice Gas given to an application that is told what became of its message.
     uint256 public constant RECEIPT_GAS = 300_000;
     /// @notice Gas that `retry` must have, as much as any sender may give: who gave less could use a message up without
@@ -52,6 +69,16 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
     /// @notice Entries, by hash, that have failed and may run again, and until when, in seconds: messages whose senders
     /// want that, and answers, which don't end.
     mapping(bytes32 entry => uint256 until) public kept;
+    /// @notice How far the stream of a source is rewound.
+    mapping(uint64 source => Recovery) public recoveryOf;
+    /// @notice How long a stake table of a source counts at most, in seconds.
+    mapping(uint64 source => uint256) public tableSecondsMax;
+    /// @notice Entries, by hash ([OUT-1]), that have run and were rewound, and that the source has not delivered again.
+    mapping(uint64 source => mapping(bytes32 entryHash => bool)) public isVoid;
+    /// @dev Of sources whose attestations name their Outbox.
+    mapping(uint64 source => bytes32) private domains;
+    /// @dev Messages whose senders were told of a failure, by `_messageOf`.
+    mapping(bytes32 message => bool) private isRefunded;
 
     /// @notice From the next entry on, the validators of another epoch certify what a source sends.
     event TableTakenUp(uint64 indexed source, uint64 epoch, address table);
@@ -77,13 +104,20 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
     );
     /// @notice A message that had failed was run again, and is executed.
     event Retried(uint64 indexed source, uint64 indexed index);
+    /// @notice The administrator has replaced the validators of a source.
+    event TableReplaced(uint64 indexed source, uint64 epoch);
+    /// @notice The entries behind a count are void.
+    event Unwound(uint64 indexed source, uint64 count, bytes32 acc);
+    /// @notice An entry had run or was refunded before a rewind, and is passed over.
+    event EntryRepeated(uint64 indexed source, uint64 indexed index);
 
     error SourceExists(uint64 source);
     error UnknownSource(uint64 source);
-    /// @notice Also why an entry failed that no sound StakeRegistry writes: a table that is malformed, or not newer.
+    /// @notice Also why an entry failed that no sound StakeRegistry writes: a table that is malformed, or not the next.
     error UnsoundTable();
     /// @notice Others certify what follows this entry.
     error EpochEnds(uint64 index);
+    /// @notice Raised by version 1 only.
     error TableStillCounts(uint256 end);
     error AlreadyDelivered(uint64 count);
     error Gap(uint64 expected, uint64 found);
@@ -99,6 +133,13 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
     /// @notice Why a question failed: its answer would not fit.
     error AnswerTooLong(uint256 bytesGiven, uint256 bytesMax);
     error UnknownSystemEntry();
+    /// @notice The stream must be rewound to this count first: see `unwind`.
+    error Unwinding(uint64 count);
+    error WrongAnchor(uint64 count, uint64 sequence);
+    error WrongEntryHashes();
+    error EntryIsVoid(bytes32 entryHash);
+    /// @notice Why a message failed whose payout the destination's administrator has cancelled.
+    error PayoutCancelled();
 
     constructor(Outbox outbox_, address guardian) Guarded(guardian) {
         outbox = outbox_;
@@ -115,26 +156,84 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
     }
 
     /// @notice Names a source chain and the stake table that certifies the first entries from there: where trust starts (weak
-    /// subjectivity). The Outbox sends to that chain from then on. Until something has been delivered the table can be replaced:
-    /// the other chain's epoch may have ended before it began to send here.
-    /// @param table as that chain's `StakeRegistry.tableUpdate` says, for the epoch that its `Outbox.firstEpoch` names, or the
-    /// present one if this chain is not connected there yet
+    /// subjectivity). It works once, so call it after `Outbox.open` on both chains.
+    /// @param table as that chain's `StakeRegistry.tableUpdate` says, for the epoch that its `Outbox.firstEpoch` names
     function addSource(uint64 source, bytes calldata table) external onlyAdmin {
-        if (sources[source].count != 0 || source == destination) revert SourceExists(source);
-        if (!_takeUp(source, SystemPayload.decodeTable(table))) revert UnsoundTable();
+        if (sources[source].table != address(0) || source == destination) revert SourceExists(source);
+        StakeTable memory first = SystemPayload.decodeTable(table);
+        tableSecondsMax[source] = Math.max(TABLE_SECONDS_MAX, Math.saturatingSub(first.end, block.timestamp));
+        if (!_takeUp(source, first)) revert UnsoundTable();
+        address named = outbox.outboxAt(source);
+        if (named != address(0)) domains[source] = Signing.attestationDomain(destination, address(this), named);
         outbox.connect(source);
     }
 
-    /// @notice Names the present validators of a source whose last known ones nobody believes any more ([EPOCH-8]): this chain
-    /// was halted for a month, or too much was lost there. They certify what the source had sent before, too.
+    /// @notice Names the present validators of a source whose stream cannot bring them ([EPOCH-8]), once the notice of
+    /// `Outbox.announceReplacement` has passed. They certify what the source had sent before, too.
     /// @param table as for `addSource`, of that chain's present epoch
     function renewTable(uint64 source, bytes calldata table) external onlyAdmin {
-        address last = sources[source].table;
-        if (last == address(0)) revert UnknownSource(source);
-        if (block.timestamp <= _endOf(last)) revert TableStillCounts(_endOf(last));
+        uint64 last = _epochOf(sources[source].table);
+        if (_replace(source, table) <= last) revert UnsoundTable();
+    }
+
+    /// @notice As `renewTable`, after a forgery: the table may be of any epoch, and the stream goes back to its last genuine
+    /// entry ([EPOCH-9]). Nothing is delivered until `unwind` has got there.
+    /// @param count of that entry; `sequence` is its bundle
+    function reanchor(uint64 source, bytes calldata table, uint64 count, uint64 sequence) external onlyAdmin {
+        _replace(source, table);
+        Source storage s = sources[source];
+        if (count > s.count || sequence > count || sequence > type(uint40).max) revert WrongAnchor(count, sequence);
+        Recovery storage r = recoveryOf[source];
+        (r.isUnwinding, r.count, r.sequence) = (true, uint48(count), uint40(sequence));
+        if (s.count > r.voidUntil) r.voidUntil = s.count;
+        s.isMarkedPaused = true;
+        _rewind(source, s.count, s.acc);
+    }
+
+    /// @notice Takes the newest accepted entries off a stream that is being rewound, and makes them void. Anybody may call.
+    /// @param acc the accumulator before them
+    /// @param entryHashes in their order ([OUT-1])
+    function unwind(uint64 source, bytes32 acc, bytes32[] calldata entryHashes) external {
+        Source storage s = sources[source];
+        Recovery storage r = recoveryOf[source];
+        if (!r.isUnwinding || r.count + entryHashes.length > s.count) revert WrongEntryHashes();
+        bytes32 last = acc;
+        for (uint256 i = 0; i < entryHashes.length; i++) {
+            last = EntryData.extend(last, entryHashes[i]);
+            isVoid[source][entryHashes[i]] = true;
+        }
+        if (last != s.acc) revert WrongEntryHashes();
+        _rewind(source, s.count - uint48(entryHashes.length), acc);
+    }
+
+    function _rewind(uint64 source, uint48 count, bytes32 acc) private {
+        Source storage s = sources[source];
+        Recovery storage r = recoveryOf[source];
+        (s.count, s.acc) = (count, acc);
+        if (count == r.count) (r.isUnwinding, s.sequence) = (false, r.sequence);
+        emit Unwound(source, count, acc);
+    }
+
+    function _replace(uint64 source, bytes calldata table) private returns (uint64 epoch) {
+        if (sources[source].table == address(0)) revert UnknownSource(source);
+        outbox.endNotice(source);
         StakeTable memory next = SystemPayload.decodeTable(table);
-        if (next.epoch <= _epochOf(last) || !_takeUp(source, next)) revert UnsoundTable();
+        if (!_takeUp(source, next)) revert UnsoundTable();
+        if (next.end < block.timestamp) revert TableEnded(next.end);
+        recoveryOf[source].replacements++;
+        emit TableReplaced(source, next.epoch);
         outbox.sendSystem(source, SystemPayload.encodeConfirmation(next.epoch));
+        return next.epoch;
+    }
+
+    /// @notice Reverts unless what an entry has left behind may still take effect: a payout, a retry, a claim.
+    function checkStanding(uint64 source, bytes32 entryHash) public view {
+        _checkWound(source);
+        if (isVoid[source][entryHash]) revert EntryIsVoid(entryHash);
+    }
+
+    function _checkWound(uint64 source) private view {
+        if (recoveryOf[source].isUnwinding) revert Unwinding(recoveryOf[source].count);
     }
 
     /// @notice Until when the validators count who certify a source now, in seconds; 0 if there are none.
@@ -186,7 +285,8 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
         bytes32 acc,
         bytes32 header
     ) public view returns (bytes32) {
-        return Signing.attestationDigest(domain, source, destination, epoch, sequence, count, acc, header);
+        bytes32 named = domains[source];
+        return Signing.attestationDigest(named == 0 ? domain : named, source, destination, epoch, sequence, count, acc, header);
     }
 
     /// @notice Reverts unless a certificate holds: enough stake of a source's present epoch has signed, and nobody else.
@@ -198,21 +298,21 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
     }
 
     /// @notice Accepts certified entries in index order and executes each in isolation ([DLV-1]). Their fees go to this
-    /// chain's validators, whoever calls.
+    /// chain's validators, half of them to the caller if it is one.
     /// @param entries a contiguous run; what was accepted before is skipped ([DLV-3])
     function deliver(uint64 source, Entry[] calldata entries, Certificate calldata certificate)
         external
         onlyPlainAccount
     {
         entries = _some(entries);
-        (uint256 skip, uint64 count, bytes32 acc) = _accept(source, entries, certificate);
-        (bytes memory outcomes, uint128 fees, bool isAsked) = _executeAll(source, entries, skip);
+        (bytes32[] memory hashes, uint64 count, bytes32 acc, uint256 voidUntil) = _accept(source, entries, certificate);
+        (bytes memory outcomes, uint128 fees, bool isAsked) = _executeAll(source, entries, hashes, voidUntil);
         uint64 first;
         unchecked {
             first = count - uint64(outcomes.length) + 1;
         }
         emit Delivered(source, first, count, certificate.sequence, acc, msg.sender, outcomes);
-        if (isAsked) outbox.sendSystem(source, SystemPayload.encodeOutcomes(first, outcomes, fees));
+        if (isAsked) outbox.sendReceipt(source, msg.sender, SystemPayload.encodeOutcomes(first, outcomes, fees));
     }
 
     /// @notice Runs again what has failed, with at least `RETRY_GAS`; anybody may call. Once it succeeds it is over. Order is
@@ -223,18 +323,49 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
         bytes32 id = keccak256(abi.encode(source, entry));
         if (block.timestamp > kept[id]) revert NotKept(id);
         delete kept[id];
-        IsolatedCall.requireGas(RETRY_GAS, entry.index);
+        bytes32 hash = entry.hashOf(source, destination);
+        checkStanding(source, hash);
         if (entry.flags & FLAG_SYSTEM != 0) {
             (uint64 index, uint8 outcome, address sender, bytes calldata answer, bytes calldata sent) =
                 SystemPayload.decodeAnswer(entry.payload);
-            IReceiptReceiver(sender).onReceipt(source, index, outcome, answer, sent);
+            _call(sender, entry.index, _receiptCall(source, index, outcome, answer, sent, hash));
             emit AnswerReceived(source, index, outcome, answer, true, entry.index);
         } else {
             if (entry.deadline != 0 && block.timestamp > entry.deadline) revert DeadlinePassed(entry.deadline);
             if (isPaused(source)) revert IsPaused();
-            IMessageReceiver(entry.recipient).onMessageDelivered(source, entry.index, entry.sender, entry.payload);
+            bytes memory data =
+                abi.encodeCall(IMessageReceiver.onMessageDelivered, (source, entry.index, entry.sender, entry.payload));
+            _call(entry.recipient, entry.index, abi.encodePacked(data, hash));
             emit Retried(source, entry.index);
         }
+    }
+
+    /// @notice Settles a claim for a cancelled payout (`Outbox.claims`, [DLV-6]); anybody may call. A transfer is refunded
+    /// as one that failed, which takes `RETRY_GAS`.
+    /// @param cause as `ClaimOpened` says
+    /// @param entry as it was sent from here to that chain; the StakeRegistry must have noted the accumulator at its index
+    /// @param accBefore the accumulator before it
+    function claim(uint64 chain, bytes32 cause, Entry calldata entry, bytes32 accBefore) external onlyPlainAccount {
+        checkStanding(chain, cause);
+        if (!outbox.settleClaim(chain, cause, entry, accBefore)) return;
+        bytes memory reason = abi.encodeWithSelector(PayoutCancelled.selector);
+        _call(entry.sender, entry.index, _receiptCall(chain, entry.index, FAILED, reason, entry.payload, cause));
+    }
+
+    /// Calls with at least `RETRY_GAS`, and fails as the call does.
+    function _call(address to, uint64 index, bytes memory data) private {
+        if (to.code.length == 0) revert CannotBeCalled(to);
+        IsolatedCall.requireGas(RETRY_GAS, index);
+        if (!LowLevelCall.callNoReturn(to, data)) LowLevelCall.bubbleRevert();
+    }
+
+    /// Every call of an application ends with the hash of the entry that caused it.
+    function _receiptCall(uint64 source, uint64 index, uint8 outcome, bytes memory answer, bytes calldata sent, bytes32 cause)
+        private
+        pure
+        returns (bytes memory)
+    {
+        return abi.encodePacked(abi.encodeCall(IReceiptReceiver.onReceipt, (source, index, outcome, answer, sent)), cause);
     }
 
     /// Entries, if there are any. A function, so that the compiler keeps where they are instead of reading it again for each one.
@@ -245,15 +376,20 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
 
     /// Continues the stream's hash chain with the entries that are new ([OUT-1]), requires a certificate for where it ends,
     /// and takes it up.
+    /// @return hashes of the entries that are new
     function _accept(uint64 source, Entry[] calldata entries, Certificate calldata c)
         private
-        returns (uint256 skip, uint64 count, bytes32 acc)
+        returns (bytes32[] memory hashes, uint64 count, bytes32 acc, uint256 voidUntil)
     {
         Source storage stored = sources[source];
         Source memory s = stored;
         if (s.table == address(0)) revert UnknownSource(source);
-        if (s.isMarkedPaused && isPaused(source)) revert IsPaused();
-        (skip, count, acc) = _extend(source, s.count, s.acc, entries);
+        if (s.isMarkedPaused) {
+            if (isPaused(source)) revert IsPaused();
+            _checkWound(source);
+            voidUntil = recoveryOf[source].voidUntil;
+        }
+        (hashes, count, acc) = _extend(source, s.count, s.acc, entries);
         uint64 sequence = c.sequence;
         if (sequence > type(uint40).max || sequence <= s.sequence) revert WrongSequence(s.sequence, sequence);
         _verify(s.table, attestationDigest(source, c.epoch, sequence, count, acc, c.header), c);
@@ -263,49 +399,82 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
     function _extend(uint64 source, uint64 last, bytes32 acc, Entry[] calldata entries)
         private
         view
-        returns (uint256 skip, uint64, bytes32)
+        returns (bytes32[] memory hashes, uint64, bytes32)
     {
         unchecked {
             uint256 count = last;
             uint256 first = entries.get(0).indexOf();
-            if (first <= count) skip = count + 1 - first;
+            uint256 skip = first <= count ? count + 1 - first : 0;
             if (skip >= entries.length) revert AlreadyDelivered(last);
+            hashes = new bytes32[](entries.length - skip);
             uint64 to = destination;
             for (uint256 i = skip; i < entries.length; i++) {
                 Entry calldata e = entries.get(i);
                 if (e.indexOf() != ++count) revert Gap(uint64(count), uint64(e.indexOf()));
-                acc = EntryData.extend(acc, source, to, e);
+                bytes32 hash = e.hashOf(source, to);
+                assembly ("memory-safe") {
+                    mstore(add(add(hashes, 32), shl(5, sub(i, skip))), hash)
+                }
+                acc = EntryData.extend(acc, hash);
             }
-            return (skip, uint64(count), acc);
+            return (hashes, uint64(count), acc);
         }
     }
 
     /// @return outcomes of the entries that are new
     /// @return fees that they carry
     /// @return isAsked whether the source is told the outcomes: somebody asked, or there are fees
-    function _executeAll(uint64 source, Entry[] calldata entries, uint256 skip)
+    function _executeAll(uint64 source, Entry[] calldata entries, bytes32[] memory hashes, uint256 voidUntil)
         private
         returns (bytes memory outcomes, uint128 fees, bool isAsked)
     {
         unchecked {
-            outcomes = new bytes(entries.length - skip);
+            outcomes = new bytes(hashes.length);
+            uint256 skip = entries.length - hashes.length;
             uint256 flags = 0;
-            for (uint256 i = skip; i < entries.length; i++) {
-                Entry calldata e = entries.get(i);
-                uint256 outcome = _execute(source, e);
-                fees += uint128(e.feeOf());
-                flags |= e.flagsOf();
+            for (uint256 i = 0; i < hashes.length; i++) {
+                Entry calldata e = entries.get(skip + i);
+                bytes32 hash;
                 assembly ("memory-safe") {
-                    mstore8(add(add(outcomes, 32), sub(i, skip)), outcome)
+                    hash := mload(add(add(hashes, 32), shl(5, i)))
+                }
+                uint256 outcome = e.indexOf() > voidUntil ? 0 : _formerOutcome(source, e, hash);
+                if (outcome == 0) {
+                    outcome = _execute(source, e, hash);
+                    fees += uint128(e.feeOf());
+                    flags |= e.flagsOf();
+                }
+                assembly ("memory-safe") {
+                    mstore8(add(add(outcomes, 32), i), outcome)
                 }
             }
             return (outcomes, fees, fees != 0 || flags & FLAG_RECEIPT != 0);
         }
     }
 
-    function _execute(uint64 source, Entry calldata e) private returns (uint8) {
+    /// What became of an entry before a rewind; 0 if it has yet to run. Forgers may have copied it, or a message like it that
+    /// failed and was refunded. A stake table can be looked at twice.
+    function _formerOutcome(uint64 source, Entry calldata e, bytes32 hash) private returns (uint8 outcome) {
+        if (isVoid[source][hash]) {
+            delete isVoid[source][hash];
+            outcome = EXECUTED;
+        }
+        if (e.flagsOf() & FLAG_SYSTEM == 0) {
+            if (isRefunded[_messageOf(source, e)]) outcome = FAILED;
+        } else if (SystemPayload.kindOf(e.payloadOf()) == SystemPayload.TABLE) {
+            return 0;
+        }
+        if (outcome != 0) emit EntryRepeated(source, e.index);
+    }
+
+    /// All that an answer says of a message.
+    function _messageOf(uint64 source, Entry calldata e) private pure returns (bytes32) {
+        return keccak256(abi.encode(source, e.sender, SystemPayload.refundOf(e.index, e.payload)));
+    }
+
+    function _execute(uint64 source, Entry calldata e, bytes32 hash) private returns (uint8) {
         uint256 flags = e.flagsOf();
-        if (flags & FLAG_SYSTEM != 0) return _executeSystem(source, e);
+        if (flags & FLAG_SYSTEM != 0) return _executeSystem(source, e, hash);
         (address sender, address to, uint256 gasLimit, uint256 deadline) = e.callOf();
         if (deadline != 0 && block.timestamp > deadline) {
             if (flags & (FLAG_RECEIPT | FLAG_REFUND) != 0) _answer(source, e, EXPIRED, "");
@@ -318,7 +487,7 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
         bool ok;
         if (flags & FLAG_ASK == 0) {
             bytes4 selector = IMessageReceiver.onMessageDelivered.selector;
-            ok = IsolatedCall.tryCall(to, gasLimit, selector, source, e.indexOf(), uint160(sender), e.payloadOf());
+            ok = IsolatedCall.tryCall(to, gasLimit, selector, source, e.indexOf(), uint160(sender), e.payloadOf(), hash);
         } else {
             ok = IsolatedCall.tryRead(to, gasLimit, e.indexOf(), e.payloadOf());
         }
@@ -354,21 +523,22 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
 
     /// Tells the sender what became of its message ([DLV-4]).
     function _answer(uint64 source, Entry calldata e, uint8 outcome, bytes memory answer) private {
+        if (outcome != EXECUTED) isRefunded[_messageOf(source, e)] = true;
         outbox.sendSystem(source, SystemPayload.encodeAnswer(e.index, outcome, e.sender, answer, e.payload));
     }
 
     /// Takes up what the other chain's contracts report ([DLV-4], [EPOCH-1]); what this one can't read harms nobody.
-    function _executeSystem(uint64 source, Entry calldata e) private returns (uint8) {
+    function _executeSystem(uint64 source, Entry calldata e, bytes32 hash) private returns (uint8) {
         bytes calldata payload = e.payloadOf();
         uint8 kind = SystemPayload.kindOf(payload);
         if (kind == SystemPayload.OUTCOMES) {
             (uint64 first, bytes calldata outcomes, uint128 fees) = SystemPayload.decodeOutcomes(payload);
-            if (fees > 0) outbox.creditFees(source, _epochOf(sources[source].table), fees);
+            if (fees > 0) _credit(source, fees, e.recipient);
             emit ReceiptReceived(source, first, outcomes, fees);
             return EXECUTED;
         }
         if (kind == SystemPayload.ANSWER) {
-            _tellSender(source, e);
+            _tellSender(source, e, hash);
             return EXECUTED;
         }
         if (kind == SystemPayload.TABLE) return _endEpoch(source, e);
@@ -376,16 +546,32 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
             outbox.confirm(source, SystemPayload.decodeConfirmation(payload), e.sender);
             return EXECUTED;
         }
+        if (kind == SystemPayload.DISTURBANCE) {
+            outbox.receiveDisturbance(source);
+            return EXECUTED;
+        }
+        if (kind == SystemPayload.CANCELLATION) {
+            outbox.receiveCancellation(source, hash, SystemPayload.decodeCancellation(payload));
+            return EXECUTED;
+        }
         return _refuse(source, e, abi.encodeWithSelector(UnknownSystemEntry.selector));
+    }
+
+    /// Only a validator earns by submitting: anybody can copy a pending delivery.
+    function _credit(uint64 source, uint256 fees, address submitter) private {
+        address table = sources[source].table;
+        if (_hasKey(table, submitter)) outbox.creditDelivery(source, _epochOf(table), fees, submitter);
+        else outbox.creditFees(source, _epochOf(table), fees);
     }
 
     /// The validators who certified this entry have named the next ones, and certify nothing behind it ([EPOCH-1]).
     function _endEpoch(uint64 source, Entry calldata e) private returns (uint8) {
         StakeTable memory next = SystemPayload.decodeTable(e.payload);
         // They, or later ones, were named meanwhile ([EPOCH-8]).
-        if (next.epoch <= _epochOf(sources[source].table) && next.epoch != 0) return EXECUTED;
+        uint256 last = _epochOf(sources[source].table);
+        if (next.epoch <= last && next.epoch != 0) return EXECUTED;
         if (e.index != sources[source].count) revert EpochEnds(e.index);
-        if (!_takeUp(source, next)) {
+        if (next.epoch != last + 1 || !_takeUp(source, next)) {
             return _refuse(source, e, abi.encodeWithSelector(UnsoundTable.selector));
         }
         outbox.sendSystem(source, SystemPayload.encodeConfirmation(next.epoch));
@@ -393,6 +579,7 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
     }
 
     function _takeUp(uint64 source, StakeTable memory next) private returns (bool) {
+        next.end = uint64(Math.min(next.end, block.timestamp + tableSecondsMax[source]));
         address table = _storeTable(next);
         if (table == address(0)) return false;
         sources[source].table = table;
@@ -401,18 +588,13 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
         return true;
     }
 
-    function _tellSender(uint64 source, Entry calldata e) private {
+    function _tellSender(uint64 source, Entry calldata e, bytes32 hash) private {
         (uint64 index, uint8 outcome, address sender, bytes calldata answer, bytes calldata sent) =
             SystemPayload.decodeAnswer(e.payload);
         // The Outbox believes the Inbox, and has sent nothing itself: a chain that lies may name it.
         bool handled = sender.code.length == 0
             || (sender != address(outbox)
-                && IsolatedCall.tryCall(
-                    sender,
-                    RECEIPT_GAS,
-                    index,
-                    abi.encodeCall(IReceiptReceiver.onReceipt, (source, index, outcome, answer, sent))
-                ));
+                && IsolatedCall.tryCall(sender, RECEIPT_GAS, index, _receiptCall(source, index, outcome, answer, sent, hash)));
         if (!handled) {
             // Only what becomes of a message that was sent: a chain that lies must not put answers by for later ones.
             (uint64 sentCount,) = outbox.stream(source);
@@ -422,6 +604,17 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
     }
 
     function _markPaused(uint64 source, bool mark) internal override {
-        sources[source].isMarkedPaused = mark;
+        Source storage s = sources[source];
+        s.isMarkedPaused = mark || recoveryOf[source].isUnwinding || recoveryOf[source].voidUntil > s.count;
+    }
+
+    /// Half of what the source's validators have left at most, so that the next ones can arrive ([EPOCH-5]).
+    function _pauseSeconds(uint64 source) internal view override returns (uint256) {
+        uint256 end = _endOf(sources[source].table);
+        return end < block.timestamp ? PAUSE_SECONDS_MAX : Math.min(PAUSE_SECONDS_MAX, (end - block.timestamp) / 2);
+    }
+
+    function _disturb(uint64 source) internal override returns (bool) {
+        return outbox.noteDisturbance(source);
     }
 }

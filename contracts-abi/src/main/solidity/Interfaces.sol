@@ -20,3 +20,18 @@ interface IStakeModule {
     /// reverts if that can't be found out: then what was known before goes on to count.
     function stakeOf(address operator) external view returns (uint256);
 }
+
+/// @title Who keeps former accumulators of this chain's streams
+interface IAccumulators {
+    /// @notice The accumulator of a stream at a count; zero where none is noted.
+    function accAt(uint64 destination, uint64 count) external view returns (bytes32);
+}
+
+/// @title What the Outbox asks of the TokenBridge
+interface IPeers {
+    /// @notice The bridge on another chain; zero if none is bound.
+    function peers(uint64 chain) external view returns (address);
+
+    /// @notice Makes the next deposit towards a chain ask again whether it may be taken.
+    function recheck(uint64 chain) external;
+}

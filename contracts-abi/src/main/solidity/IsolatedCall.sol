@@ -9,6 +9,7 @@ library IsolatedCall {
     error InsufficientGas(uint64 index, uint256 needed, uint256 left);
 
     /// @notice Calls `selector(uint64 a, uint64 b, uint256 c, bytes payload)` with exactly the gas promised.
+    /// @param suffix a word that follows the arguments
     /// @dev Memory is used beyond the free pointer and given back, so that many calls cost no more memory than one.
     /// What is returned is copied only if `returned` is asked for it.
     function tryCall(
@@ -18,7 +19,8 @@ library IsolatedCall {
         uint256 a,
         uint256 b,
         uint256 c,
-        bytes calldata payload
+        bytes calldata payload,
+        bytes32 suffix
     ) internal returns (bool ok) {
         unchecked {
             // As `requireGas`, written out: every message pays for a call of it.
@@ -35,7 +37,9 @@ library IsolatedCall {
             mstore(add(m, 132), payload.length)
             calldatacopy(add(m, 164), payload.offset, payload.length)
             mstore(add(add(m, 164), payload.length), 0)
-            ok := call(gasLimit, to, 0, m, add(164, and(add(payload.length, 31), not(31))), 0, 0)
+            let size := add(164, and(add(payload.length, 31), not(31)))
+            mstore(add(m, size), suffix)
+            ok := call(gasLimit, to, 0, m, add(size, 32), 0, 0)
         }
     }
 

@@ -2,14 +2,15 @@
 pragma solidity 0.8.37;
 
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {Claims} from "./Claims.sol";
 import {FLAG_SYSTEM} from "./Types.sol";
 import {Guarded} from "./Guarded.sol";
-import {IStakeTables} from "./Interfaces.sol";
+import {IAccumulators, IPeers, IStakeTables} from "./Interfaces.sol";
 import {FLAG_ANSWER, FLAG_ASK, FLAG_KEEP, FLAG_RECEIPT, IOutbox} from "./app/IOutbox.sol";
 
 /// @title Outbox: where cross-chain messages leave this chain
 /// @notice Keeps a count and a hash chain per destination ([OUT-1]), and asks each message for what it costs to carry.
-contract Outbox is Guarded, IOutbox {
+contract Outbox is Claims, IOutbox {
     /// @dev Two slots, because every send reads and writes them all.
     struct Stream {
         uint48 count;
@@ -22,7 +23,7 @@ contract Outbox is Guarded, IOutbox {
     }
 
     /// @dev What holds the administrator's hand, in a slot of its own: no message reads it. When the price was last set, in
-    /// seconds, and the one with which the stream began.
+    /// seconds, and the centre of its range: at first the one with which the stream began.
     struct PriceBound {
         uint64 setAt;
         uint56 weiPerGas;
@@ -74,10 +75,13 @@ contract Outbox is Guarded, IOutbox {
     uint256 public constant BACKLOG_GAS_MAX = 24 * CALM_GAS;
     /// @notice Once messages have left, a price stands for so long at least.
     uint256 public constant PRICE_SECONDS_MIN = 1 days;
-    /// @notice No price is ever more than so many times the one with which the stream began, nor less than that part of it. Gas
+    /// @notice No price is more than so many times the centre of its range, nor less than that part of it. Gas
     /// seldom leaves this range for long. A thief of the administrator's key can't close the way home within it, and who fills
     /// the stream still pays: the surcharge for what waits makes up for most of what is missing.
     uint256 public constant PRICE_TIMES_MAX = 10;
+    /// @notice The centre of the price range moves towards the price, at most twofold, after so long without a
+    /// disturbance (`Notices`): holders could leave at the former price.
+    uint256 public constant PRICE_RANGE_SECONDS = 30 days;
     /// @dev Wei for a unit of gas that a price may always rise to: the first one may have been next to nothing. A message costs
     /// about a thousandth of a coin then.
     uint256 private constant PRICE_SMALL = 1 gwei;
@@ -96,10 +100,16 @@ contract Outbox is Guarded, IOutbox {
     mapping(uint64 destination => Stream) private streams;
     /// @notice What `setPrice` is bound to.
     mapping(uint64 destination => PriceBound) public priceBounds;
-    /// @notice Fees that the validators of a chain have earned here in an epoch of theirs, all together, in wei.
+    /// @notice When the price range was set or last moved, in seconds.
+    mapping(uint64 destination => uint256) public priceRangeMovedAt;
+    /// @notice Fees that the validators of a chain have earned here in an epoch of theirs and share by stake, in wei.
     mapping(uint64 destination => mapping(uint64 epoch => uint256)) public feesEarned;
     /// @notice What a validator of a chain has been paid of them.
     mapping(uint64 destination => mapping(uint64 epoch => mapping(address bridgeKey => uint256))) public feesPaid;
+    /// @notice What a validator has earned beside its share, by delivering, and has not been paid yet.
+    mapping(uint64 destination => mapping(uint64 epoch => mapping(address bridgeKey => uint256))) public deliveryFees;
+    /// @dev `feesPaid` of all together: a replacement may give an epoch other validators, who share only what is left.
+    mapping(uint64 destination => mapping(uint64 epoch => uint256)) private sharesPaid;
     /// @notice The chains that are connected.
     uint64[] public destinations;
     /// @notice The epoch of this chain in which another one was connected: its validators certify the first entries that go
@@ -107,8 +117,11 @@ contract Outbox is Guarded, IOutbox {
     mapping(uint64 destination => uint64 epoch) public firstEpoch;
     /// @notice The newest epoch of this chain whose stake table another one is known to have; the first one to begin with.
     mapping(uint64 destination => uint64 epoch) public confirmedEpoch;
-    /// @notice The Inbox of another chain, once it has confirmed a stake table: what validators sign is bound to it.
+    /// @notice The Inbox of another chain, as `open` named it or else once it has confirmed a stake table: what validators
+    /// sign is bound to it.
     mapping(uint64 destination => address inbox) public inboxAt;
+    /// @notice The Outbox of another chain. Unless it is zero, attestations in both directions name their source's Outbox.
+    mapping(uint64 destination => address outbox) public outboxAt;
     uint64 private announcedEpoch;
     mapping(uint64 epoch => Announcement) private announcements;
     mapping(uint64 destination => BundleLimits) private bundleLimits;
@@ -128,9 +141,11 @@ contract Outbox is Guarded, IOutbox {
     event FeesPaid(uint64 indexed destination, address indexed bridgeKey, uint256 amount);
     event WritersSet(address inbox, address registry);
     event Connected(uint64 indexed destination);
+    event Opened(uint64 indexed chain, address outbox, address inbox);
     event PriceSet(uint64 indexed destination, uint56 weiPerGas, uint32 messageGas);
     event BundleLimitsSet(uint64 indexed destination, uint64 gasMax, uint32 entriesMax, uint32 payloadBytesMax);
 
+    error CannotOpen(uint64 chain);
     error BundleLimitsFixed(uint64 destination);
     error BundleLimitOutside(uint256 given, uint256 max);
     error PriceSetTooRecently(uint256 earliest);
@@ -187,13 +202,26 @@ contract Outbox is Guarded, IOutbox {
     /// @notice The version of this Outbox and the contracts deployed with it. Programs refuse a higher `major` than they know;
     /// a higher `minor` only adds. A deployment without this function is version 1.0.
     function VERSION() external pure returns (uint16 major, uint16 minor) {
-        return (1, 1);
+        return (2, 0);
     }
 
-    /// @notice Opens the way to a chain, once the Inbox accepts what comes from there: receipts must find back.
+    /// @notice Begins the stream to a chain and names the contracts there, once, before `Inbox.addSource`. From now on
+    /// `firstEpoch` is fixed, and a false attestation is slashable.
+    /// @param outbox_ zero if that chain knows only the attestations of version 1
+    function open(uint64 chain, address outbox_, address inbox_) external onlyAdmin {
+        if (streams[chain].isConnected || chain == source || inbox_ == address(0)) revert CannotOpen(chain);
+        (outboxAt[chain], inboxAt[chain]) = (outbox_, inbox_);
+        _connect(chain);
+        emit Opened(chain, outbox_, inbox_);
+    }
+
+    /// @notice Begins the stream to a chain that the Inbox accepts, if `open` has not: receipts must find back.
     function connect(uint64 destination) external {
-        if (msg.sender != inbox) revert OnlyInbox(msg.sender);
-        if (streams[destination].isConnected) return;
+        _requireInbox();
+        if (!streams[destination].isConnected) _connect(destination);
+    }
+
+    function _connect(uint64 destination) private {
         if (destinations.length == DESTINATIONS_MAX) revert TooManyDestinations(DESTINATIONS_MAX);
         destinations.push(destination);
         firstEpoch[destination] = announcedEpoch;
@@ -217,7 +245,7 @@ contract Outbox is Guarded, IOutbox {
     /// those count that were told of it, and each once: no chain speaks for another.
     /// @param by the Inbox there
     function confirm(uint64 destination, uint64 epoch, address by) external {
-        if (msg.sender != inbox) revert OnlyInbox(msg.sender);
+        _requireInbox();
         uint64 last = confirmedEpoch[destination];
         if (epoch <= last || epoch > announcedEpoch) return;
         confirmedEpoch[destination] = epoch;
@@ -239,7 +267,7 @@ contract Outbox is Guarded, IOutbox {
     /// @notice Sets what messages to a chain cost; before that none can be sent there. Whoever holds the administrator's key
     /// must not close the way home with a price that nobody can pay, nor flood it for nothing: once the stream has begun, a
     /// message costs at most twice and at least half as much as the day before, so that everybody sees it coming, and there is a
-    /// ceiling and a floor for good (`PRICE_TIMES_MAX`). So the first price should be that of an ordinary day.
+    /// range (`PRICE_TIMES_MAX`) that moves slowly (`PRICE_RANGE_SECONDS`). It holds once tokens can arrive. So the first price should be that of an ordinary day.
     /// @param weiPerGas wei of this chain for a unit of gas there or here, whichever is dearer: a message that fails costs gas on
     /// both chains, and its sender chooses how much. 0 where gas is free
     /// @param messageGas gas of a message apart from its own and its bytes, as `messageGasFor` says; a slip that is below all that
@@ -249,11 +277,13 @@ contract Outbox is Guarded, IOutbox {
         if (!s.isConnected) revert UnknownDestination(destination);
         if (messageGas < LONE_GAS) revert PriceOutside(messageGas, LONE_GAS, type(uint32).max);
         PriceBound storage first = priceBounds[destination];
-        if (s.count == 0 || s.messageGas == 0) {
+        if (s.messageGas == 0 || (s.count == 0 && !_isBound(destination))) {
             (first.weiPerGas, first.messageGas) = (weiPerGas, messageGas);
+            priceRangeMovedAt[destination] = block.timestamp;
         } else {
             uint256 earliest = first.setAt + PRICE_SECONDS_MIN;
-            if (block.timestamp < earliest) revert PriceSetTooRecently(earliest);
+            if (s.count != 0 && block.timestamp < earliest) revert PriceSetTooRecently(earliest);
+            _moveRange(destination, weiPerGas, uint256(weiPerGas) * messageGas);
             (uint256 price, uint256 firstPrice, uint256 firstGas) = (s.weiPerGas, first.weiPerGas, first.messageGas);
             _checkPrice(weiPerGas, price, firstPrice, PRICE_SMALL);
             _checkPrice(
@@ -263,6 +293,26 @@ contract Outbox is Guarded, IOutbox {
         first.setAt = uint64(block.timestamp);
         (s.weiPerGas, s.messageGas) = (weiPerGas, messageGas);
         emit PriceSet(destination, weiPerGas, messageGas);
+    }
+
+    function _isBound(uint64 destination) private view returns (bool) {
+        return bridge != address(0) && IPeers(bridge).peers(destination) != address(0);
+    }
+
+    /// Moves the range towards the present price, if it may and the wanted price is outside.
+    function _moveRange(uint64 destination, uint256 weiPerGas, uint256 messageWei) private {
+        PriceBound storage bound = priceBounds[destination];
+        (uint256 centre, uint256 gas) = (bound.weiPerGas, bound.messageGas);
+        if (_isInRange(weiPerGas, centre, PRICE_SMALL) && _isInRange(messageWei, centre * gas, PRICE_SMALL * gas)) return;
+        if (block.timestamp < Math.max(priceRangeMovedAt[destination], _quietSince(destination)) + PRICE_RANGE_SECONDS) return;
+        uint256 highest = 2 * Math.max(centre, PRICE_SMALL / PRICE_TIMES_MAX);
+        bound.weiPerGas = uint56(Math.min(Math.max(streams[destination].weiPerGas, centre / 2), highest));
+        priceRangeMovedAt[destination] = block.timestamp;
+        _disturb(destination);
+    }
+
+    function _isInRange(uint256 given, uint256 centre, uint256 small) private pure returns (bool) {
+        return given >= centre / PRICE_TIMES_MAX && given <= Math.max(PRICE_TIMES_MAX * centre, small);
     }
 
     function _checkPrice(uint256 given, uint256 present, uint256 first, uint256 small) private pure {
@@ -323,36 +373,67 @@ contract Outbox is Guarded, IOutbox {
 
     /// @notice Sends an entry of the Inbox: receipts, and confirmations of stake tables.
     function sendSystem(uint64 destination, bytes calldata payload) external returns (uint64 index) {
-        if (msg.sender != inbox) revert OnlyInbox(msg.sender);
+        _requireInbox();
         if (payload.length > SYSTEM_PAYLOAD_BYTES_MAX) revert PayloadTooLong(payload.length, SYSTEM_PAYLOAD_BYTES_MAX);
         return _appendSystem(destination, payload, _hash(payload));
+    }
+
+    /// @notice Sends the outcomes of a delivery. The entry's recipient is the account that submitted it.
+    function sendReceipt(uint64 destination, address submitter, bytes calldata payload) external {
+        _requireInbox();
+        _append(destination, submitter, 0, FLAG_SYSTEM, 0, 0, payload, _hash(payload));
     }
 
     /// @notice Takes up fees that a receipt says were earned, at most what was paid for messages to that chain: a chain
     /// whose validators lie can't reach the fees of others.
     /// @param epoch of that chain, whose validators share them
     function creditFees(uint64 destination, uint64 epoch, uint256 amount) external {
-        if (msg.sender != inbox) revert OnlyInbox(msg.sender);
-        Stream storage s = streams[destination];
-        uint96 held = s.held;
-        if (amount > held) amount = held;
-        unchecked {
-            s.held = held - uint96(amount);
-        }
-        feesEarned[destination][epoch] += amount;
+        feesEarned[destination][epoch] += _takeHeld(destination, amount);
     }
 
-    /// @notice Pays a validator of another chain its share of the fees of an epoch, by stake, to the account of its bridge key;
-    /// anybody may call.
+    /// @notice As `creditFees`, for a delivery by a validator of that epoch, which gets half of them for itself.
+    function creditDelivery(uint64 destination, uint64 epoch, uint256 amount, address bridgeKey) external {
+        amount = _takeHeld(destination, amount);
+        deliveryFees[destination][epoch][bridgeKey] += amount / 2;
+        feesEarned[destination][epoch] += amount - amount / 2;
+    }
+
+    function _takeHeld(uint64 destination, uint256 amount) private returns (uint256 taken) {
+        _requireInbox();
+        Stream storage s = streams[destination];
+        taken = Math.min(amount, s.held);
+        s.held -= uint96(taken);
+    }
+
+    /// @notice What `payFees` would pay, and to whom.
+    function feesDue(uint64 destination, uint64 epoch, uint256 validator)
+        external
+        view
+        returns (address bridgeKey, uint256 due)
+    {
+        (bridgeKey, due) = _shareDue(destination, epoch, validator);
+        due += deliveryFees[destination][epoch][bridgeKey];
+    }
+
+    function _shareDue(uint64 destination, uint64 epoch, uint256 validator) private view returns (address, uint256) {
+        (address bridgeKey, uint256 stake, uint256 total) =
+            IStakeTables(inbox).validatorAt(destination, epoch, validator);
+        uint256 earned = feesEarned[destination][epoch];
+        uint256 due = Math.saturatingSub(earned * stake / total, feesPaid[destination][epoch][bridgeKey]);
+        return (bridgeKey, Math.min(due, earned - sharesPaid[destination][epoch]));
+    }
+
+    /// @notice Pays a validator of another chain its share of the fees of an epoch, and those of its deliveries, to the account
+    /// of its bridge key; anybody may call.
     /// @param epoch of that chain; former ones too
     /// @param validator its place in the stake table that the Inbox has for that epoch, from 0 on
     function payFees(uint64 destination, uint64 epoch, uint256 validator) external {
-        (address bridgeKey, uint256 stake, uint256 total) =
-            IStakeTables(inbox).validatorAt(destination, epoch, validator);
-        uint256 share = feesEarned[destination][epoch] * stake / total;
-        uint256 due = share - feesPaid[destination][epoch][bridgeKey];
+        (address bridgeKey, uint256 share) = _shareDue(destination, epoch, validator);
+        uint256 due = share + deliveryFees[destination][epoch][bridgeKey];
         if (due == 0) revert NothingDue(bridgeKey);
-        feesPaid[destination][epoch][bridgeKey] = share;
+        feesPaid[destination][epoch][bridgeKey] += share;
+        sharesPaid[destination][epoch] += share;
+        delete deliveryFees[destination][epoch][bridgeKey];
         emit FeesPaid(destination, bridgeKey, due);
         (bool ok,) = bridgeKey.call{value: due}("");
         if (!ok) revert PaymentFailed(bridgeKey);
@@ -413,6 +494,25 @@ contract Outbox is Guarded, IOutbox {
         bytes calldata payload,
         bytes32 payloadHash
     ) private returns (uint64 index) {
+        bytes32 acc;
+        (index, acc) = _extend(destination, recipient, gasLimit, flags, deadline, fee, payloadHash);
+        emit Sent(destination, index, msg.sender, recipient, gasLimit, flags, deadline, fee, payload, acc);
+    }
+
+    function _tell(uint64 destination, bytes memory payload) internal override {
+        (uint64 index, bytes32 acc) = _extend(destination, address(0), 0, FLAG_SYSTEM, 0, 0, keccak256(payload));
+        emit Sent(destination, index, msg.sender, address(0), 0, FLAG_SYSTEM, 0, 0, payload, acc);
+    }
+
+    function _extend(
+        uint64 destination,
+        address recipient,
+        uint32 gasLimit,
+        uint8 flags,
+        uint64 deadline,
+        uint96 fee,
+        bytes32 payloadHash
+    ) private returns (uint64 index, bytes32 acc) {
         Stream storage s = streams[destination];
         unchecked {
             index = uint64(s.count) + 1; // the count has 48 bits
@@ -420,13 +520,36 @@ contract Outbox is Guarded, IOutbox {
         bytes32 entryHash = keccak256(
             abi.encode(source, destination, index, msg.sender, recipient, gasLimit, flags, deadline, fee, payloadHash)
         );
-        bytes32 acc = keccak256(abi.encodePacked(s.acc, entryHash));
+        acc = keccak256(abi.encodePacked(s.acc, entryHash));
         s.count = uint48(index);
         s.acc = acc;
-        emit Sent(destination, index, msg.sender, recipient, gasLimit, flags, deadline, fee, payload, acc);
     }
 
     function _markPaused(uint64 destination, bool mark) internal override {
         streams[destination].isMarkedPaused = mark;
+    }
+
+    function _isConnected(uint64 destination) internal view override returns (bool) {
+        return streams[destination].isConnected;
+    }
+
+    function _isAnyConnected() internal view override returns (bool) {
+        return destinations.length != 0;
+    }
+
+    function _requireInbox() internal view override {
+        if (msg.sender != inbox) revert OnlyInbox(msg.sender);
+    }
+
+    function _inbox() internal view override returns (address) {
+        return inbox;
+    }
+
+    function _source() internal view override returns (uint64) {
+        return source;
+    }
+
+    function _notedAcc(uint64 destination, uint64 count) internal view override returns (bytes32) {
+        return IAccumulators(registry).accAt(destination, count);
     }
 }

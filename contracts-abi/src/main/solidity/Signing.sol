@@ -21,6 +21,24 @@ library Signing {
         );
     }
 
+    /// @notice What an attestation is bound to: the destination's Inbox, and the source's Outbox.
+    /// @param outbox zero for version 1, whose signatures name no source deployment
+    function attestationDomain(uint256 chain, address inbox, address outbox) internal pure returns (bytes32) {
+        if (outbox == address(0)) return domainOf(chain, inbox);
+        return keccak256(
+            abi.encode(
+                keccak256(
+                    "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract,bytes32 salt)"
+                ),
+                keccak256("Mallard"),
+                keccak256("2"),
+                chain,
+                inbox,
+                outbox
+            )
+        );
+    }
+
     /// @notice What validators sign ([CERT-1]).
     /// @param domain of the destination's Inbox
     function attestationDigest(

@@ -7,6 +7,7 @@ import {Evidence} from "./Evidence.sol";
 import {IStakeModule} from "./Interfaces.sol";
 import {ModuleStake} from "./ModuleStake.sol";
 import {Outbox} from "./Outbox.sol";
+import {StakeLimits} from "./StakeLimits.sol";
 import {SystemPayload} from "./SystemPayload.sol";
 import {StakeTable} from "./Types.sol";
 
@@ -16,7 +17,7 @@ import {StakeTable} from "./Types.sol";
 /// from who calls ([EPOCH-2]). Whoever signs what this chain never sent loses its bond ([EPOCH-7]). Where the chain has
 /// a staking module, stake counts from there and nobody bonds here. What the module says is noted when a node says that
 /// it is awake, and when others find less: no transaction could ask it about all.
-contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence {
+contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence, StakeLimits {
     struct Epoch {
         address table;
         uint64 startedAt;
@@ -35,11 +36,13 @@ contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence {
     /// @dev A stake table that might follow.
     /// @param awake stake of those in it who are awake
     /// @param total stake of all in it, and of those who are left out after a long silence
+    /// @param silent stake of those who are left out
     /// @param kept stake that it has in common with the present one
     struct Next {
         uint256[] rows;
         uint256 awake;
         uint256 total;
+        uint256 silent;
         uint256 kept;
     }
 
@@ -78,8 +81,8 @@ contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence {
     /// @notice When registration opens again, in seconds, if the first epoch has not begun before; 0 if it was never
     /// closed.
     uint64 public closedUntil;
-    /// @dev Stake in the present table whose bonds are lost.
-    uint96 private slashed;
+    /// @notice Stake in the present table whose bonds are lost.
+    uint96 public slashed;
     /// @notice Where the stake table of an epoch is stored, and when the epoch began, in seconds.
     mapping(uint64 epoch => Epoch) public epochs;
     /// @notice What is known of a bridge key's node.
@@ -233,6 +236,7 @@ contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence {
 
     /// @notice Leaves with the end of the epoch. Who waits for the first one can't do it while registration is closed.
     function resign(address bridgeKey) external whenOpen onlyOwner(bridgeKey) {
+        if (epoch == 0) delete isAdmitted[msg.sender];
         _leave(bridgeKey);
     }
 
@@ -265,7 +269,7 @@ contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence {
     /// the list at once, and their keys never come back. A bond answers for its former keys too, until each is free.
     /// With a staking module nobody is paid: it keeps the stake, which never counts here again, with no other key
     /// either.
-    /// @param attestation what they signed for a chain that has confirmed a stake table before (`Outbox.inboxAt`)
+    /// @param attestation what they signed for a chain whose Inbox is known (`Outbox.inboxAt`)
     /// @param signatures 64 bytes each (EIP-2098)
     function report(Attestation calldata attestation, bytes calldata signatures) external {
         address[] memory liars = _liars(attestation, signatures);
@@ -293,6 +297,19 @@ contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence {
         emit Slashed(bridgeKey, lost);
     }
 
+    /// @notice Whether the bond behind a bridge key was lost for a lie.
+    function isSlashed(address bridgeKey) external view returns (bool) {
+        return ownerOf[_holderOf(bridgeKey)] == END;
+    }
+
+    /// @notice Lets an owner join where that needs admission, or not any more; for the Outbox's administrator. It removes
+    /// nobody.
+    function admit(address owner, bool isAdmitted_) external {
+        if (msg.sender != outbox.admin()) revert OnlyAdmin(msg.sender);
+        isAdmitted[owner] = isAdmitted_;
+        emit Admitted(owner, isAdmitted_);
+    }
+
     /// Stake in a module was never paid to this contract.
     function _payCaller(uint256 amount) private {
         if (_isElsewhere()) return;
@@ -301,6 +318,14 @@ contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence {
     }
 
     // --- the first epoch ---
+
+    /// @notice Sets the limits of `StakeLimits`, before the first epoch.
+    /// @param stakeFloor_ 0 for half of the first epoch's stake
+    function setRules(uint96 stakeFloor_, uint64 growthSeconds_, bool needsAdmission_) external onlyAdmin {
+        if (epoch != 0) revert AlreadyActive(epoch);
+        (stakeFloor, growthSeconds, needsAdmission) = (stakeFloor_, growthSeconds_, needsAdmission_);
+        emit RulesSet(stakeFloor_, growthSeconds_, needsAdmission_);
+    }
 
     /// @notice Whether registration can be closed now: nobody's bond is held for more than half of the time.
     function canClose() public view returns (bool) {
@@ -321,6 +346,7 @@ contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence {
     /// epoch, or kept off any.
     function leaveOut(address bridgeKey) external onlyAdmin {
         if (epoch != 0) revert AlreadyActive(epoch);
+        delete isAdmitted[ownerOf[bridgeKey]];
         _leave(bridgeKey);
     }
 
@@ -356,15 +382,16 @@ contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence {
             // More than a third leaves only as others come: not all of a sudden is everything in the hands of a few.
             next.total = Math.max(next.total, present - slashed);
         }
-        uint256 needed = next.total - _third(next.total);
+        uint256 others = next.total - next.silent;
+        uint256 needed = Math.max(others - _third(others), next.total - Math.saturatingSub(next.total, 1) / 2);
         if (next.awake < needed) revert NotEnoughAwake(next.awake, needed);
         _begin(next.rows);
     }
 
     /// Who would be in the next stake table. New stake counts once others have had time to answer it. Who sleeps keeps
     /// what it had, so that nobody can call others asleep, and gets no more, so that nobody keeps an epoch from ending
-    /// with stake that sleeps. After a long silence it is left out, and counts as asleep once more: had most nodes been
-    /// silent, the few others would hold everything.
+    /// with stake that sleeps. After a long silence it is left out, by others who are more than half of all: had most
+    /// nodes been silent, the few others would hold everything.
     /// @param before rows of the present table
     function _choose(uint256[] memory before) private view returns (Next memory next) {
         uint256[] memory rows = new uint256[](listed);
@@ -380,7 +407,7 @@ contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence {
             if (!isAwake) stake = keeps;
             else if (!_isSettled(node.bondedAt)) stake = Math.max(keeps, Math.min(stake, settled[key]));
             if (isAwake) next.awake += stake;
-            else if (_isSilent(node)) stake = 0;
+            else if (_isSilent(node)) (stake, next.silent) = (0, next.silent + keeps);
             next.total += Math.max(stake, keeps);
             next.kept += Math.min(stake, had);
             if (stake != 0) rows[length++] = (stake << 160) | uint160(key);
@@ -407,6 +434,7 @@ contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence {
     function _begin(uint256[] memory rows) private {
         if (rows.length == 0) revert NoStake();
         uint256 total = _sum(rows);
+        _beginWith(total);
         uint96 faulty = uint96(_third(total));
         epoch++;
         slashed = 0;
@@ -486,12 +514,17 @@ contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence {
     /// Gives a key its new stake, and puts it in the list if it is not there.
     function _bond(address bridgeKey, uint96 stake) private {
         if (!_isListed(bridgeKey)) {
-            if (listed == validatorsMax) _makeRoom(stake);
+            uint256 least = listed == validatorsMax ? Math.max(bondMin, _makeRoom(stake)) : bondMin;
+            uint256 had = _presentStakeBehind(bridgeKey);
+            if (needsAdmission && epoch != 0 && had == 0 && !isAdmitted[msg.sender]) revert NotAdmitted(msg.sender);
+            if (epoch == 0) isAdmitted[msg.sender] = true;
+            _takeRoom(Math.saturatingSub(stake, had), least);
             _insert(bridgeKey, stake);
             delete settled[bridgeKey];
         } else if (_isElsewhere()) {
             return _note(bridgeKey, stake);
         } else {
+            _takeRoom(msg.value, 0);
             links[bridgeKey].stake = stake;
         }
         nodes[bridgeKey].bondedAt = uint48(block.timestamp);
@@ -514,11 +547,17 @@ contract StakeRegistry is ModuleStake, EcdsaCertificates, Evidence {
     }
 
     /// All places are taken: the weakest one goes, if a newcomer is stronger.
-    function _makeRoom(uint256 stake) private {
+    /// @return least what that takes
+    function _makeRoom(uint256 stake) private returns (uint256 least) {
         if (epoch == 0) revert TooManyValidators(validatorsMax);
         address weakest = _weakest();
-        if (stake <= _stakeOf(weakest)) revert BondTooLow(stake, _stakeOf(weakest) + 1);
+        least = _stakeOf(weakest) + 1;
+        if (stake < least) revert BondTooLow(stake, least);
         _leave(weakest);
+    }
+
+    function _isBondedHere() internal view override returns (bool) {
+        return !_isElsewhere();
     }
 
     function _leave(address bridgeKey) private {

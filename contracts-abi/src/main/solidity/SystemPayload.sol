@@ -13,15 +13,20 @@ import {EXECUTED, EXPIRED} from "./app/IMessageReceiver.sol";
 /// Stake table: `03`, epoch (8), its end in seconds (8), u (12), r (12), then for each validator its stake (12) and its
 /// key (20), ascending by key. It certifies what follows, so nothing follows it in a delivery.
 /// Confirmation that a stake table was taken up: `04`, epoch (8).
+/// Disturbance, which restarts a notice of replacement: `05`.
+/// Cancellation of a payout: `06`, the hash of the entry that caused it (32).
 library SystemPayload {
     uint8 internal constant OUTCOMES = 1;
     uint8 internal constant ANSWER = 2;
     uint8 internal constant TABLE = 3;
     uint8 internal constant CONFIRMATION = 4;
+    uint8 internal constant DISTURBANCE = 5;
+    uint8 internal constant CANCELLATION = 6;
     uint256 private constant OUTCOMES_BYTES_MIN = 25;
     uint256 private constant ANSWER_HEAD_BYTES = 32;
     uint256 private constant TABLE_HEAD_BYTES = 41;
     uint256 private constant CONFIRMATION_BYTES = 9;
+    uint256 private constant CANCELLATION_BYTES = 33;
 
     /// @notice The kind of a payload; 0 for one that is malformed or not known. A malformed table is still one: whoever
     /// certifies a stream ends a delivery there.
@@ -32,6 +37,8 @@ library SystemPayload {
         if (kind == ANSWER && _isAnswer(payload)) return kind;
         if (kind == TABLE) return kind;
         if (kind == CONFIRMATION && payload.length == CONFIRMATION_BYTES) return kind;
+        if (kind == DISTURBANCE && payload.length == 1) return kind;
+        if (kind == CANCELLATION && payload.length == CANCELLATION_BYTES) return kind;
         return 0;
     }
 
@@ -113,5 +120,18 @@ library SystemPayload {
 
     function decodeConfirmation(bytes calldata payload) internal pure returns (uint64 epoch) {
         return uint64(bytes8(payload[1:9]));
+    }
+
+    function encodeCancellation(bytes32 entryHash) internal pure returns (bytes memory) {
+        return abi.encodePacked(CANCELLATION, entryHash);
+    }
+
+    function decodeCancellation(bytes calldata payload) internal pure returns (bytes32 entryHash) {
+        return bytes32(payload[1:CANCELLATION_BYTES]);
+    }
+
+    /// @notice Names the refund of a message, by what its answer repeats.
+    function refundOf(uint64 index, bytes calldata sent) internal pure returns (bytes32) {
+        return keccak256(abi.encode(index, keccak256(sent)));
     }
 }

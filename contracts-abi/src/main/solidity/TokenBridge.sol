@@ -5,10 +5,13 @@ import {IERC20Errors} from "@openzeppelin/contracts/interfaces/draft-IERC6093.so
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {BridgedToken} from "./BridgedToken.sol";
 import {Guarded} from "./Guarded.sol";
+import {Inbox} from "./Inbox.sol";
 import {Outbox} from "./Outbox.sol";
 import {Limit, RateLimit} from "./RateLimit.sol";
+import {SystemPayload} from "./SystemPayload.sol";
 import {TokenDirectory} from "./TokenDirectory.sol";
 import {TokenPayouts} from "./TokenPayouts.sol";
 import {Transfer, TransferPayload} from "./TransferPayload.sol";
@@ -19,7 +22,7 @@ import {ITokenReceiver} from "./app/ITokenReceiver.sol";
 
 /// @title Moves tokens between chains: lock or burn here, release or mint there
 /// @notice Total supply over both chains is conserved as long as the Inbox delivers only what was sent. The Inbox's
-/// administrator can take locked tokens, by making it trust a validator set of the administrator's own. A token crosses
+/// administrator can make it trust a validator set of the administrator's own only after a notice (`Notices`). A token crosses
 /// only between its home and one other chain at a time, so a chain that lies can harm its own tokens and what was sent
 /// to it, nothing else.
 /// @dev The errors of the Outbox and of tokens are its own, so that wallets can read what `send` is refused with.
@@ -69,6 +72,10 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
     error CallCannotWait();
     error RefundToMissing(address caller);
     error Reentered();
+    /// @notice Nothing could come back from that chain: the Inbox no longer believes its validators.
+    error RemoteSetExpired(uint64 chain, uint256 end);
+    /// @notice The administrator has announced that it will replace that chain's validators.
+    error ReplacementPending(uint64 chain);
 
     constructor(Outbox outbox_, address inbox_, address guardian) Guarded(guardian) TokenDirectory(outbox_, inbox_) {}
 
@@ -108,7 +115,8 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
         sending = 1;
         (address bridge, bool paused,) = _readPeer(destination);
         if (bridge == address(0)) revert UnknownPeer(destination);
-        if (paused) revert IsPaused();
+        // Beyond the guardian's pause, tokens can go home.
+        if (paused && (locals[chain][token].isKnown || _isPausedByGuardian(destination))) revert IsPaused();
         if ((callGas != 0 || data.length != 0) && (callGas < CALL_GAS_MIN || callGas > CALL_GAS_MAX)) {
             revert GasLimitOutside(callGas, CALL_GAS_MIN, CALL_GAS_MAX);
         }
@@ -160,10 +168,14 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
         // Refunds take room of the limit too: receipts are only as honest as the chain that they come from.
         (address bridge, bool paused, bool isAnyLimited) = _readPeer(destination);
         if (bridge == address(0)) revert UnknownPeer(destination);
+        bytes32 refund = SystemPayload.refundOf(index, payload);
+        if (isRefunded[destination][refund]) return;
         (address token, uint256 readyAt) = _admit(destination, isAnyLimited, t.homeChain, t.homeToken, t.amount);
         if (paused || readyAt > block.timestamp || !_tryPay(token, t.refundTo, t.amount)) {
-            _delay(destination, index, Release(token, uint64(readyAt), t.refundTo, destination, t.amount));
+            uint256 id = _delay(destination, index, Release(token, uint64(readyAt), t.refundTo, destination, t.amount));
+            refunds[id] = refund;
         } else {
+            isRefunded[destination][refund] = true;
             emit TransferRefunded(destination, index, t.refundTo, token, t.amount);
         }
     }
@@ -189,13 +201,48 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
     }
 
     /// @notice Forgets a payment that waits, because it was forged: that is what the wait is for. Tokens of this chain are in
-    /// escrow again, for those who hold what stands for them.
-    function cancel(uint256 id) external onlyAdmin {
+    /// escrow again, for those who hold what stands for them. If it was genuine, its sender can claim it (`Claims`). For the
+    /// administrator; for anybody once the payment is void.
+    function cancel(uint256 id) external {
+        bool isVoid = _isVoid(id);
+        if (!isVoid && msg.sender != admin) revert OnlyAdmin(msg.sender);
+        if (delayed[id].amount == 0) revert NotDelayed(id);
+        if (!isVoid) _disturb(delayed[id].chain);
+        _cancel(id);
+    }
+
+    /// @notice As `cancel`, for the payments from a chain that still wait among a range of ids, both inclusive.
+    function cancelRange(uint64 other, uint256 first, uint256 last) external onlyAdmin {
+        _disturb(other);
+        for (uint256 id = first; id <= last; id++) {
+            if (delayed[id].chain == other && delayed[id].amount != 0) _cancel(id);
+        }
+    }
+
+    function _cancel(uint256 id) private {
         Release memory waiting = delayed[id];
-        if (waiting.amount == 0) revert NotDelayed(id);
-        delete delayed[id];
+        (bytes32 cause, bytes32 refund) = (causeOf[id], refunds[id]);
+        _forget(id);
         if (locals[chain][waiting.token].isKnown) escrowed[waiting.token][waiting.chain] += waiting.amount;
         emit DelayedCancelled(id, waiting.recipient, waiting.token, waiting.amount);
+        outbox.noteCancelled(waiting.chain, cause, refund);
+    }
+
+    /// @notice Makes the next deposit towards a chain ask again whether it may be taken. The Outbox calls it with an announcement.
+    function recheck(uint64 other) external {
+        peerOf[other].checkedUntil = 0;
+    }
+
+    /// Refuses a deposit that could never come back, or only by the administrator's grace. The answer stands until the set
+    /// expires, a day at most, or until `recheck`.
+    function _checkWayBack(uint64 other) private {
+        Peer storage peer = peerOf[other];
+        if (block.timestamp < uint256(peer.checkedUntil) * 1 hours) return;
+        uint256 end = Inbox(inbox).tableEnd(other);
+        if (block.timestamp > end) revert RemoteSetExpired(other, end);
+        (uint256 announcedAt,) = outbox.replacementOf(other);
+        if (announcedAt != 0) revert ReplacementPending(other);
+        peer.checkedUntil = uint24(Math.min(end, block.timestamp + 1 days) / 1 hours);
     }
 
     /// Finds what stands here for a token that another chain brings, which must be its home unless this one is; takes the
@@ -246,6 +293,7 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
         if (t.recipient == bridge || (t.recipient == tokenThere && !isCalled)) revert RecipientNotAllowed(t.recipient);
         _checkRecipient(t.recipient, isCalled);
         if (isHome_) {
+            _checkWayBack(destination);
             t.amount = _lock(token, t.amount);
             escrowed[token][destination] += t.amount;
         } else {

@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+import {Create2} from "@openzeppelin/contracts/utils/Create2.sol";
 import {BridgedToken, ITokenMaker} from "./BridgedToken.sol";
 import {Guarded} from "./Guarded.sol";
 import {Outbox} from "./Outbox.sol";
@@ -20,12 +21,14 @@ abstract contract TokenDirectory is Guarded, ITokenMaker, ITokenBridge {
 
     /// @dev The bridge on another chain; what goes there and comes from there can be paused. One slot, because every arrival
     /// reads it: `limited` counts the tokens that are under a limit when they come from there, so that limits are looked up only
-    /// where there are any. `moreGas` is what an arrival there is given beyond `ARRIVAL_GAS`.
+    /// where there are any. `moreGas` is what an arrival there is given beyond `ARRIVAL_GAS`. Before the hour `checkedUntil` deposits
+    /// need not ask whether that chain's validators count.
     struct Peer {
         address bridge;
         bool paused;
         uint32 limited;
         uint32 moreGas;
+        uint24 checkedUntil;
     }
 
     /// @dev What a token that is being created is told.
@@ -53,6 +56,8 @@ abstract contract TokenDirectory is Guarded, ITokenMaker, ITokenBridge {
     /// @notice The only one that brings transfers and receipts.
     address public immutable inbox;
     bytes32 private immutable bridgedCodeHash;
+    /// @dev A contract whose code is a zero byte and the creation code of bridged tokens, which would not fit this one's.
+    address private immutable bridgedCode;
 
     mapping(uint64 chain => Peer) internal peerOf;
     mapping(uint64 homeChain => mapping(address homeToken => Local)) internal locals;
@@ -75,7 +80,10 @@ abstract contract TokenDirectory is Guarded, ITokenMaker, ITokenBridge {
     constructor(Outbox outbox_, address inbox_) {
         chain = uint64(block.chainid);
         (outbox, inbox) = (outbox_, inbox_);
-        bridgedCodeHash = keccak256(type(BridgedToken).creationCode);
+        bytes memory code = type(BridgedToken).creationCode;
+        bridgedCodeHash = keccak256(code);
+        // PUSH2 length, then copy what follows this prefix and return it.
+        bridgedCode = Create2.deploy(0, 0, abi.encodePacked(hex"61", uint16(code.length + 1), hex"80600a3d393df300", code));
     }
 
     /// @notice Binds the bridge on another chain, for good; once the Outbox has a price for it, because what arrives must be
@@ -114,11 +122,19 @@ abstract contract TokenDirectory is Guarded, ITokenMaker, ITokenBridge {
             revert NameTooLong(NAME_BYTES_MAX);
         }
         making = Making(name, symbol, decimals);
-        token = address(new BridgedToken{salt: _saltOf(homeChain, homeToken)}());
+        token = Create2.deploy(0, _saltOf(homeChain, homeToken), _bridgedCode());
         delete making;
         locals[homeChain][homeToken] = Local(token, true);
         homes[token] = Home(homeToken, homeChain);
         emit BridgedRegistered(homeChain, homeToken, token);
+    }
+
+    function _bridgedCode() private view returns (bytes memory code) {
+        address stored = bridgedCode;
+        code = new bytes(stored.code.length - 1);
+        assembly ("memory-safe") {
+            extcodecopy(stored, add(code, 32), 1, mload(code))
+        }
     }
 
     /// @notice Limits how fast a token that comes from another chain is released here; what is over waits, a week at most, and
@@ -184,6 +200,14 @@ abstract contract TokenDirectory is Guarded, ITokenMaker, ITokenBridge {
 
     function _markPaused(uint64 chain_, bool mark) internal override {
         peerOf[chain_].paused = mark;
+    }
+
+    function _holdsPayouts() internal pure override returns (bool) {
+        return true;
+    }
+
+    function _disturb(uint64 chain_) internal override returns (bool) {
+        return outbox.noteDisturbance(chain_);
     }
 
     /// Where the token is that a bridge of this version and build makes for one of another chain (EIP-1014). A bridge of the

@@ -4,6 +4,7 @@ pragma solidity 0.8.37;
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {BridgedToken} from "./BridgedToken.sol";
+import {Inbox} from "./Inbox.sol";
 import {TokenDirectory} from "./TokenDirectory.sol";
 import {ITokenBridge} from "./app/ITokenBridge.sol";
 
@@ -29,6 +30,12 @@ abstract contract TokenPayouts is TokenDirectory {
     mapping(uint256 id => Release) public delayed;
     /// @notice How many payments have ever waited; the last one's id.
     uint256 public delayedCount;
+    /// @notice The hash of the entry that a waiting payment came by ([OUT-1]).
+    mapping(uint256 id => bytes32) public causeOf;
+    /// @dev Of waiting refunds: `SystemPayload.refundOf` their transfers.
+    mapping(uint256 id => bytes32) internal refunds;
+    /// @notice Refunds that were paid, by `SystemPayload.refundOf`: none is paid twice, whatever the other chain says.
+    mapping(uint64 chain => mapping(bytes32 refund => bool)) public isRefunded;
 
     event TransferDelayed(uint64 indexed source, uint64 indexed index, uint256 id, uint256 readyAt);
     event DelayedReleased(uint256 indexed id, address indexed recipient, address token, uint256 amount);
@@ -36,6 +43,8 @@ abstract contract TokenPayouts is TokenDirectory {
 
     error NotDelayed(uint256 id);
     error NotReady(uint256 id, uint256 readyAt);
+    /// @notice Its entry was rewound after a forgery, the rewind is not finished, or it repeats a refund.
+    error PayoutVoid(uint256 id);
     error OnlyPlainAccount(address caller);
     error OnlyRecipient(address caller);
     error RecipientNotAllowed(address recipient);
@@ -66,14 +75,30 @@ abstract contract TokenPayouts is TokenDirectory {
         if (waiting.readyAt > block.timestamp && limits[waiting.token][waiting.chain].capacity != 0) {
             revert NotReady(id, waiting.readyAt);
         }
-        delete delayed[id];
+        (bool isUnwinding,,,,) = Inbox(inbox).recoveryOf(waiting.chain);
+        if (isUnwinding || _isVoid(id)) revert PayoutVoid(id);
+        if (refunds[id] != 0) isRefunded[waiting.chain][refunds[id]] = true;
+        _forget(id);
         emit DelayedReleased(id, to, waiting.token, waiting.amount);
         _pay(waiting.token, to, waiting.amount);
     }
 
-    function _delay(uint64 other, uint64 index, Release memory waiting) internal {
-        uint256 id = ++delayedCount;
+    function _isVoid(uint256 id) internal view returns (bool) {
+        uint64 other = delayed[id].chain;
+        return isRefunded[other][refunds[id]] || Inbox(inbox).isVoid(other, causeOf[id]);
+    }
+
+    function _forget(uint256 id) internal {
+        delete delayed[id];
+        delete causeOf[id];
+        delete refunds[id];
+    }
+
+    /// Only in a call of the Inbox, which ends with the hash of its entry.
+    function _delay(uint64 other, uint64 index, Release memory waiting) internal returns (uint256 id) {
+        id = ++delayedCount;
         delayed[id] = waiting;
+        causeOf[id] = bytes32(msg.data[msg.data.length - 32:]);
         emit TransferDelayed(other, index, id, waiting.readyAt);
     }
 

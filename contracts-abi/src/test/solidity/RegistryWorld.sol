@@ -39,6 +39,8 @@ abstract contract RegistryWorld is SortedKeys {
         );
         registry = StakeRegistry(deployShipped("StakeRegistry", args));
         outbox.setWriters(address(this), address(registry));
+        // No cap on new stake, and the lowest floor.
+        registry.setRules(1, 0, false);
     }
 
     /// @dev The time; the compiler takes block.timestamp for constant within a call.

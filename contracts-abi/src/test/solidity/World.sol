@@ -73,7 +73,7 @@ abstract contract World is SortedKeys {
         (all[0], all[1], all[2], all[3]) = (40 ether, 30 ether, 20 ether, 10 ether);
     }
 
-    function deployChain(Side storage c, uint64 id) private {
+    function deployChain(Side storage c, uint64 id) internal {
         vm.chainId(id);
         c.id = id;
         c.outbox = Outbox(deployShipped("Outbox", abi.encode(guardian)));
@@ -82,12 +82,14 @@ abstract contract World is SortedKeys {
         bytes memory args = abi.encode(c.outbox, c.inbox, guardian);
         c.bridge = TokenBridge(deployShipped("TokenBridge", args));
         c.token = TestToken(deployShipped("TestToken", abi.encode("Token", "T")));
+        if (isVersion2()) c.outbox.setBridge(address(c.bridge));
     }
 
     function beginFirstEpoch(Side storage c) private {
         bytes memory args = abi.encode(c.outbox, address(0), 1, 700, 1 days, 15 days, 30 days, 3 days);
         c.registry = StakeRegistry(deployShipped("StakeRegistry", args));
         c.outbox.setWriters(address(c.inbox), address(c.registry));
+        if (isVersion2()) setRules(c.registry);
         uint256 total;
         for (uint256 i = 0; i < keys.length; i++) {
             join(c, keys[i], stakes[i]);
@@ -95,6 +97,11 @@ abstract contract World is SortedKeys {
         }
         c.registry.activate(keys.length, total);
         epochs[c.id] = EPOCH;
+    }
+
+    /// @dev No cap on new stake, and the lowest floor.
+    function setRules(StakeRegistry registry) internal virtual {
+        registry.setRules(1, 0, false);
     }
 
     function join(Side storage c, uint256 key, uint256 stake) internal {
@@ -118,7 +125,8 @@ abstract contract World is SortedKeys {
         return Inbox(deployShipped("Inbox", abi.encode(outbox, guardian)));
     }
 
-    function connect(Side storage here, Side storage there) private {
+    function connect(Side storage here, Side storage there) internal {
+        if (isVersion2()) here.outbox.open(there.id, address(there.outbox), address(there.inbox));
         here.inbox.addSource(there.id, there.registry.tableUpdate(EPOCH));
         here.outbox.setPrice(there.id, 0, 550_000);
         here.bridge.bindPeer(there.id, address(there.bridge));
@@ -268,12 +276,22 @@ abstract contract World is SortedKeys {
     /// table must be one that counts, and not the one that ended.
     function renewIfEnded(uint64 source) internal {
         if (time() <= inboxFor(source).tableEnd(source)) return;
+        outwaitNotice(source);
         Side storage from = sideOf(source);
         (,, uint64 believed,) = inboxFor(source).stream(source);
         (, uint64 startedAt) = from.registry.epochs(from.registry.epoch());
         if (believed == from.registry.epoch() || time() > startedAt + 29 days) endEpoch(from);
         epochs[source] = from.registry.epoch();
         inboxFor(source).renewTable(source, from.registry.tableUpdate(epochs[source]));
+    }
+
+    /// @dev The destination announces that it will replace a source's validators, and the notice passes.
+    function outwaitNotice(uint64 source) internal {
+        Outbox outbox = source == A ? b.outbox : a.outbox;
+        if (!isVersion2()) return;
+        outbox.announceReplacement(source);
+        (, uint256 readyAt) = outbox.replacementOf(source);
+        vm.warp(readyAt);
     }
 
     function isTable(Entry storage e) internal view returns (bool) {

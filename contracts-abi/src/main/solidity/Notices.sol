@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity 0.8.37;
+
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {Guarded} from "./Guarded.sol";
+import {IPeers} from "./Interfaces.sol";
+import {SystemPayload} from "./SystemPayload.sol";
+
+/// @title The notice that holders get before the administrator replaces a remote validator set ([EPOCH-8])
+/// @notice Only undisturbed time counts. Whatever could keep a holder from leaving, on either chain, restarts it: a
+/// pause, a cancelled payout, a move of the price range.
+abstract contract Notices is Guarded {
+    /// @dev Both in seconds; `announcedAt` is 0 while no replacement is announced.
+    struct Notice {
+        uint64 announcedAt;
+        uint64 disturbedUntil;
+    }
+
+    /// @notice The default notice. The longest exit takes 14 days: one rate limit on each chain.
+    uint64 public constant NOTICE_SECONDS = 30 days;
+
+    /// @notice The TokenBridge whose pauses and cancellations count; set once.
+    address public bridge;
+    /// @notice The notice of this deployment.
+    uint64 public noticeSeconds = NOTICE_SECONDS;
+    mapping(uint64 chain => Notice) private notices;
+
+    event BridgeSet(address bridge);
+    event NoticeSet(uint64 noticeSeconds);
+    event ReplacementAnnounced(uint64 indexed chain);
+    event ReplacementWithdrawn(uint64 indexed chain);
+    event NoticeRestarted(uint64 indexed chain);
+
+    error BridgeNotAllowed(address bridge);
+    error NoticeIsFixed();
+    error NotConnected(uint64 chain);
+    error AlreadyAnnounced(uint64 chain);
+    error NotAnnounced(uint64 chain);
+    error NoticeRuns(uint256 readyAt);
+
+    /// @notice Names the TokenBridge, once, before any chain is connected: other chains refund on its word. Another one
+    /// can neither prolong a pause nor cancel a payout.
+    function setBridge(address bridge_) external onlyAdmin {
+        if (bridge != address(0) || _isAnyConnected() || bridge_.code.length == 0) revert BridgeNotAllowed(bridge_);
+        bridge = bridge_;
+        emit BridgeSet(bridge_);
+    }
+
+    /// @notice Sets the notice, before any chain is connected. A shorter one is for test networks.
+    function setNoticeSeconds(uint64 noticeSeconds_) external onlyAdmin {
+        if (_isAnyConnected()) revert NoticeIsFixed();
+        noticeSeconds = noticeSeconds_;
+        emit NoticeSet(noticeSeconds_);
+    }
+
+    /// @notice Warns holders that a chain's validator set will be replaced, and stops deposits towards it.
+    function announceReplacement(uint64 chain) external onlyAdmin {
+        if (!_isConnected(chain)) revert NotConnected(chain);
+        if (notices[chain].announcedAt != 0) revert AlreadyAnnounced(chain);
+        notices[chain].announcedAt = uint64(block.timestamp);
+        emit ReplacementAnnounced(chain);
+        if (bridge != address(0)) IPeers(bridge).recheck(chain);
+    }
+
+    /// @notice Takes an announcement back.
+    function withdrawReplacement(uint64 chain) external onlyAdmin {
+        if (notices[chain].announcedAt == 0) revert NotAnnounced(chain);
+        delete notices[chain].announcedAt;
+        emit ReplacementWithdrawn(chain);
+    }
+
+    /// @notice When a replacement was announced, and when it may be made if nothing disturbs; zeros if there is none.
+    function replacementOf(uint64 chain) public view returns (uint256 announcedAt, uint256 readyAt) {
+        announcedAt = notices[chain].announcedAt;
+        if (announcedAt != 0) readyAt = Math.max(announcedAt, _quietSince(chain)) + noticeSeconds;
+    }
+
+    /// @notice Uses up a notice that has passed; for the Inbox.
+    function endNotice(uint64 chain) external {
+        _requireInbox();
+        (uint256 announcedAt, uint256 readyAt) = replacementOf(chain);
+        if (announcedAt == 0) revert NotAnnounced(chain);
+        if (block.timestamp < readyAt) revert NoticeRuns(readyAt);
+        delete notices[chain].announcedAt;
+    }
+
+    /// @notice Restarts the notices here and on the other chain; for the Inbox and the TokenBridge.
+    /// @return isNoted false for any other caller, and then nothing happens
+    function noteDisturbance(uint64 chain) external returns (bool isNoted) {
+        return (msg.sender == _inbox() || msg.sender == bridge) && _disturb(chain);
+    }
+
+    /// @notice Restarts the notice here, because the other chain has reported a disturbance; for the Inbox.
+    /// @dev It may be a pause, and nobody reports its end.
+    function receiveDisturbance(uint64 chain) external {
+        _requireInbox();
+        _restart(chain, block.timestamp + Math.min(PAUSE_SECONDS_MAX, noticeSeconds));
+    }
+
+    function _disturb(uint64 chain) internal override returns (bool) {
+        if (!_isConnected(chain)) return true;
+        _restart(chain, block.timestamp);
+        _tell(chain, abi.encodePacked(SystemPayload.DISTURBANCE));
+        return true;
+    }
+
+    /// When the last disturbance ends or ended, in seconds.
+    function _quietSince(uint64 chain) internal view returns (uint256 since) {
+        since = Math.max(notices[chain].disturbedUntil, pausedUntil(chain));
+        since = Math.max(since, Guarded(_inbox()).pausedUntil(chain));
+        if (bridge != address(0)) since = Math.max(since, Guarded(bridge).pausedUntil(chain));
+    }
+
+    function _restart(uint64 chain, uint256 until) private {
+        Notice storage notice = notices[chain];
+        notice.disturbedUntil = uint64(Math.max(notice.disturbedUntil, until));
+        if (notice.announcedAt != 0) emit NoticeRestarted(chain);
+    }
+
+    /// Sends a system entry.
+    function _tell(uint64 chain, bytes memory payload) internal virtual;
+
+    function _isConnected(uint64 chain) internal view virtual returns (bool);
+
+    function _isAnyConnected() internal view virtual returns (bool);
+
+    function _inbox() internal view virtual returns (address);
+
+    function _requireInbox() internal view virtual;
+}
