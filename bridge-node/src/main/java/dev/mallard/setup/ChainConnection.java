@@ -1,5 +1,6 @@
 package dev.mallard.setup;
 
+import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.BridgedToken;
@@ -19,8 +20,17 @@ import org.web3j.tx.Contract;
 import org.web3j.utils.Convert;
 
 /**
- * Makes one chain take up another one: its first stake table, the price of messages, the bridge and
- * the tokens there. Both directions are needed; each is the work of its chain's administrator.
+ * Makes one chain take up another one, in three stages that are each the work of that chain's
+ * administrator. None can be undone, so each waits until the other chain shows that it is right:
+ *
+ * <ol>
+ *   <li>open the stream, which fixes its first epoch;
+ *   <li>once the other stream is open in a final block, register the set of its first epoch;
+ *   <li>once both Inboxes have the right set, set the price and bind the bridge and the tokens.
+ * </ol>
+ *
+ * <p>Version 1 contracts open a stream by registering a set. If both chains have them, one must
+ * register a provisional set, and replaces it if an epoch ends before the other chain follows.
  */
 public final class ChainConnection {
   private static final BigInteger COIN_DECIMALS = BigInteger.valueOf(18);
@@ -61,25 +71,128 @@ public final class ChainConnection {
   }
 
   /**
-   * All steps, also those that are done; both first epochs must be final.
+   * The steps of the first stage that is not done; none if all are, or if the other chain must act
+   * first. Call it for both chains in turn. This chain's first epoch must have begun.
    *
    * @param weiPerGas coins of this chain that a message pays for a unit of gas, there and here
+   * @throws IOException if the chain files and the chains disagree
    */
   public Work work(ChainEnd there, BigInteger weiPerGas) throws IOException {
+    Work next = opening(there);
+    if (next.steps().isEmpty()) {
+      next = asWork(registering(there));
+    }
+    if (next.steps().isEmpty()
+        && RemoteSet.read(there.deployed(), here.deployed()).state() == RemoteSet.State.RIGHT
+        && RemoteSet.read(here.deployed(), there.deployed()).state() == RemoteSet.State.RIGHT) {
+      next = binding(there, weiPerGas);
+    }
+    return next;
+  }
+
+  /** What is left of the first stage, which does not need the other chain's first epoch. */
+  public Work opening(ChainEnd there) throws IOException {
+    ConnectionComparison.requireNoError(
+        ConnectionComparison.compare(here.deployed(), there.deployed()));
+    List<Step> steps = new ArrayList<>();
     Optional<ChainCapacity.Choice> limits =
         ChainCapacity.choose(here.file(), here.chain(), there.chain());
-    List<Step> steps = new ArrayList<>();
     limits
         .filter(choice -> !choice.isRecorded())
         .ifPresent(choice -> steps.add(lowering(choice.fitting())));
-    steps.addAll(
-        messages(
-            there.finalRegistry().table(),
-            CouncilDesk.validatorsOf(there.file(), there.chain()),
-            weiPerGas,
-            limits
-                .map(choice -> ", and fix bundles to it at " + choice.fitting().gasMax() + " gas")
-                .orElse("")));
+    steps.addAll(opening(namedOutbox(there.deployed()), there.file().inbox(), note(limits)));
+    return asWork(steps).open();
+  }
+
+  private static String note(Optional<ChainCapacity.Choice> limits) {
+    return limits
+        .map(choice -> ", and fix bundles to it at " + choice.fitting().gasMax() + " gas")
+        .orElse("");
+  }
+
+  /** Both chains must use one digest: zero unless the other one uses, or can use, version 2's. */
+  private BridgeAddress namedOutbox(DeployedChain there) throws IOException {
+    BigInteger own = here.deployed().id();
+    boolean usesVersion2 =
+        there.firstEpoch(own).signum() == 0
+            ? there.version().isAtLeast2()
+            : !there.outboxAt(own).equals(BridgeAddress.ZERO);
+    return usesVersion2 ? there.file().outbox() : BridgeAddress.ZERO;
+  }
+
+  private List<Step> opening(BridgeAddress outbox, BridgeAddress inbox, String limitsNote)
+      throws IOException {
+    if (!here.deployed().version().isAtLeast2()) {
+      return List.of();
+    }
+    return List.of(
+        new Step(
+            "open the stream to chain " + remote + " with its Inbox " + inbox.toHex() + limitsNote,
+            220_000,
+            () -> here.deployed().firstEpoch(remote).signum() > 0,
+            transaction(
+                contracts.outbox(),
+                contracts.outbox().open(remote, outbox.toHex(), inbox.toHex()))));
+  }
+
+  /** Whether only the finality of the other chain's opening keeps this one from the next stage. */
+  public boolean waitsForFinality(ChainEnd there) throws IOException {
+    RemoteSet set = RemoteSet.read(there.deployed(), here.deployed());
+    return set.isToBeRegistered()
+        && set.firstEpoch().signum() > 0
+        && !there.deployed().isOpenInFinalBlock(here.deployed().id());
+  }
+
+  private List<Step> registering(ChainEnd there) throws IOException {
+    RemoteSet set = RemoteSet.read(there.deployed(), here.deployed());
+    if (!set.isToBeRegistered()) {
+      return List.of();
+    }
+    boolean isVersion1 = !here.deployed().version().isAtLeast2();
+    BigInteger epoch = set.firstEpoch();
+    if (epoch.signum() == 0 && isVersion1 && !there.deployed().version().isAtLeast2()) {
+      epoch = BigInteger.valueOf(there.finalRegistry().table().epoch().number());
+    } else if (!there.deployed().isOpenInFinalBlock(here.deployed().id())) {
+      return List.of();
+    }
+    NamedTable validators =
+        RemoteSet.of(there.deployed(), epoch)
+            .orElseThrow(
+                () -> new IOException("the registry of chain " + remote + " names no sound set"));
+    String note =
+        set.state() == RemoteSet.State.STALE
+            ? " in place of those of epoch " + set.epoch() + ": the stream begins in epoch " + epoch
+            : isVersion1
+                ? note(ChainCapacity.choose(here.file(), here.chain(), there.chain()))
+                : "";
+    BigInteger before = set.epoch();
+    return List.of(
+        registering(
+            validators,
+            note,
+            () ->
+                !ChainContracts.ask(contracts.inbox().stream(remote)).component3().equals(before)));
+  }
+
+  private Step registering(NamedTable validators, String note, Step.Check isDone) {
+    int size = validators.table().size();
+    return new Step(
+        "register " + validators(size) + " of chain " + remote + note,
+        200_000 + 9_000L * size,
+        isDone,
+        transaction(
+            contracts.inbox(),
+            contracts.inbox().addSource(remote, validators.toUpdate().toArray())));
+  }
+
+  /** What is left of the last stage, to show it in advance; both first epochs must be final. */
+  public List<String> lastSteps(ChainEnd there, BigInteger weiPerGas) throws IOException {
+    return binding(there, weiPerGas).steps().stream().map(Step::what).toList();
+  }
+
+  private Work binding(ChainEnd there, BigInteger weiPerGas) throws IOException {
+    List<Step> steps = new ArrayList<>();
+    steps.add(price(there.finalRegistry().table(), weiPerGas));
     steps.add(
         new Step(
             "bind the bridge of chain " + remote,
@@ -96,20 +209,35 @@ public final class ChainConnection {
     for (BridgeAddress token : there.file().tokens()) {
       steps.add(arriving(there, token));
     }
+    return asWork(steps).open();
+  }
+
+  /**
+   * All steps for a chain without contracts, also those that are done. It has no tokens, and cannot
+   * be asked: its file is believed.
+   */
+  public Work work(NamedTable there, BigInteger weiPerGas) throws IOException {
+    RsmId ledger = there.table().rsm();
+    ConnectionComparison.requireNoError(DeploymentCheck.run(here.deployed()));
+    ChainCapacity.requireConnectable(here, ledger, there.table().size());
+    if (!isKnown() && ChainTime.now(here.chain()).longValueExact() > there.endSeconds()) {
+      throw new IOException(
+          "the validator set in the file of chain "
+              + remote
+              + " has expired: have `mallard ledger describe` write the file again");
+    }
+    List<Step> steps =
+        new ArrayList<>(opening(BridgeAddress.ZERO, SigningDomain.ofLedger(ledger).inbox(), ""));
+    steps.add(registering(there, "", this::isKnown));
+    steps.add(price(there.table(), weiPerGas));
+    return asWork(steps);
+  }
+
+  private Work asWork(List<Step> steps) {
     return new Work(here.chain(), here.admin(), BigInteger.ZERO, steps);
   }
 
-  /** The same for a chain without contracts, which has no tokens. */
-  public Work work(NamedTable there, BigInteger weiPerGas) throws IOException {
-    ChainCapacity.requireConnectable(here, there.table().rsm(), there.table().size());
-    return new Work(
-        here.chain(),
-        here.admin(),
-        BigInteger.ZERO,
-        messages(there.table(), there.toUpdate().toArray(), weiPerGas, ""));
-  }
-
-  /** Must precede {@code addSource}, which fixes the limits. */
+  /** Must precede the opening, which fixes the limits. */
   private Step lowering(BundleLimits limits) {
     BigInteger gas = BigInteger.valueOf(limits.gasMax());
     return new Step(
@@ -135,18 +263,6 @@ public final class ChainConnection {
                     BigInteger.valueOf(limits.payloadBytesMax()))));
   }
 
-  private List<Step> messages(
-      StakeTable validators, byte[] update, BigInteger weiPerGas, String limitsNote)
-      throws IOException {
-    return List.of(
-        new Step(
-            "register " + validators(validators.size()) + " of chain " + remote + limitsNote,
-            200_000 + 9_000L * validators.size(),
-            this::isKnown,
-            transaction(contracts.inbox(), contracts.inbox().addSource(remote, update))),
-        price(signersMax(here.finalRegistry().table()) + signersMax(validators), weiPerGas));
-  }
-
   static String validators(int count) {
     return count == 1 ? "the only validator" : "the " + count + " validators";
   }
@@ -155,8 +271,9 @@ public final class ChainConnection {
     return ChainContracts.transaction(here.chain(), here.admin(), to, call);
   }
 
-  /** Says what a message costs, because the price can later change tenfold at the most. */
-  private Step price(long signers, BigInteger weiPerGas) throws IOException {
+  /** Says what a message costs, because the price can later change only slowly. */
+  private Step price(StakeTable there, BigInteger weiPerGas) throws IOException {
+    long signers = signersMax(here.finalRegistry().table()) + signersMax(there);
     BigInteger messageGas =
         ChainContracts.ask(contracts.outbox().messageGasFor(BigInteger.valueOf(signers)));
     String fee = coins(messageGas.add(BigInteger.valueOf(USUAL_GAS)).multiply(weiPerGas));

@@ -16,6 +16,11 @@ import java.util.List;
 public record ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
   private static final int COIN_DECIMALS = 18;
 
+  /** Without the account. */
+  public DeployedChain deployed() {
+    return new DeployedChain(file, chain);
+  }
+
   ChainContracts contracts() {
     return ChainContracts.of(file, chain);
   }

@@ -30,7 +30,7 @@ final class ChainTime {
         () -> chain.transact(payer, payer.address(), BigInteger.ZERO, "0x"));
   }
 
-  private static BigInteger newest(ChainClient chain) throws IOException {
+  static BigInteger newest(ChainClient chain) throws IOException {
     return chain.block(chain.latestBlock()).getTimestamp();
   }
 }

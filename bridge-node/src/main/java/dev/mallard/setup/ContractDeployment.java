@@ -17,6 +17,8 @@ import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.abi.datatypes.generated.Uint96;
 import org.web3j.crypto.ContractUtils;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.tx.Contract;
 
 /**
  * Brings Mallard's contracts onto a chain. Where they will be follows from the account's next
@@ -31,6 +33,13 @@ public final class ContractDeployment {
   private final Wallet admin;
   private final String guardian;
   private final RegistryRules rules;
+  private final Safeguards safeguards;
+
+  /** With the default safeguards. */
+  public ContractDeployment(
+      ChainFile file, ChainClient chain, Wallet admin, String guardian, RegistryRules rules) {
+    this(file, chain, admin, guardian, rules, Safeguards.DEFAULT);
+  }
 
   /**
    * @param file made by {@link #plan}, now or in an earlier run
@@ -38,7 +47,13 @@ public final class ContractDeployment {
    * @param rules of the StakeRegistry
    */
   public ContractDeployment(
-      ChainFile file, ChainClient chain, Wallet admin, String guardian, RegistryRules rules) {
+      ChainFile file,
+      ChainClient chain,
+      Wallet admin,
+      String guardian,
+      RegistryRules rules,
+      Safeguards safeguards) {
+    this.safeguards = safeguards;
     this.file = file;
     this.chain = chain;
     this.admin = admin;
@@ -64,6 +79,31 @@ public final class ContractDeployment {
         tokens);
   }
 
+  /**
+   * Whether an earlier release stopped this account's deployment before its last contract. Such a
+   * deployment was never usable, and versions cannot be mixed, so it must begin again.
+   */
+  public static boolean isAbandoned(ChainFile file, ChainClient chain, Wallet admin)
+      throws IOException {
+    Outbox outbox = ChainContracts.of(file, chain).outbox();
+    return isVersion1(file, chain)
+        && !chain.hasCode(file.bridge().toHex())
+        && !ChainContracts.isSomewhere(ChainContracts.ask(outbox.inbox()))
+        && ChainContracts.isSame(ChainContracts.ask(outbox.admin()), admin.address());
+  }
+
+  private static boolean isVersion1(ChainFile file, ChainClient chain) throws IOException {
+    return chain.hasCode(file.outbox().toHex())
+        && !new DeployedChain(file, chain).version().isAtLeast2();
+  }
+
+  /** The safeguards in words, while no earlier run can have set others. */
+  public List<String> describeSafeguards() throws IOException {
+    return chain.hasCode(file.outbox().toHex())
+        ? List.of()
+        : List.of(safeguards.describeNotice(), safeguards.describeStakeRules(rules.stakePlace()));
+  }
+
   /** All steps, also those that are done. */
   public Work work() throws IOException {
     boolean isElsewhere = rules.stakePlace() == RegistryRules.StakePlace.STAKING_MODULE;
@@ -75,11 +115,11 @@ public final class ContractDeployment {
     List<Step> steps = new ArrayList<>();
     steps.addAll(
         List.of(
-            deploy("Outbox", 3_200_000, file.outbox(), Outbox.BINARY, List.of(guards)),
-            deploy("Inbox", 4_200_000, file.inbox(), Inbox.BINARY, List.of(outbox, guards)),
+            deploy("Outbox", 4_100_000, file.outbox(), Outbox.BINARY, List.of(guards)),
+            deploy("Inbox", 5_100_000, file.inbox(), Inbox.BINARY, List.of(outbox, guards)),
             deploy(
                 "StakeRegistry",
-                4_700_000,
+                5_300_000,
                 file.registry(),
                 StakeRegistry.BINARY,
                 List.of(
@@ -93,12 +133,19 @@ public final class ContractDeployment {
                     new Uint64(rules.evidence().toSeconds()))),
             deploy(
                 "TokenBridge",
-                5_000_000,
+                5_700_000,
                 file.bridge(),
                 TokenBridge.BINARY,
                 List.of(outbox, inbox, guards))));
     if (isElsewhere) {
       steps.add(deploy("CosmosStaking", 250_000, staking, CosmosStaking.BINARY, List.of()));
+    }
+    if (!isVersion1(file, chain)) {
+      steps.addAll(settings(contracts));
+    } else if (!safeguards.equals(Safeguards.DEFAULT)) {
+      throw new IOException(
+          "these contracts are version 1, which has no notice, stake limits or admission: leave"
+              + " those options out, or deploy again with another file");
     }
     steps.add(
         new Step(
@@ -113,6 +160,56 @@ public final class ContractDeployment {
                 contracts.outbox(),
                 contracts.outbox().setWriters(file.inbox().toHex(), file.registry().toHex()))));
     return new Work(chain, admin, BigInteger.ZERO, steps);
+  }
+
+  /** They precede the writers, without which no epoch begins and no chain is connected. */
+  private List<Step> settings(ChainContracts contracts) {
+    Outbox outbox = contracts.outbox();
+    StakeRegistry registry = contracts.registry();
+    List<Step> steps = new ArrayList<>();
+    if (!safeguards.notice().equals(Safeguards.DEFAULT.notice())) {
+      BigInteger notice = BigInteger.valueOf(safeguards.notice().toSeconds());
+      steps.add(
+          setting(
+              "set the notice: " + safeguards.describeNotice(),
+              outbox,
+              outbox.setNoticeSeconds(notice),
+              () -> ChainContracts.ask(outbox.noticeSeconds()).equals(notice)));
+    }
+    if (!safeguards.hasDefaultStakeRules()) {
+      BigInteger growth = BigInteger.valueOf(safeguards.growth().toSeconds());
+      steps.add(
+          setting(
+              "set the stake rules: " + safeguards.describeStakeRules(rules.stakePlace()),
+              registry,
+              registry.setRules(safeguards.stakeFloor(), growth, safeguards.needsAdmission()),
+              () ->
+                  ChainContracts.ask(registry.growthSeconds()).equals(growth)
+                      && ChainContracts.ask(registry.needsAdmission())
+                          == safeguards.needsAdmission()
+                      && hasFloor(registry)));
+    }
+    steps.add(
+        setting(
+            "tell the Outbox which TokenBridge may hold and cancel payouts",
+            outbox,
+            outbox.setBridge(file.bridge().toHex()),
+            () -> ChainContracts.isSomewhere(ChainContracts.ask(outbox.bridge()))));
+    return steps;
+  }
+
+  /** From the first epoch on the floor may have risen. */
+  private boolean hasFloor(StakeRegistry registry) throws IOException {
+    int order = ChainContracts.ask(registry.stakeFloor()).compareTo(safeguards.stakeFloor());
+    return order == 0 || (order > 0 && ChainContracts.ask(registry.epoch()).signum() > 0);
+  }
+
+  private Step setting(String what, Contract to, RemoteFunctionCall<?> call, Step.Check isSet) {
+    return new Step(
+        what,
+        80_000,
+        () -> chain.hasCode(to.getContractAddress()) && isSet.holds(),
+        ChainContracts.transaction(chain, admin, to, call));
   }
 
   /**

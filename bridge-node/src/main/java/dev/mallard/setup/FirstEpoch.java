@@ -59,7 +59,21 @@ public final class FirstEpoch {
             "chain " + end.file().id() + " has no validators yet: they register first");
       }
     }
-    return new FirstEpoch(end, registry, candidates);
+    FirstEpoch epoch = new FirstEpoch(end, registry, candidates);
+    if (!candidates.isEmpty() && end.deployed().version().isAtLeast2()) {
+      epoch.requireFloor();
+    }
+    return epoch;
+  }
+
+  private void requireFloor() throws IOException {
+    BigInteger floor = ChainContracts.ask(registry.stakeFloor());
+    if (total().compareTo(floor) < 0) {
+      throw new IOException(
+          ("the validators of chain " + chain() + " have a stake of " + Safeguards.coins(total()))
+              + (", below its floor of " + Safeguards.coins(floor))
+              + ": they bond more, or `mallard deploy` is repeated with a lower --stake-floor");
+    }
   }
 
   /**

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
       "Without --live nothing but files is looked at. With it, each line tells what was tried, what",
       "came of it, and for a failure what to do; nothing is sent or written.",
       "",
-      "Exit codes: 0 all is well, 1 something that --live tried failed, 2 wrong arguments,",
+      "Exit codes: 0 no check failed, 1 something that --live tried failed, 2 wrong arguments,",
       "78 errors in the configuration."
     })
 public final class CheckCommand implements Callable<Integer> {
@@ -39,7 +39,8 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Option(
       names = "--live",
-      description = "Also tries chains, contracts, keys and peers, as the node would.")
+      description =
+          "Also tries chains, contracts, keys and peers, and compares the contracts with the remote chains'.")
   private boolean isLive;
 
   /**
@@ -67,14 +68,21 @@ public final class CheckCommand implements Callable<Integer> {
   private int live(NodeConfig config, PrintWriter out) throws InterruptedException {
     List<CheckRow> rows = new LiveCheck(config, parts, System::currentTimeMillis).run();
     for (CheckRow row : rows) {
-      out.println((row.ok() ? "ok    " : "FAIL  ") + row.part() + ": " + row.detail());
-      if (!row.ok()) {
+      String mark = row.isWarning() ? "WARN  " : row.ok() ? "ok    " : "FAIL  ";
+      out.println(mark + row.part() + ": " + row.detail());
+      if (!row.ok() || row.isWarning()) {
         out.println("      -> " + row.remedy());
       }
     }
     long failed = rows.stream().filter(row -> !row.ok()).count();
-    out.println(
-        failed == 0 ? "All is well." : failed + " of " + (rows.size() + 1) + " checks failed.");
+    long warned = rows.stream().filter(CheckRow::isWarning).count();
+    if (failed > 0) {
+      out.println(failed + " of " + (rows.size() + 1) + " checks failed.");
+    } else if (warned > 0) {
+      out.println("No check failed, but see the " + (warned == 1 ? "warning." : "warnings."));
+    } else {
+      out.println("All is well.");
+    }
     return failed == 0 ? ExitCode.OK : ExitCode.FAILED;
   }
 }

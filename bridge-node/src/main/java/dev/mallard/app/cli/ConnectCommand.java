@@ -8,11 +8,16 @@ import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainConnection;
 import dev.mallard.setup.ChainEnd;
 import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.ConnectionComparison;
+import dev.mallard.setup.ConnectionComparison.Finding;
+import dev.mallard.setup.ConnectionComparison.Severity;
 import dev.mallard.setup.CouncilDesk;
+import dev.mallard.setup.DeploymentCheck;
 import dev.mallard.setup.FirstEpoch;
 import dev.mallard.setup.LedgerFile;
 import dev.mallard.setup.MessagePrice;
 import dev.mallard.setup.NodeFolder;
+import dev.mallard.setup.Step;
 import dev.mallard.setup.Wallet;
 import dev.mallard.setup.Work;
 import dev.mallard.stake.BridgeAddress;
@@ -29,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,11 +55,15 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     footer = {
       "",
+      "Every step is irreversible, and is verified against both chains first.",
       "Each chain's administrator does its part. If that isn't one account, run this with each key in turn until it says that the chains are connected, always with the chains in the same order."
     })
 public final class ConnectCommand implements Callable<Integer> {
   /** Ethereum finalizes in 13 to 19 minutes. */
   private static final Duration FINALITY_TIMEOUT = Duration.ofMinutes(45);
+
+  /** Three stages, and two more turns where version 1 contracts open a stream late. */
+  private static final int ROUNDS_MAX = 5;
 
   private final Terminal terminal;
 
@@ -78,7 +88,7 @@ public final class ConnectCommand implements Callable<Integer> {
       names = "--coin-value",
       paramLabel = "N",
       description =
-          "One coin of the first chain is worth so many of the second (default: 1). The price of messages hangs on it, and can later change tenfold at the most.")
+          "One coin of the first chain is worth so many of the second (default: 1). The price of messages hangs on it, and can later change only slowly.")
   private BigDecimal coinValue = BigDecimal.ONE;
 
   @Option(
@@ -153,6 +163,7 @@ public final class ConnectCommand implements Callable<Integer> {
     try (ChainClient chain = ChainClient.connect(file)) {
       Preflight.require(chain, out);
       ChainEnd here = new ChainEnd(file, chain, Wallet.open(chain, options.open(terminal)));
+      ConnectionComparison.requireNoError(DeploymentCheck.run(here.deployed()));
       if (!here.isAdmin()) {
         throw new IOException(
             "account "
@@ -190,6 +201,8 @@ public final class ConnectCommand implements Callable<Integer> {
 
   private int connect(ChainEnd left, ChainEnd right, Set<BridgeAddress> leftOut, PrintWriter out)
       throws IOException {
+    ConnectionComparison.requireNoError(
+        ConnectionComparison.compare(left.deployed(), right.deployed()));
     List<ChainEnd> mine = new ArrayList<>();
     for (ChainEnd end : List.of(left, right)) {
       if (end.isAdmin()) {
@@ -205,44 +218,121 @@ public final class ConnectCommand implements Callable<Integer> {
     }
     ChainCapacity.requireConnectable(left, right);
     WorkOptions.End end = options.carryOut(activations(mine, leftOut, out), terminal, out);
+    List<Turn> turns =
+        mine.stream().map(here -> new Turn(here, here.equals(left) ? right : left)).toList();
+    if (end == WorkOptions.End.DONE && !(left.hasEpoch() && right.hasEpoch())) {
+      // Opening now saves the administrators a turn.
+      Turn only = turns.getFirst();
+      end = options.carryOut(List.of(only.connection().opening(only.there())), terminal, out);
+    }
     if (end == WorkOptions.End.DONE) {
       awaitEpochs(List.of(left, right), out);
-      MessagePrice price =
-          weiPerGas == null
-              ? MessagePrice.now(left.chain(), right.chain(), coinValue)
-              : new MessagePrice(new BigDecimal(weiPerGas), coinValue);
-      List<Work> connections = new ArrayList<>();
-      for (ChainEnd here : mine) {
-        connections.add(
-            here.equals(left)
-                ? new ChainConnection(left, right.file().id()).work(right, price.onFirst())
-                : new ChainConnection(right, left.file().id()).work(left, price.onSecond()));
-      }
-      end = options.carryOut(connections, terminal, out);
-    }
-    if (end == WorkOptions.End.DONE && isHandedOver) {
-      List<Work> handOvers = new ArrayList<>();
-      for (ChainEnd here : mine) {
-        handOvers.add(CouncilDesk.handOver(here));
-      }
-      end = options.carryOut(handOvers, terminal, out);
+      end = advance(turns, left, right, out);
     }
     if (end == WorkOptions.End.DONE) {
-      boolean isMadeThere =
-          mine.size() == 2
-              || (mine.getFirst().equals(left)
-                  ? new ChainConnection(right, left.file().id()).isMade()
-                  : new ChainConnection(left, right.file().id()).isMade());
-      tellNext(mine.getFirst(), isMadeThere, out);
-      if (!isHandedOver) {
-        out.println(
-            "Your key still administers "
-                + (mine.size() == 1 ? "it" : "them")
-                + " alone: once all chains are connected, run this again with --hand-over.");
-      }
+      end = finish(turns, out);
     }
     out.flush();
     return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+  }
+
+  /** A chain that this account administers, and the other one. */
+  private record Turn(ChainEnd here, ChainEnd there) {
+    ChainConnection connection() {
+      return new ChainConnection(here, there.file().id());
+    }
+  }
+
+  /** Does every stage that does not wait for another administrator. */
+  private WorkOptions.End advance(List<Turn> turns, ChainEnd left, ChainEnd right, PrintWriter out)
+      throws IOException {
+    MessagePrice price =
+        weiPerGas == null
+            ? MessagePrice.now(left.chain(), right.chain(), coinValue)
+            : new MessagePrice(new BigDecimal(weiPerGas), coinValue);
+    Function<Turn, BigInteger> wei =
+        turn -> turn.here().equals(left) ? price.onFirst() : price.onSecond();
+    List<String> last = new ArrayList<>();
+    for (Turn turn : turns) { // also refuses a bad price or token before any stage
+      for (String step : turn.connection().lastSteps(turn.there(), wei.apply(turn))) {
+        last.add("  - on chain " + turn.here().file().id() + ", " + step);
+      }
+    }
+    for (int round = 0; round < ROUNDS_MAX; round++) {
+      List<Work> works = new ArrayList<>();
+      for (Turn turn : turns) {
+        awaitOpening(turn, out);
+        works.add(turn.connection().work(turn.there(), wei.apply(turn)));
+      }
+      List<Step> steps = works.stream().flatMap(work -> work.steps().stream()).toList();
+      WorkOptions.End end = options.carryOut(works, terminal, out);
+      if (end == WorkOptions.End.ONLY_SHOWN) {
+        last.removeIf(line -> steps.stream().anyMatch(step -> line.endsWith(step.what())));
+        if (!last.isEmpty()) {
+          out.println("Later, once each chain has the other's validator set:");
+          last.forEach(out::println);
+        }
+      }
+      if (end != WorkOptions.End.DONE || steps.isEmpty()) {
+        return end;
+      }
+    }
+    return WorkOptions.End.DONE;
+  }
+
+  private static void awaitOpening(Turn turn, PrintWriter out) throws IOException {
+    TimedWait wait =
+        new TimedWait(FINALITY_TIMEOUT, WorkOptions.progress(out), InstantSource.system());
+    String stream = "the stream of chain " + turn.there().file().id();
+    while (turn.connection().waitsForFinality(turn.there())) {
+      if (!wait.pause("waiting until " + stream + " is open in a final block")) {
+        throw new IOException(
+            stream
+                + " is still not open in a final block: check that the chain finalizes blocks,"
+                + " then repeat this command");
+      }
+    }
+  }
+
+  /** Hands over only what is connected: afterwards this account could not finish it. */
+  private WorkOptions.End finish(List<Turn> turns, PrintWriter out) throws IOException {
+    ChainEnd mine = turns.getFirst().here();
+    ChainEnd other = turns.getFirst().there();
+    List<Finding> findings = ConnectionComparison.compare(mine.deployed(), other.deployed());
+    ConnectionComparison.requireNoError(findings);
+    boolean isMadeHere = turns.getFirst().connection().isMade();
+    boolean isMadeThere = new ChainConnection(other, mine.file().id()).isMade();
+    boolean isDone = isMadeHere && (isMadeThere || turns.size() == 1);
+    for (Finding finding : findings) {
+      if (finding.severity() == Severity.WARNING
+          && !finding.remedy().equals(ConnectionComparison.CONNECT)) {
+        out.println("Warning: " + finding.part() + ": " + finding.detail() + ".");
+      }
+    }
+    if (!isDone && turns.size() == 2) {
+      throw new IOException(
+          "the chains are not connected: resolve the warnings above, then repeat this command");
+    }
+    if (isDone && isHandedOver) {
+      List<Work> handOvers = new ArrayList<>();
+      for (Turn turn : turns) {
+        handOvers.add(CouncilDesk.handOver(turn.here()));
+      }
+      WorkOptions.End end = options.carryOut(handOvers, terminal, out);
+      if (end != WorkOptions.End.DONE) {
+        return end;
+      }
+    }
+    boolean isComplete =
+        findings.stream().noneMatch(finding -> finding.severity() == Severity.INCOMPLETE);
+    tellNext(mine, other, isDone, isDone && isMadeThere && isComplete, out);
+    if (!isHandedOver || !isDone) {
+      out.println(
+          "Your key still administers "
+              + (turns.size() == 1 ? "it" : "them")
+              + " alone: once all chains are connected, run this again with --hand-over.");
+    }
+    return WorkOptions.End.DONE;
   }
 
   private static List<Work> activations(
@@ -278,9 +368,17 @@ public final class ConnectCommand implements Callable<Integer> {
     }
   }
 
-  private static void tellNext(ChainEnd mine, boolean isMadeThere, PrintWriter out) {
-    if (isMadeThere) {
+  private static void tellNext(
+      ChainEnd mine, ChainEnd other, boolean isMadeHere, boolean isConnected, PrintWriter out) {
+    if (isConnected) {
       out.println("The chains are connected. Next, at each validator: mallard check --live");
+    } else if (!isMadeHere) {
+      out.println(
+          "Chain "
+              + mine.file().id()
+              + " waits for chain "
+              + other.file().id()
+              + ". Next: the administrator there runs this command, then you run it again.");
     } else {
       out.println(
           "Chain "

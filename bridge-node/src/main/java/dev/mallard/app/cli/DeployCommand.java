@@ -6,6 +6,7 @@ import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.ContractDeployment;
 import dev.mallard.setup.RegistryRules;
+import dev.mallard.setup.Safeguards;
 import dev.mallard.setup.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +39,15 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     footer = {
       "",
-      "The account that pays is the administrator: it names the other chain and sets prices. Users must",
-      "trust it with locked funds. Interrupted, the same command goes on where it stopped."
+      "The account that pays is the administrator: it names the other chain and sets prices. It can",
+      "replace a remote validator set after the notice. Interrupted, the same command goes on where it stopped."
     })
 public final class DeployCommand implements Callable<Integer> {
+  private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(365);
+
+  /** In native tokens: the registry keeps 96 bits of wei. */
+  private static final BigDecimal STAKE_MAX = BigDecimal.valueOf(79_000_000_000L);
+
   private final Terminal terminal;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -93,6 +100,47 @@ public final class DeployCommand implements Callable<Integer> {
               + " chain's parameter unbonding_time.")
   private @Nullable Integer unbondingDays;
 
+  @Option(
+      names = "--admission",
+      paramLabel = "WHO",
+      description =
+          "Who may join after the first epoch began: 'open' to anybody (default), or only owners"
+              + " that the administrator or the 'council' admits.")
+  private Admission admission = Admission.OPEN;
+
+  @Option(
+      names = "--notice-days",
+      paramLabel = "DAYS",
+      description =
+          "Time between announcing and replacing a remote validator set (default: 30). Less is for"
+              + " test networks only.")
+  private BigDecimal noticeDays = BigDecimal.valueOf(Safeguards.DEFAULT.notice().toDays());
+
+  @Option(
+      names = "--stake-floor",
+      paramLabel = "AMOUNT",
+      description = "Least total stake of an epoch (default: half of the first epoch's).")
+  private BigDecimal stakeFloor = BigDecimal.ZERO;
+
+  @Option(
+      names = "--growth-days",
+      paramLabel = "DAYS",
+      description =
+          "Time in which new bonds may add a tenth to the stake (default: 7). Less, or 0 for no"
+              + " cap, is for test networks only.")
+  private @Nullable BigDecimal growthDays;
+
+  /** Who may join. */
+  private enum Admission {
+    OPEN,
+    COUNCIL;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
   /** As it is written on the command line. */
   private enum Place {
     BONDS("bonds"),
@@ -125,6 +173,7 @@ public final class DeployCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     RegistryRules rules = rules();
+    Safeguards safeguards = safeguards();
     Optional<ChainFile> begun =
         Files.exists(file) ? Optional.of(ChainFile.read(file)) : Optional.empty();
     ChainProfile overrides =
@@ -134,10 +183,11 @@ public final class DeployCommand implements Callable<Integer> {
       Preflight.require(chain, out);
       out.println("Profile: " + chain.profile().toToml().strip().replace("\n", ", "));
       Wallet admin = Wallet.open(chain, options.open(terminal));
-      ChainFile plan = plan(chain, admin, begun, overrides);
+      ChainFile plan = plan(chain, admin, begun, overrides, out);
       ContractDeployment deployment =
           new ContractDeployment(
-              plan, chain, admin, guardian == null ? admin.address() : guardian, rules);
+              plan, chain, admin, guardian == null ? admin.address() : guardian, rules, safeguards);
+      deployment.describeSafeguards().forEach(line -> out.println("Safeguard: " + line + "."));
       WorkOptions.End end = options.carryOut(List.of(deployment.work()), terminal, out);
       if (end == WorkOptions.End.DONE) {
         out.println("The contracts are on chain " + plan.id() + "; " + file + " says where.");
@@ -146,6 +196,30 @@ public final class DeployCommand implements Callable<Integer> {
       out.flush();
       return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
     }
+  }
+
+  private Safeguards safeguards() {
+    if (growthDays != null && place == Place.STAKING_MODULE) {
+      throw new ParameterException(spec.commandLine(), "--growth-days is for --stake bonds");
+    }
+    if (stakeFloor.signum() < 0 || stakeFloor.compareTo(STAKE_MAX) > 0) {
+      throw new ParameterException(
+          spec.commandLine(), "--stake-floor " + stakeFloor + " is not between 0 and " + STAKE_MAX);
+    }
+    return new Safeguards(
+        days("--notice-days", noticeDays),
+        WorkOptions.wei(stakeFloor),
+        growthDays == null ? Safeguards.DEFAULT.growth() : days("--growth-days", growthDays),
+        admission == Admission.COUNCIL);
+  }
+
+  private Duration days(String option, BigDecimal days) {
+    if (days.signum() < 0 || days.compareTo(DAYS_MAX) > 0) {
+      throw new ParameterException(
+          spec.commandLine(), option + " " + days + " is not between 0 and " + DAYS_MAX);
+    }
+    return Duration.ofSeconds(
+        (long) Math.ceil(days.doubleValue() * Duration.ofDays(1).toSeconds()));
   }
 
   private RegistryRules rules() {
@@ -169,7 +243,11 @@ public final class DeployCommand implements Callable<Integer> {
 
   /** Before the first transaction it is on disk: by it an interrupted run goes on. */
   private ChainFile plan(
-      ChainClient chain, Wallet admin, Optional<ChainFile> begun, ChainProfile overrides)
+      ChainClient chain,
+      Wallet admin,
+      Optional<ChainFile> begun,
+      ChainProfile overrides,
+      PrintWriter out)
       throws IOException {
     if (begun.isPresent() && begun.get().id().value() != chain.chainId()) {
       throw new IOException(
@@ -183,9 +261,15 @@ public final class DeployCommand implements Callable<Integer> {
               + ": name another file");
     }
     List<BridgeAddress> leaving = tokens.stream().map(BridgeAddress::fromHex).toList();
-    ChainFile plan =
-        (begun.isPresent() ? begun.get() : ContractDeployment.plan(chain, rpc, admin, leaving))
-            .with(chain.probe().toRecord().overriddenBy(overrides));
+    ChainFile places =
+        begun.isPresent() ? begun.get() : ContractDeployment.plan(chain, rpc, admin, leaving);
+    if (ContractDeployment.isAbandoned(places, chain, admin)) {
+      out.println(
+          "An earlier release left version 1 contracts unfinished. They hold nothing, so the"
+              + " deployment begins again, at new addresses.");
+      places = ContractDeployment.plan(chain, rpc, admin, places.tokens());
+    }
+    ChainFile plan = places.with(chain.probe().toRecord().overriddenBy(overrides));
     if (!options.isDryRun() && !begun.equals(Optional.of(plan))) {
       Path next = file.resolveSibling(file.getFileName() + ".new");
       Files.writeString(next, plan.toToml(), StandardCharsets.UTF_8);

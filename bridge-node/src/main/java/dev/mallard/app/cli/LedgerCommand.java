@@ -11,7 +11,10 @@ import dev.mallard.chain.log.LogLedger;
 import dev.mallard.config.Eip55;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.ConnectionComparison;
 import dev.mallard.setup.CouncilDesk;
+import dev.mallard.setup.DeployedChain;
+import dev.mallard.setup.DeploymentCheck;
 import dev.mallard.setup.LedgerFile;
 import dev.mallard.setup.Ledgers;
 import dev.mallard.stake.BridgeAddress;
@@ -144,31 +147,39 @@ public final class LedgerCommand implements Runnable {
       throw new NoSuchFileException(file.toString());
     }
     Optional<LedgerFile> ledger = LedgerFile.read(file);
-    NamedTable validators =
-        ledger.isPresent() ? ledger.get().validators() : validatorsOf(ChainFile.read(file));
-    RsmId other = validators.table().rsm();
-    return place.use(desk ->
-        LedgerPlace.done(
-            spec,
-            desk.connect(validators, ledger.isEmpty())
-                ? "Chain "
-                    + desk.rsm()
-                    + " trusts the "
-                    + validators.table().size()
-                    + " validators of chain "
-                    + other
-                    + " now. The other side has to connect too."
-                : "Chain "
-                    + desk.rsm()
-                    + " knows epoch "
-                    + desk.link(other).believed().epoch()
-                    + " of chain "
-                    + other
-                    + " already; nothing has changed."));
+    return place.use(desk -> {
+      NamedTable validators =
+          ledger.isPresent() ? ledger.get().validators() : validatorsOf(ChainFile.read(file), desk);
+      RsmId other = validators.table().rsm();
+      return LedgerPlace.done(
+          spec,
+          desk.connect(validators, ledger.isEmpty())
+              ? "Chain "
+                  + desk.rsm()
+                  + " trusts the "
+                  + validators.table().size()
+                  + " validators of chain "
+                  + other
+                  + " now. The other side has to connect too."
+              : "Chain "
+                  + desk.rsm()
+                  + " knows epoch "
+                  + desk.link(other).believed().epoch()
+                  + " of chain "
+                  + other
+                  + " already; nothing has changed.");
+    });
   }
 
-  private static NamedTable validatorsOf(ChainFile file) throws IOException {
+  private static NamedTable validatorsOf(ChainFile file, LedgerDesk desk) throws IOException {
     try (ChainClient chain = ChainClient.connect(file)) {
+      DeployedChain source = new DeployedChain(file, chain);
+      ConnectionComparison.requireNoError(DeploymentCheck.run(source));
+      Optional<NamedTable> first =
+          desk.links().containsKey(file.id()) ? Optional.empty() : source.firstSet(desk.rsm());
+      if (first.isPresent()) {
+        return first.get();
+      }
       return NamedTable.read(file.id(), Bytes.wrap(CouncilDesk.validatorsOf(file, chain)))
           .orElseThrow(() ->
               new IOException(

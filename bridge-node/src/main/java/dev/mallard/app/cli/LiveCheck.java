@@ -36,6 +36,7 @@ final class LiveCheck {
     KeyChecks keys = new KeyChecks(config, parts);
     rows.addAll(keys.run(local));
     rows.addAll(new InboxChecks(config, parts).run(keys.key().map(BridgeSigner::address)));
+    rows.addAll(new RemoteChecks(config).run());
     if (local.isPresent()
         && keys.key().isPresent()
         && config.net().protection().isEncrypted()) { // a visitor speaks TLS

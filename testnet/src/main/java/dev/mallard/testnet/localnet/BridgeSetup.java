@@ -12,6 +12,7 @@ import dev.mallard.setup.CouncilDesk;
 import dev.mallard.setup.FirstEpoch;
 import dev.mallard.setup.Registration;
 import dev.mallard.setup.RegistryRules;
+import dev.mallard.setup.Safeguards;
 import dev.mallard.setup.Wallet;
 import dev.mallard.setup.Work;
 import dev.mallard.stake.BridgeAddress;
@@ -60,8 +61,17 @@ final class BridgeSetup implements Deployment {
   private static final String NATIVE = BridgeAddress.ZERO.toHex();
 
   private final Progress progress;
+  private final Safeguards safeguards;
 
   BridgeSetup(Progress progress) {
+    this(progress, Safeguards.DEFAULT.notice());
+  }
+
+  /**
+   * @param notice before a validator set is replaced
+   */
+  BridgeSetup(Progress progress, Duration notice) {
+    this.safeguards = Safeguards.forTestNetwork(notice);
     this.progress = progress;
   }
 
@@ -79,13 +89,20 @@ final class BridgeSetup implements Deployment {
       ChainEnd end = ends.get(i);
       registrations.add(() -> {
         register(place, end);
+        for (ChainEnd there : others(end, ends)) {
+          carryOut(new ChainConnection(end, there.file().id()).opening(there));
+        }
+        place.makeFinal().run();
         return true;
       });
     }
     SideBySide.run(registrations);
+    List<Callable<Boolean>> validatorSets = new ArrayList<>();
+    ends.forEach(here -> validatorSets.add(() -> advance(here, others(here, ends))));
+    SideBySide.run(validatorSets);
     List<Callable<NetworkState.Contracts>> connections = new ArrayList<>();
     for (ChainEnd here : ends) {
-      connections.add(() -> connect(here, ends.stream().filter(end -> !end.equals(here)).toList()));
+      connections.add(() -> connect(here, others(here, ends)));
     }
     List<NetworkState.Contracts> connected = SideBySide.run(connections);
     for (ChainEnd end : ends) {
@@ -94,7 +111,7 @@ final class BridgeSetup implements Deployment {
     return connected;
   }
 
-  private static ChainEnd deploy(Place place) throws IOException {
+  private ChainEnd deploy(Place place) throws IOException {
     ChainClient chain = place.chain();
     Wallet admin = Wallet.open(chain, 0);
     String token =
@@ -122,7 +139,7 @@ final class BridgeSetup implements Deployment {
             place.operators().isEmpty()
                 ? RegistryRules.StakePlace.REGISTRY
                 : RegistryRules.StakePlace.STAKING_MODULE);
-    carryOut(new ContractDeployment(file, chain, admin, admin.address(), rules).work());
+    carryOut(new ContractDeployment(file, chain, admin, admin.address(), rules, safeguards).work());
     return new ChainEnd(file, chain, admin);
   }
 
@@ -139,14 +156,30 @@ final class BridgeSetup implements Deployment {
               .joining(keys.bridge(), validator.endpoint(), validator.stake()));
     }
     carryOut(FirstEpoch.look(end, Set.of()).work());
-    place.makeFinal().run();
+  }
+
+  private static List<ChainEnd> others(ChainEnd here, List<ChainEnd> ends) {
+    return ends.stream().filter(end -> !end.equals(here)).toList();
+  }
+
+  /** One stage of all connections of a chain. */
+  private static boolean advance(ChainEnd here, List<ChainEnd> others) throws IOException {
+    for (ChainEnd there : others) {
+      carryOut(new ChainConnection(here, there.file().id()).work(there, WEI_PER_GAS));
+    }
+    return true;
   }
 
   private static NetworkState.Contracts connect(ChainEnd here, List<ChainEnd> others)
       throws IOException {
     Map<Long, NetworkState.Wrapped> wrapped = new HashMap<>();
     for (ChainEnd there : others) {
-      carryOut(new ChainConnection(here, there.file().id()).work(there, WEI_PER_GAS));
+      ChainConnection connection = new ChainConnection(here, there.file().id());
+      carryOut(connection.work(there, WEI_PER_GAS));
+      if (!connection.isMade()) {
+        throw new IOException(
+            "chain " + here.file().id() + " could not connect chain " + there.file().id());
+      }
       wrapped.put(
           there.file().id().value(),
           new NetworkState.Wrapped(

@@ -1,15 +1,19 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.setup.Safeguards;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.List;
 
 /**
  * What to start. Each chain is connected to every other one.
  *
  * @param chains the kind of each
+ * @param notice before a validator set is replaced
  */
-public record NetworkPlan(NetworkFolder folder, StakeSpec stakes, List<ChainFamily> chains) {
+public record NetworkPlan(
+    NetworkFolder folder, StakeSpec stakes, List<ChainFamily> chains, Duration notice) {
   /** Chains of a network at the most: this machine runs them all. */
   static final int CHAINS_MAX = 4;
 
@@ -24,6 +28,16 @@ public record NetworkPlan(NetworkFolder folder, StakeSpec stakes, List<ChainFami
         BftChain.checkStakes(stakes.chains().get(side));
       }
     }
+  }
+
+  /** With the default notice. */
+  public NetworkPlan(NetworkFolder folder, StakeSpec stakes, List<ChainFamily> chains) {
+    this(folder, stakes, chains, Safeguards.DEFAULT.notice());
+  }
+
+  /** The same network with another notice. */
+  public NetworkPlan withNotice(Duration other) {
+    return new NetworkPlan(folder, stakes, chains, other);
   }
 
   /** Two EVM chains with stakes as in {@code 1,1/1}. */

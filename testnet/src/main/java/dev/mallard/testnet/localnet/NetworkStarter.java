@@ -54,7 +54,8 @@ public final class NetworkStarter {
   public static LocalNetwork start(
       NetworkPlan plan, Progress progress, Consumer<LocalNetwork> onBegun)
       throws StartFailedException, IOException {
-    NetworkStarter starter = new NetworkStarter(plan, new BridgeSetup(progress), progress);
+    NetworkStarter starter =
+        new NetworkStarter(plan, new BridgeSetup(progress, plan.notice()), progress);
     onBegun.accept(starter.network);
     try {
       starter.run();

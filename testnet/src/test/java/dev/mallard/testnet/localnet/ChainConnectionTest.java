@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainConnection;
 import dev.mallard.setup.ChainEnd;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.ContractDeployment;
@@ -98,6 +99,34 @@ final class ChainConnectionTest {
           assertThrows(
               IOException.class, () -> FirstEpoch.checkLeftOut(List.of(end), Set.of(nobody)));
       assertTrue(slip.getMessage().contains(nobody.toHex()), slip.getMessage());
+    }
+  }
+
+  /** A reorganisation could move the opening into another epoch, and a set is registered once. */
+  @Test
+  void aSetIsRegisteredOnlyOnceItsStreamIsOpenInAFinalBlock()
+      throws IOException, StartFailedException {
+    List<Integer> ports = FreePorts.pick(2);
+    try (AnvilChain a = chain(79, ports.get(0));
+        AnvilChain b = chain(80, ports.get(1));
+        ChainClient clientA = ChainClient.connect(a.rpcUrl());
+        ChainClient clientB = ChainClient.connect(b.rpcUrl())) {
+      ChainEnd here = end(a, clientA);
+      ChainEnd there = end(b, clientB);
+      for (ChainEnd end : List.of(here, there)) {
+        register(end, ValidatorKeys.generate(new SecureRandom()));
+        carryOut(FirstEpoch.look(end, Set.of()).work());
+      }
+      ChainConnection connection = new ChainConnection(here, b.id());
+      carryOut(connection.opening(there));
+      carryOut(new ChainConnection(there, a.id()).opening(here));
+      assertTrue(connection.waitsForFinality(there));
+      assertEquals(List.of(), connection.work(there, BigInteger.ONE).steps());
+
+      b.makeFinal();
+      assertEquals(
+          "register the only validator of chain 80",
+          connection.work(there, BigInteger.ONE).steps().getFirst().what());
     }
   }
 

@@ -52,8 +52,7 @@ final class ChainLimitsTest {
       throws Exception {
     try (HardforkChain a = new HardforkChain(temp, 61, source, LARGE, 100);
         HardforkChain b = new HardforkChain(temp, 62, destination, SMALL, 100)) {
-      carryOut(a.connection(b));
-      carryOut(b.connection(a));
+      a.connect(b);
       assertEquals(6_387_344, limitsAtNode(a, b).gasMax());
       assertEquals(BundleLimits.V1, limitsAtNode(b, a));
       b.rpc.order("anvil_setCode", BURNER, BURNER_CODE);
@@ -97,7 +96,7 @@ final class ChainLimitsTest {
       assertRefused("ledger 9", () -> ChainCapacity.requireConnectable(small.end, new RsmId(9), 3));
       ChainCapacity.requireConnectable(a.end, new RsmId(9), 3);
 
-      carryOut(a.connection(large));
+      a.connect(large);
       assertEquals(BundleLimits.V1, limitsAtNode(a, large));
       assertEquals(List.of(), a.connection(large).steps());
     }

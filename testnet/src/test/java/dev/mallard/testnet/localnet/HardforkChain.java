@@ -131,6 +131,15 @@ final class HardforkChain implements AutoCloseable {
     }
   }
 
+  /** Takes turns until neither chain has a stage left. */
+  void connect(HardforkChain other) throws IOException {
+    while (!connection(other).steps().isEmpty() || !other.connection(this).steps().isEmpty()) {
+      carryOut(connection(other));
+      carryOut(other.connection(this));
+    }
+  }
+
+  /** The next stage on this chain. */
   Work connection(HardforkChain other) throws IOException {
     return new ChainConnection(end, other.end.file().id()).work(other.end, BigInteger.ZERO).open();
   }

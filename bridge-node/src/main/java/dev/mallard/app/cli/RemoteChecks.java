@@ -1,0 +1,177 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.certify.SigningDomain;
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.ChainFiles;
+import dev.mallard.setup.ConnectionComparison;
+import dev.mallard.setup.ConnectionComparison.Finding;
+import dev.mallard.setup.DeployedChain;
+import dev.mallard.setup.DeploymentCheck;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Compares the local contracts with those of each remote chain that the node can ask. */
+final class RemoteChecks {
+  private static final String NAME_FILES =
+      "name both chain files in api.chain-files, each with an rpc that answers";
+
+  private final NodeConfig config;
+
+  /** A set: every comparison repeats the findings of the local deployment. */
+  private final Set<CheckRow> rows = new LinkedHashSet<>();
+
+  RemoteChecks(NodeConfig config) {
+    this.config = config;
+  }
+
+  List<CheckRow> run() {
+    for (NodeConfig.Remote remote : config.remotes()) {
+      try {
+        compare(remote);
+      } catch (IOException unknown) {
+        notCompared(remote, String.valueOf(unknown.getMessage()), NAME_FILES);
+      }
+    }
+    return List.copyOf(rows);
+  }
+
+  private void compare(NodeConfig.Remote remote) throws IOException {
+    Optional<NodeConfig.Contracts> own = config.chain().contracts();
+    boolean isLedger = remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox());
+    String byHand = "confirm its validator set with its operators";
+    if (own.isEmpty()) {
+      notCompared(remote, "this chain has no contracts", byHand);
+      return;
+    }
+    List<ChainFile> files = ChainFiles.read(config);
+    DeployedChain here = local(own.get(), find(files, config.chain().id()));
+    try (ChainClient _ = here.chain()) {
+      add(DeploymentCheck.run(here));
+      if (isLedger) {
+        notCompared(remote, "that chain has no contracts", byHand);
+        return;
+      }
+      DeployedChain there = remote(remote, find(files, remote.id()));
+      try (ChainClient _ = there.chain()) {
+        add(ConnectionComparison.compare(here, there));
+      }
+    }
+  }
+
+  private static Optional<ChainFile> find(List<ChainFile> files, RsmId id) {
+    return files.stream().filter(file -> file.id().equals(id)).findFirst();
+  }
+
+  /** What the node runs on counts, not what its chain file says. */
+  private DeployedChain local(NodeConfig.Contracts own, Optional<ChainFile> file)
+      throws IOException {
+    BridgeAddress bridge = bridge(own.bridge(), file, config.chain().id());
+    return open(
+        own.rpcUrls(),
+        own.profile(),
+        (rpc, chain) ->
+            new ChainFile(
+                config.chain().id(),
+                rpc,
+                own.outbox(),
+                own.inbox(),
+                own.registry(),
+                bridge,
+                own.deploymentBlock(),
+                List.of(),
+                own.profile()));
+  }
+
+  private static DeployedChain remote(NodeConfig.Remote remote, Optional<ChainFile> file)
+      throws IOException {
+    List<URI> rpcs = new ArrayList<>();
+    remote.registry().ifPresent(registry -> rpcs.addAll(registry.rpcUrls()));
+    file.ifPresent(known -> rpcs.add(known.rpc()));
+    if (file.isPresent()) {
+      return open(rpcs, file.get().profile(), (rpc, chain) -> file.get().at(rpc));
+    }
+    BridgeAddress registry =
+        remote
+            .registry()
+            .orElseThrow(() -> new IOException("this node knows no RPC node of that chain"))
+            .address();
+    BridgeAddress bridge = bridge(remote.bridge(), file, remote.id());
+    return open(
+        rpcs,
+        ChainProfile.NONE,
+        (rpc, chain) ->
+            new ChainFile(
+                remote.id(),
+                rpc,
+                DeployedChain.outboxOf(registry, chain),
+                remote.inbox(),
+                registry,
+                bridge,
+                1,
+                List.of()));
+  }
+
+  private static BridgeAddress bridge(
+      Optional<BridgeAddress> configured, Optional<ChainFile> file, RsmId chain)
+      throws IOException {
+    return configured
+        .or(() -> file.map(ChainFile::bridge))
+        .orElseThrow(() -> new IOException("this node knows no TokenBridge of chain " + chain));
+  }
+
+  /** Makes the chain file for an RPC node that answers. */
+  @FunctionalInterface
+  private interface Description {
+    ChainFile at(URI rpc, ChainClient chain) throws IOException;
+  }
+
+  /** Through the first RPC node that answers; the caller closes the client. */
+  private static DeployedChain open(List<URI> rpcs, ChainProfile profile, Description description)
+      throws IOException {
+    IOException last = new IOException("no RPC node is configured");
+    for (URI rpc : rpcs) {
+      try {
+        ChainClient chain = ChainClient.connect(rpc, profile);
+        try {
+          return new DeployedChain(description.at(rpc, chain), chain);
+        } catch (IOException unreadable) {
+          chain.close();
+          throw unreadable;
+        }
+      } catch (IOException away) {
+        last = away;
+      }
+    }
+    throw last;
+  }
+
+  private void add(List<Finding> findings) {
+    for (Finding finding : findings) {
+      rows.add(
+          switch (finding.severity()) {
+            case OK -> CheckRow.ok(finding.part(), finding.detail());
+            case WARNING -> CheckRow.warning(finding.part(), finding.detail(), finding.remedy());
+            case INCOMPLETE, ERROR ->
+                CheckRow.fail(finding.part(), finding.detail(), finding.remedy());
+          });
+    }
+  }
+
+  private void notCompared(NodeConfig.Remote remote, String why, String remedy) {
+    rows.add(
+        CheckRow.warning(
+            "connection to chain " + remote.id(),
+            "could not compare the two sides: " + why,
+            remedy));
+  }
+}

@@ -1,0 +1,69 @@
+package dev.mallard.setup;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+import org.web3j.protocol.core.DefaultBlockParameter;
+
+/** A chain file with a client of its chain, for reading. The caller closes the client. */
+public record DeployedChain(ChainFile file, ChainClient chain) {
+  /** The Outbox that a StakeRegistry belongs to. */
+  public static BridgeAddress outboxOf(BridgeAddress registry, ChainClient chain)
+      throws IOException {
+    return BridgeAddress.fromHex(
+        ChainContracts.ask(ChainContracts.registry(registry, chain).outbox()));
+  }
+
+  ChainContracts contracts() {
+    return ChainContracts.of(file, chain);
+  }
+
+  /** As contracts take it. */
+  BigInteger id() {
+    return BigInteger.valueOf(file.id().value());
+  }
+
+  ContractsVersion version() throws IOException {
+    return ContractsVersion.read(chain.web3j(), file.outbox().toHex());
+  }
+
+  /** The epoch in which the stream to a chain begins; zero while that stream is not open. */
+  BigInteger firstEpoch(BigInteger remote) throws IOException {
+    return ChainContracts.ask(contracts().outbox().firstEpoch(remote));
+  }
+
+  /** The set that certifies the start of the stream to a chain; empty while it is not open. */
+  public Optional<NamedTable> firstSet(RsmId remote) throws IOException {
+    return RemoteSet.of(this, firstEpoch(BigInteger.valueOf(remote.value())));
+  }
+
+  /** Whether a final block has that epoch, so that no reorganisation can change it. */
+  boolean isOpenInFinalBlock(BigInteger remote) throws IOException {
+    var head = new EvmNode(file.rpc(), chain.profile()).block("finalized");
+    if (head.isEmpty() || head.get().ref().number() < file.deploymentBlock()) {
+      return false;
+    }
+    Outbox outbox = contracts().outbox();
+    outbox.setDefaultBlockParameter(
+        DefaultBlockParameter.valueOf(BigInteger.valueOf(head.get().ref().number())));
+    return ChainContracts.ask(outbox.firstEpoch(remote)).signum() > 0;
+  }
+
+  /** The remote Outbox that attestations name; zero if they have the digest of version 1. */
+  BridgeAddress outboxAt(BigInteger remote) throws IOException {
+    return version().isAtLeast2()
+        ? BridgeAddress.fromHex(ChainContracts.ask(contracts().outbox().outboxAt(remote)))
+        : BridgeAddress.ZERO;
+  }
+
+  /** The remote TokenBridge that is bound; zero if none is. */
+  BridgeAddress peer(BigInteger remote) throws IOException {
+    return BridgeAddress.fromHex(ChainContracts.ask(contracts().bridge().peers(remote)));
+  }
+}

@@ -1,0 +1,111 @@
+package dev.mallard.setup;
+
+import static dev.mallard.setup.ChainContracts.ask;
+
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Stake;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.Validator;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The validator set that a destination's Inbox holds for a source, judged by the source's own
+ * contracts.
+ *
+ * @param epoch of the set in the Inbox; zero if it has none
+ * @param firstEpoch in which the source's stream begins; zero while it is not open
+ */
+record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
+  /** How the set relates to the source's. */
+  enum State {
+    /** The Inbox has none. */
+    MISSING,
+    /** The source has not opened its stream, so an epoch may still end before the stream begins. */
+    PROVISIONAL,
+    /** Nothing was delivered, and the stream begins in another epoch. */
+    STALE,
+    /** The source's registry has no such set. */
+    FOREIGN,
+    /** The source's set, past its trusting period. */
+    EXPIRED,
+    /** The source's set, which certifies its next entries. */
+    RIGHT
+  }
+
+  boolean isToBeRegistered() {
+    return state == State.MISSING || state == State.STALE;
+  }
+
+  /** Reads the destination first: what it has learnt exists on the source by then. */
+  static RemoteSet read(DeployedChain source, DeployedChain destination) throws IOException {
+    var stream = ask(destination.contracts().inbox().stream(source.id()));
+    BigInteger epoch = stream.component3();
+    BigInteger first = source.firstEpoch(destination.id());
+    State state;
+    if (epoch.signum() == 0) {
+      state = State.MISSING;
+    } else if (!isGenuine(source, destination, epoch)) {
+      state = State.FOREIGN;
+    } else if (first.signum() == 0) {
+      state = State.PROVISIONAL;
+    } else if (stream.component1().signum() == 0
+        && !epoch.equals(first)
+        && !isReplacement(source, destination, epoch, first)) {
+      state = State.STALE;
+    } else {
+      BigInteger end = ask(destination.contracts().inbox().tableEnd(source.id()));
+      state = isPast(destination, end) ? State.EXPIRED : State.RIGHT;
+    }
+    return new RemoteSet(state, epoch, first);
+  }
+
+  /** The set of an epoch in the source's registry; empty if there is none. */
+  static Optional<NamedTable> of(DeployedChain source, BigInteger epoch) throws IOException {
+    if (epoch.signum() == 0 || epoch.compareTo(ask(source.contracts().registry().epoch())) > 0) {
+      return Optional.empty();
+    }
+    return NamedTable.read(
+        source.file().id(), Bytes.wrap(ask(source.contracts().registry().tableUpdate(epoch))));
+  }
+
+  /** Lifetimes are not compared: the Inbox may have cut it. */
+  private static boolean isGenuine(
+      DeployedChain source, DeployedChain destination, BigInteger epoch) throws IOException {
+    Optional<NamedTable> genuine = of(source, epoch);
+    if (genuine.isEmpty()) {
+      return false;
+    }
+    StakeTable table = genuine.get().table();
+    var held = ask(destination.contracts().inbox().stakeTable(source.id(), epoch));
+    return held.component1().stream()
+            .map(BridgeAddress::fromHex)
+            .toList()
+            .equals(table.validators().stream().map(Validator::key).toList())
+        && held.component2().equals(table.stakes().stream().map(Stake::units).toList())
+        && held.component3().equals(table.faultModel().u().units())
+        && held.component4().equals(table.faultModel().r().units());
+  }
+
+  /** A later set that took the place of the first one certifies the whole stream ([EPOCH-8]). */
+  private static boolean isReplacement(
+      DeployedChain source, DeployedChain destination, BigInteger epoch, BigInteger first)
+      throws IOException {
+    if (epoch.compareTo(first) < 0) {
+      return false;
+    }
+    if (destination.version().isAtLeast2()) {
+      return ask(destination.contracts().inbox().recoveryOf(source.id())).component5().signum() > 0;
+    }
+    Optional<NamedTable> replaced = of(source, first);
+    return replaced.isPresent()
+        && isPast(destination, BigInteger.valueOf(replaced.get().endSeconds()));
+  }
+
+  private static boolean isPast(DeployedChain on, BigInteger seconds) throws IOException {
+    return ChainTime.newest(on.chain()).compareTo(seconds) > 0;
+  }
+}
