@@ -85,6 +85,29 @@ groups:
           summary: "An RPC of {{ $labels.instance }} leaves out logs, or is behind."
           remedy: "Name a better one in chain.rpc-urls."
 
+      - alert: MallardReplacementAnnounced
+        expr: mallard_governance_replacement_time_seconds > 0
+        labels: { severity: page }
+        annotations:
+          summary: "The administrator of chain {{ $labels.rsm }} can replace the validator set of chain {{ $labels.remote }} from {{ $value | humanizeTimestamp }}."
+          remedy: "Find out why, and tell the holders: those who do not trust the administrator must leave before then."
+
+      - alert: MallardGovernancePending
+        expr: mallard_governance_notices{kind=~"rewind|expiry|pause|proposal"} > 0
+        for: 3m
+        labels: { severity: ticket }
+        annotations:
+          summary: "Chain {{ $labels.rsm }} has a governance notice: {{ $labels.kind }}."
+          remedy: "Read it at /v1/governance, or with `mallard audit`."
+
+      - alert: MallardGovernanceUnread
+        expr: mallard_governance_current == 0
+        for: 30m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} cannot read the governance of chain {{ $labels.rsm }}."
+          remedy: "`mallard status` says why. Until it is fixed, this node misses new announcements."
+
       - alert: MallardDisk
         expr: mallard_store_failures_total > 0 or mallard_store_contradictions_total > 0
         labels: { severity: page }

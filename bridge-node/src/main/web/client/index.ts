@@ -5,6 +5,7 @@ import { NodeApi, noNode } from './node.js';
 import type {
   Chain,
   Deployment,
+  Governance,
   Message,
   MessageRequest,
   Peers,
@@ -272,6 +273,11 @@ export class Mallard {
 
   status(signal?: AbortSignal): Promise<Status> {
     return this.#node.get('/v1/status', {}, signal);
+  }
+
+  /** Announced replacements of validator sets, council proposals, pauses, and weaknesses of the contracts. */
+  governance(signal?: AbortSignal): Promise<Governance> {
+    return this.#node.get('/v1/governance', {}, signal);
   }
 
   peers(signal?: AbortSignal): Promise<Peers> {

@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { isAway, readDeployment } from './bridge.js';
 import { useCell } from './cell.js';
 import { Explorer } from './explorer.js';
+import { GovernanceBanner } from './governance.js';
 import { MessageView } from './message.js';
 import { Network } from './network.js';
 import { route } from './route.js';
@@ -46,6 +47,7 @@ function Page() {
           </p>
         )}
       </div>
+      <GovernanceBanner />
       <main ref={main} tabIndex={-1}>
         {view === 'explorer' ? (
           <Explorer />

@@ -52,7 +52,7 @@ const unitsOf = ({ amount }) => BigInt(amount) / 10n ** 18n;
 
 export async function startFakeNode({ port = 0 } = {}) {
   const began = Date.now();
-  const settings = { isHalfAway: false };
+  const settings = { isHalfAway: false, notices: [] };
   const messages = [];
   const listeners = new Set();
   const server = http.createServer((request, response) => {
@@ -292,6 +292,8 @@ export async function startFakeNode({ port = 0 } = {}) {
           tokens,
           abi,
         });
+      case '/v1/governance':
+        return json({ chains: [{ chain: chains[0].id, isCurrent: true, notices: settings.notices }] });
       case '/v1/quote':
         return json(quote(query));
       case '/v1/status':

@@ -19,6 +19,7 @@ export async function startFakeWorld() {
     startNode: async () => (node = await startFakeNode({ port: new URL(url).port })),
     loseHalf: () => (node.settings.isHalfAway = true),
     bringBack: () => (node.settings.isHalfAway = false),
+    announce: (notices) => (node.settings.notices = notices),
     forge: () => node.forge(),
     close: () => node.close(),
   };

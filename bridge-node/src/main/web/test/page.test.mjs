@@ -311,6 +311,31 @@ test('a chain that has lost half of its validators is seen at once', async () =>
   await close(page);
 });
 
+test('an announced replacement warns holders in every view, and other notices stay text', FAKE_ONLY, async () => {
+  const dueAt = '2100-03-04T05:06:00Z';
+  const proposal = 'council proposal 7 awaits approval: TokenBridge.registerWrapped <img src=x>';
+  world.announce([
+    { kind: 'replacement', remote: 31338, dueAt, dueMillis: Date.parse(dueAt), text: 'announced' },
+    { kind: 'proposal', text: proposal },
+    { kind: 'weakness', text: 'the contracts are version 1.1' },
+  ]);
+  try {
+    const page = await open();
+    const banner = page.getByRole('complementary', { name: 'Governance' });
+    for (const hash of ['#/network', '#/explorer', '#/transfer']) {
+      await page.goto(`${world.url}/${hash}`);
+      assert.match(await banner.getByRole('alert').innerText(), /can replace .* from 4 March 2100.*05:06 UTC/);
+    }
+    await banner.getByText('known weaknesses; 1 governance notice').click();
+    await banner.getByText(proposal).waitFor();
+    await takePicture(page, 'governance');
+    await checkAccess(page, 'governance');
+    await close(page);
+  } finally {
+    world.announce([]);
+  }
+});
+
 test('everybody can use each view', async () => {
   for (const colorScheme of ['light', 'dark']) {
     for (const [size, viewport] of Object.entries({

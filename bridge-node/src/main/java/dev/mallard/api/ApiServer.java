@@ -80,6 +80,7 @@ public final class ApiServer implements AutoCloseable {
             new MessageEventsHandler(watch, events),
             new EventsHandler(watch, events),
             new DeploymentHandler(questions, System::nanoTime),
+            new GovernanceHandler(view),
             new QuoteHandler(view, questions, new CrossingTimes(view, System::nanoTime)),
             new TransfersHandler(view, reads),
             new PeersHandler(view),

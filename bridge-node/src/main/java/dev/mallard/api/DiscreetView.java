@@ -40,6 +40,11 @@ final class DiscreetView implements NodeView {
   }
 
   @Override
+  public List<GovernanceStatus> governance() {
+    return view.governance();
+  }
+
+  @Override
   public MessageIndex messages() {
     return view.messages();
   }

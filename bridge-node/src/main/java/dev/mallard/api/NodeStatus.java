@@ -71,6 +71,13 @@ public record NodeStatus(
    * @param component what: {@code chain}, {@code peers}, {@code store}, {@code stream 1-2} …
    * @param detail what is the matter, with values
    * @param remedy what an operator can do; empty when ok
+   * @param isNotice ok, but an operator should read it
    */
-  public record Health(String component, boolean ok, String detail, String remedy) {}
+  public record Health(
+      String component, boolean ok, String detail, String remedy, boolean isNotice) {
+    /** A check that is no notice. */
+    public Health(String component, boolean ok, String detail, String remedy) {
+      this(component, ok, detail, remedy, false);
+    }
+  }
 }

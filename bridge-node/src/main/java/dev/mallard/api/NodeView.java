@@ -25,6 +25,9 @@ public interface NodeView {
   /** How long messages of each stream wait. */
   List<StreamWait> waits();
 
+  /** Pending governance of each chain that the node can read, its own first. */
+  List<GovernanceStatus> governance();
+
   /** The life of messages; its reads block. */
   MessageIndex messages();
 

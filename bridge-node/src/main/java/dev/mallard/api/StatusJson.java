@@ -83,10 +83,12 @@ final class StatusJson {
   }
 
   static JsonObject health(NodeStatus.Health row) {
-    return new JsonObject()
-        .put("component", row.component())
-        .put("ok", row.ok())
-        .put("detail", row.detail())
-        .put("remedy", row.remedy());
+    JsonObject json =
+        new JsonObject()
+            .put("component", row.component())
+            .put("ok", row.ok())
+            .put("detail", row.detail())
+            .put("remedy", row.remedy());
+    return row.isNotice() ? json.put("isNotice", true) : json;
   }
 }

@@ -131,7 +131,8 @@ final class StatusText {
   private static String health(NodeStatus status) {
     TextTable table = new TextTable(List.of("HEALTH", "", ""));
     for (Health row : status.health()) {
-      table.row(row.ok() ? "ok" : "FAIL", row.component(), row.detail());
+      String verdict = row.isNotice() ? "NOTE" : "ok";
+      table.row(row.ok() ? verdict : "FAIL", row.component(), row.detail());
       if (!row.ok()) {
         table.row("", "", "-> " + row.remedy());
       }

@@ -1,5 +1,6 @@
 package dev.mallard.app;
 
+import dev.mallard.api.GovernanceStatus;
 import dev.mallard.api.NodeStatus;
 import dev.mallard.api.NodeView;
 import dev.mallard.chain.ChainConnector;
@@ -35,6 +36,7 @@ final class LiveView implements NodeView {
   private final ChainConnector chain;
   private final ChainBoard board;
   private final NodeHealth runningHealth;
+  private final GovernanceWatch governance;
   private final BridgeStore store;
   private final String version;
   private final long startedMillis;
@@ -50,6 +52,7 @@ final class LiveView implements NodeView {
       ChainConnector chain,
       ChainBoard board,
       NodeHealth runningHealth,
+      GovernanceWatch governance,
       BridgeStore store,
       String version,
       long startedMillis) {
@@ -58,6 +61,7 @@ final class LiveView implements NodeView {
     this.chain = chain;
     this.board = board;
     this.runningHealth = runningHealth;
+    this.governance = governance;
     this.store = store;
     this.version = version;
     this.startedMillis = startedMillis;
@@ -117,6 +121,7 @@ final class LiveView implements NodeView {
                 false,
                 "not served yet: " + reason,
                 "fix the reported error; the node retries automatically, and other chains are unaffected")));
+    governance().forEach(status -> health.add(GovernanceWatch.health(status)));
     return new NodeStatus(
         identity(node.validators()),
         version,
@@ -184,6 +189,11 @@ final class LiveView implements NodeView {
       }
     }
     return waits;
+  }
+
+  @Override
+  public List<GovernanceStatus> governance() {
+    return governance.statuses();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.mallard.app;
 
+import dev.mallard.app.cli.AuditCommand;
 import dev.mallard.app.cli.CheckCommand;
 import dev.mallard.app.cli.ConnectCommand;
 import dev.mallard.app.cli.CouncilCommand;
@@ -84,6 +85,7 @@ public final class Mallard implements Runnable {
         .addSubcommand(new DoctorCommand(environment))
         .addSubcommand(new TransferCommand(terminal))
         .addSubcommand(new MessageCommand(environment))
+        .addSubcommand(new AuditCommand())
         .addSubcommand(new ProbeCommand())
         .addSubcommand(new DeployCommand(terminal))
         .addSubcommand(new ConnectCommand(terminal))

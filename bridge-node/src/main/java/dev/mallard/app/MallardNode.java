@@ -13,6 +13,7 @@ import dev.mallard.metrics.StoreSamples;
 import dev.mallard.net.PeerNetwork;
 import dev.mallard.setup.ChainFiles;
 import dev.mallard.setup.ChainGuide;
+import dev.mallard.setup.GovernanceSource;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.store.BridgeStore;
@@ -62,6 +63,7 @@ public final class MallardNode implements AutoCloseable {
   private final BridgeStore store;
   private final ChainBoard board;
   private final Vertx vertx;
+  private final GovernanceWatch governance;
   private final LiveView view;
   private final ApiServer api;
   private final Upkeep upkeep;
@@ -115,6 +117,7 @@ public final class MallardNode implements AutoCloseable {
                 .setInternalBlockingPoolSize(EVENT_LOOPS)
                 .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS)
                 .setPreferNativeTransport(true));
+    this.governance = new GovernanceWatch(GovernanceSource.of(config, guide.chains()));
     this.view =
         new LiveView(
             config.chain().id(),
@@ -122,6 +125,7 @@ public final class MallardNode implements AutoCloseable {
             chain,
             board,
             new NodeHealth(board, sharing, chain::sendingProblem),
+            governance,
             store,
             Release.version(),
             System.currentTimeMillis());
@@ -188,6 +192,7 @@ public final class MallardNode implements AutoCloseable {
     }
     node.clerk.ifPresent(Clerk::start);
     node.upkeepThread.start();
+    node.governance.start();
     long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.tryKey());
     return node;
   }
@@ -297,6 +302,7 @@ public final class MallardNode implements AutoCloseable {
   public void close() {
     closed = true;
     stop.release();
+    governance.close();
     try {
       upkeepThread.join(TimeUnit.SECONDS.toMillis(10));
     } catch (InterruptedException e) {

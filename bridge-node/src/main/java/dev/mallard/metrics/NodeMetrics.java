@@ -37,6 +37,7 @@ public final class NodeMetrics {
     StreamMetrics.writeDestinations(text, status.destinations());
     StreamMetrics.writeWaits(text, view.waits());
     PeerMetrics.write(text, PeerSide.of(status.identity(), view.peers()), view.peers());
+    GovernanceMetrics.write(text, view.governance());
     ProcessMetrics.write(text);
     sources.forEach(source -> source.writeTo(text));
     return text.toString();

@@ -61,6 +61,16 @@ public final class ConnectionComparison {
    * @throws IOException if a chain does not answer
    */
   public static List<Finding> compare(DeployedChain one, DeployedChain other) throws IOException {
+    return compare(one, other, true);
+  }
+
+  /** The same without the accumulators, for a caller that compares them at blocks of its own. */
+  static List<Finding> compareBindings(DeployedChain one, DeployedChain other) throws IOException {
+    return compare(one, other, false);
+  }
+
+  private static List<Finding> compare(
+      DeployedChain one, DeployedChain other, boolean withAccumulators) throws IOException {
     List<Finding> findings = new ArrayList<>(DeploymentCheck.run(one));
     findings.addAll(DeploymentCheck.run(other));
     if (one.id().equals(other.id())) {
@@ -72,8 +82,8 @@ public final class ConnectionComparison {
               "name the files of two different chains"));
     }
     if (findings.stream().noneMatch(finding -> finding.severity() == Severity.ERROR)) {
-      new ConnectionComparison(one, other, findings).compareStream();
-      new ConnectionComparison(other, one, findings).compareStream();
+      new ConnectionComparison(one, other, findings).compareStream(withAccumulators);
+      new ConnectionComparison(other, one, findings).compareStream(withAccumulators);
     }
     return List.copyOf(findings);
   }
@@ -87,11 +97,13 @@ public final class ConnectionComparison {
     }
   }
 
-  private void compareStream() throws IOException {
+  private void compareStream(boolean withAccumulator) throws IOException {
     compareOutbox();
     compareBridge();
     compareSet();
-    compareAccumulator();
+    if (withAccumulator) {
+      compareAccumulator();
+    }
   }
 
   private void compareOutbox() throws IOException {

@@ -167,6 +167,21 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Deployment" }
         default: { $ref: "#/components/responses/Problem" }
+  /v1/governance:
+    get:
+      operationId: governance
+      tags: [bridge]
+      summary: Announced replacements of validator sets, council proposals, pauses, and weaknesses of the contracts.
+      description: |
+        Of the node's own chain, and of each remote chain whose RPC it knows; chains without contracts are absent. The node polls
+        once a minute and trusts the RPC. A `replacement` is the holders' warning to leave.
+      responses:
+        "200":
+          description: What the last poll found.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Governance" }
+        default: { $ref: "#/components/responses/Problem" }
   /v1/quote:
     get:
       operationId: quote
@@ -427,6 +442,38 @@ components:
             outbox: { type: array, items: { type: object } }
             inbox: { type: array, items: { type: object } }
             bridge: { type: array, items: { type: object } }
+    Governance:
+      type: object
+      required: [chains]
+      properties:
+        chains:
+          type: array
+          items:
+            type: object
+            required: [chain, isCurrent, notices]
+            properties:
+              chain: { type: integer }
+              isCurrent: { type: boolean, description: "Whether the last poll succeeded. If not, the notices are those of `readAt`." }
+              contractsVersion: { type: string, examples: ["2.0"] }
+              readAt: { type: string }
+              readMillis: { type: integer }
+              notices:
+                type: array
+                description: The most urgent first. Only a council's 32 newest proposals are read.
+                items: { $ref: "#/components/schemas/Notice" }
+    Notice:
+      type: object
+      required: [kind, text]
+      properties:
+        kind:
+          type: string
+          enum: [replacement, rewind, expiry, pause, proposal, weakness]
+        remote: { type: integer, description: "The other chain, if the notice concerns one connection." }
+        dueAt:
+          type: string
+          description: By the chain's clock, when a replacement or an approved proposal becomes possible, a set expires, or a pause ends.
+        dueMillis: { type: integer }
+        text: { type: string, description: A proposer may have chosen a part of it. Show it as text. }
     DeployedChain:
       type: object
       required: [id, name, rpc, outbox, inbox, registry, bridge]
@@ -768,6 +815,7 @@ components:
         ok: { type: boolean }
         detail: { type: string }
         remedy: { type: string, description: What an operator can do; empty when ok. }
+        isNotice: { type: boolean, description: "Present if the check is ok but worth reading, such as pending governance." }
     Peers:
       type: object
       required: [sides, peers]

@@ -5,9 +5,11 @@ import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.Funds;
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.net.PeerStatus;
 import dev.mallard.replica.DestinationStatus;
 import dev.mallard.replica.SourceStatus;
+import dev.mallard.setup.Governance;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
@@ -19,6 +21,7 @@ import dev.mallard.store.MessageIndex;
 import dev.mallard.store.MessageRecord;
 import dev.mallard.store.MessageStage;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +70,21 @@ public final class FakeNodeView implements NodeView {
         List.of(new SourceStatus(OUT, 90, 31, 12, 11, 9, 2, true, 3, 1, "acks of 2/0", "")),
         List.of(new DestinationStatus(IN, 8, 7, 6, 5, 20, 4, 2, 0, "", "", "")),
         sick ? List.of(well, SICK) : List.of(well));
+  }
+
+  /** A replacement is announced on the own chain; the remote one has never answered. */
+  @Override
+  public List<GovernanceStatus> governance() {
+    Governance.Notice replacement =
+        new Governance.Notice(
+            Governance.Kind.REPLACEMENT,
+            Optional.of(REMOTE),
+            Optional.of(Instant.ofEpochSecond(1_800_000_000L)),
+            "the administrator can replace the validator set");
+    Governance read = new Governance(ContractsVersion.CURRENT, List.of(replacement));
+    return List.of(
+        new GovernanceStatus(LOCAL, Optional.of(read), 1_000, ""),
+        new GovernanceStatus(REMOTE, Optional.empty(), 0, "http://secret.example is down"));
   }
 
   private static NodeStatus.Chain chain() {

@@ -123,6 +123,9 @@ final class ForeignPageTest {
         assertEquals(200, rest.get(path).statusCode(), path);
       }
       assertEquals(404, rest.get("/v1/messages/1-2-3").statusCode());
+      String governance = rest.get("/v1/governance").body();
+      assertTrue(governance.contains("\"dueAt\":\"2027-01-15T08:00:00Z\""), governance);
+      assertFalse(governance.contains("secret.example"), governance);
       rest.view().index().add(FakeNodeView.OUT, 1, MessageStage.SENT, Optional.empty());
       assertEquals("the next ack of 2/0", rest.json("/v1/messages/1-2-1").getString("waitsOn"));
       for (String path :

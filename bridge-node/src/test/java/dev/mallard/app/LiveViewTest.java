@@ -45,6 +45,7 @@ class LiveViewTest {
             new ChainBoard(30, 600),
             new NodeHealth(
                 new ChainBoard(30, 600), new ClerkView(Optional.empty()), Optional::empty),
+            new GovernanceWatch(List.of()),
             store,
             "test",
             7);

@@ -39,6 +39,17 @@ final class NodeMetricsTest {
   }
 
   @Test
+  void pendingGovernanceIsPublishedAndAnUnreadChainHasNoCounts() {
+    String text = metrics.scrape();
+    assertHas(text, "mallard_governance_notices{rsm=\"1\",kind=\"replacement\"} 1");
+    assertHas(text, "mallard_governance_notices{rsm=\"1\",kind=\"proposal\"} 0");
+    assertHas(
+        text, "mallard_governance_replacement_time_seconds{rsm=\"1\",remote=\"2\"} 1800000000");
+    assertHas(text, "mallard_governance_current{rsm=\"2\"} 0");
+    assertFalse(text.contains("mallard_governance_notices{rsm=\"2\""), text);
+  }
+
+  @Test
   void theSamplesAreWhatTheNodePublishes() {
     String text = metrics.scrape();
     assertHas(text, "mallard_chain_head_age_seconds 7.0");

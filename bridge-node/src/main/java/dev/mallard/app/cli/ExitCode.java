@@ -11,6 +11,9 @@ public final class ExitCode {
   /** Wrong arguments; what picocli returns by itself. */
   public static final int USAGE = 2;
 
+  /** An audit could not read a chain or its file, and has no verdict. */
+  public static final int UNAVAILABLE = 69;
+
   /** The configuration has mistakes; starting again changes nothing. */
   public static final int CONFIG = 78;
 

@@ -1,0 +1,68 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.setup.Audit;
+import dev.mallard.setup.AuditReport;
+import dev.mallard.setup.ChainFile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code mallard audit}: is the bridge between two chains solvent, and who can change that? */
+@Command(
+    name = "audit",
+    description = "Check that each token's escrow backs its wrapped supply, and show governance.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footer = {
+      "",
+      "Needs no key and no bridge node; it trusts the RPC in each file.",
+      "Exits with 1 on a mismatch, and with 69 if a file or a chain cannot be read."
+    })
+public final class AuditCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(
+      arity = "2",
+      paramLabel = "FILE",
+      description = "The two chains, as `mallard deploy` described them.")
+  private List<Path> files = List.of();
+
+  @Option(names = "--json", description = "Print JSON, with amounts in the smallest unit.")
+  private boolean isJson;
+
+  @Override
+  public Integer call() {
+    CommandLine command = spec.commandLine();
+    AuditReport report;
+    try {
+      ChainFile first = ChainFile.read(files.getFirst());
+      ChainFile second = ChainFile.read(files.getLast());
+      if (first.id().equals(second.id())) {
+        throw new ParameterException(
+            command, "both files describe chain " + first.id() + ": give the other chain's too");
+      }
+      report = Audit.run(first, second);
+    } catch (IOException unread) {
+      command.getErr().println("mallard: nothing was audited: " + unread.getMessage());
+      command.getErr().flush();
+      return ExitCode.UNAVAILABLE;
+    }
+    PrintWriter out = command.getOut();
+    if (isJson) {
+      out.println(AuditJson.of(report).encodePrettily());
+    } else {
+      AuditText.lines(report).forEach(out::println);
+    }
+    out.flush();
+    return report.mismatches().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+  }
+}

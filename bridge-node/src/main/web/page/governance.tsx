@@ -1,0 +1,68 @@
+import type { JSX } from 'preact';
+import type { Deployment, GovernanceNotice } from '../client/index.js';
+import { bridge, useAnswer } from './bridge.js';
+import { useCell } from './cell.js';
+import { count, nameOf, sentence } from './format.js';
+
+const POLL_MILLIS = 30_000;
+
+type Item = GovernanceNotice & { chain: number };
+
+/** Above every view: an announced replacement in full, other notices folded. */
+export function GovernanceBanner(): JSX.Element | null {
+  const mallard = useCell(bridge);
+  const { value } = useAnswer((signal) => mallard.governance(signal), [mallard], POLL_MILLIS);
+  const chains = value?.chains ?? [];
+  const items = chains.flatMap(({ chain, notices }) => notices.map((notice) => ({ ...notice, chain })));
+  if (items.length === 0) return null;
+  const replacements = items.filter(({ kind }) => kind === 'replacement');
+  const others = items.filter(({ kind }) => kind !== 'replacement');
+  const { deployment } = mallard;
+  return (
+    <aside class="governance" aria-label="Governance">
+      {replacements.map((item) => (
+        <Replacement key={item.text} item={item} deployment={deployment} />
+      ))}
+      {others.length > 0 && (
+        <details class="notice waits">
+          <summary>{summaryOf(others)}</summary>
+          <ul>
+            {others.map(({ chain, text }) => (
+              <li key={[chain, text].join()}>
+                <b>{nameOf(deployment, chain)}:</b> {sentence(text)}
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </aside>
+  );
+}
+
+function summaryOf(items: Item[]): string {
+  const pending = items.filter(({ kind }) => kind !== 'weakness').length;
+  const parts = [
+    pending < items.length && 'This bridge’s contracts have known weaknesses',
+    pending > 0 && count(pending, 'governance notice'),
+  ];
+  return parts.filter(Boolean).join('; ');
+}
+
+function Replacement({ item, deployment }: { item: Item; deployment: Deployment }): JSX.Element {
+  const here = nameOf(deployment, item.chain);
+  const there = nameOf(deployment, item.remote ?? 0);
+  const due = new Date(item.dueMillis ?? 0);
+  const date = due.toLocaleString('en-GB', { dateStyle: 'long', timeStyle: 'short', timeZone: 'UTC' });
+  return (
+    <div class="notice bad" role="alert">
+      <strong>
+        The administrator of {here} can replace the validator set of {there}{' '}
+        {due.getTime() > Date.now() ? 'from' : 'at any time since'} <time dateTime={item.dueAt}>{date} UTC</time>.
+      </strong>
+      <p>
+        A set of its choice could take the locked tokens. Unless you trust that administrator, return your wrapped
+        tokens on both chains to their origin chain now. Rate limits can delay that by up to 14 days.
+      </p>
+    </div>
+  );
+}
