@@ -15,6 +15,7 @@ import dev.mallard.app.cli.MirrorCommand;
 import dev.mallard.app.cli.NodeCommand;
 import dev.mallard.app.cli.ProbeCommand;
 import dev.mallard.app.cli.ReconcileCommand;
+import dev.mallard.app.cli.RecoverCommand;
 import dev.mallard.app.cli.StatusCommand;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransferCommand;
@@ -79,6 +80,7 @@ public final class Mallard implements Runnable {
         .addSubcommand(new InitCommand(terminal))
         .addSubcommand(ValidatorCommand.commandLine(terminal, environment))
         .addSubcommand(CouncilCommand.commandLine(terminal))
+        .addSubcommand(RecoverCommand.commandLine(terminal))
         .addSubcommand(new CheckCommand(new ConfiguredParts(), environment))
         .addSubcommand(new NodeCommand(MallardNode::start, environment, ExitHook.ofProcess()))
         .addSubcommand(new StatusCommand(environment))

@@ -100,7 +100,9 @@ public final class ChainConnection {
     limits
         .filter(choice -> !choice.isRecorded())
         .ifPresent(choice -> steps.add(lowering(choice.fitting())));
-    steps.addAll(opening(namedOutbox(there.deployed()), there.file().inbox(), note(limits)));
+    steps.addAll(
+        opening(
+            namedOutbox(here.deployed(), there.deployed()), there.file().inbox(), note(limits)));
     return asWork(steps).open();
   }
 
@@ -111,8 +113,8 @@ public final class ChainConnection {
   }
 
   /** Both chains must use one digest: zero unless the other one uses, or can use, version 2's. */
-  private BridgeAddress namedOutbox(DeployedChain there) throws IOException {
-    BigInteger own = here.deployed().id();
+  static BridgeAddress namedOutbox(DeployedChain here, DeployedChain there) throws IOException {
+    BigInteger own = here.id();
     boolean usesVersion2 =
         there.firstEpoch(own).signum() == 0
             ? there.version().isAtLeast2()

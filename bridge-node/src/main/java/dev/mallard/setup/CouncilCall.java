@@ -1,17 +1,23 @@
 package dev.mallard.setup;
 
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.Eip55;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.FunctionReturnDecoder;
 import org.web3j.abi.TypeReference;
 import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.Bool;
 import org.web3j.abi.datatypes.DynamicBytes;
 import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.Uint;
@@ -23,7 +29,7 @@ import org.web3j.utils.Numeric;
  * What a chain's council can decide, as people write it: {@code Inbox.renewTable 1002}. The
  * contracts check what is given; here it only has to fit its type.
  *
- * @param contract one of {@code Outbox}, {@code Inbox}, {@code TokenBridge}
+ * @param contract one of {@code Outbox}, {@code Inbox}, {@code TokenBridge}, {@code StakeRegistry}
  * @param parameters type and name of each, as in {@code uint64 chain}
  * @param meaning for people
  */
@@ -39,27 +45,50 @@ public record CouncilCall(
       """
       Inbox.addSource uint64 chain, bytes table : takes messages from that chain, certified by its present validators
       Inbox.prolongPause uint64 chain : takes nothing from that chain for as long again
-      Inbox.renewTable uint64 chain, bytes table : registers that chain's current validator set, once the set known here has expired
+      Inbox.reanchor uint64 chain, bytes table, uint64 count, uint64 sequence : after a forgery and the notice, registers that chain's current validator set and rewinds to the last genuine delivery
+      Inbox.renewTable uint64 chain, bytes table : registers that chain's current validator set, after the notice (version 1: once the set known here has expired)
       Inbox.setAdmin address account : gives the Inbox another administrator, irreversibly
       Inbox.setGuardian address account : says who may pause the Inbox for a while
+      Inbox.setPaused uint64 chain, bool paused : as guardian, stops or resumes deliveries from that chain
+      Outbox.announceReplacement uint64 chain : starts the notice after which that chain's validator set may be replaced; deposits to it stop
+      Outbox.open uint64 chain, address outbox, address inbox : names that chain's contracts, irreversibly; before Inbox.addSource
       Outbox.prolongPause uint64 chain : sends nothing to that chain for as long again
       Outbox.setAdmin address account : gives the Outbox another administrator, irreversibly
-      Outbox.setBundleLimits uint64 chain, uint64 gas, uint32 entries, uint32 payloadBytes : limits each bundle to that chain, so that it fits one transaction there; only before Inbox.addSource
+      Outbox.setBridge address bridge : names the TokenBridge that may hold and cancel payouts, irreversibly
+      Outbox.setBundleLimits uint64 chain, uint64 gas, uint32 entries, uint32 payloadBytes : limits each bundle to that chain, so that it fits one transaction there; only before Outbox.open and Inbox.addSource
       Outbox.setGuardian address account : says who may pause the Outbox for a while
+      Outbox.setPaused uint64 chain, bool paused : as guardian, stops or resumes sending to that chain
       Outbox.setPrice uint64 chain, uint56 weiPerGas, uint32 messageGas : a message there costs WEIPERGAS for each unit of gas: its own, and MESSAGEGAS more
+      Outbox.withdrawReplacement uint64 chain : ends the notice without a replacement
+      StakeRegistry.admit address owner, bool admitted : lets an account bond stake, or no longer, where admission is required
       TokenBridge.bindPeer uint64 chain, address bridge : connects that chain's TokenBridge, irreversibly
-      TokenBridge.cancel uint256 payment : forgets a payment that waits, because it was forged
+      TokenBridge.cancel uint256 payment : cancels a delayed payout, because it was forged
+      TokenBridge.cancelRange uint64 chain, uint256 first, uint256 last : cancels the delayed payouts FIRST to LAST from that chain
       TokenBridge.prolongPause uint64 chain : pays nothing from that chain for as long again
       TokenBridge.registerHome address token : lets a token of this chain leave
       TokenBridge.registerWrapped uint64 chain, address token, string name, string symbol, uint8 decimals : makes the token that stands here for one of that chain
       TokenBridge.setAdmin address account : gives the TokenBridge another administrator, irreversibly
       TokenBridge.setArrivalGas uint64 chain, uint32 gasLimit : gives each transfer there so much gas to arrive, 150000 to 600000; its sender pays for it
       TokenBridge.setGuardian address account : says who may pause the TokenBridge for a while
-      TokenBridge.setLimit address token, uint64 chain, uint128 capacity, uint128 perSecond : lets CAPACITY of a token arrive from that chain at once, and PERSECOND more each second, in its smallest units; 0 0 is no limit
+      TokenBridge.setLimit address token, uint64 chain, uint128 capacity, uint128 perSecond : lets CAPACITY of a token, or of `native`, arrive from that chain at once, and PERSECOND more each second, in its smallest units; 0 0 is no limit
+      TokenBridge.setPaused uint64 chain, bool paused : as guardian, holds or resumes payouts from that chain
       """
           .lines()
           .map(CouncilCall::parse)
           .toList();
+
+  private static final Set<String> SINCE_VERSION_2 =
+      Set.of(
+          "Inbox.reanchor",
+          "Outbox.announceReplacement",
+          "Outbox.open",
+          "Outbox.setBridge",
+          "Outbox.withdrawReplacement",
+          "StakeRegistry.admit",
+          "TokenBridge.cancelRange");
+
+  /** Their arguments after the chain can be read from the two chains. */
+  private static final Set<String> COMPLETED = Set.of("Inbox.reanchor", "Outbox.open");
 
   public CouncilCall {
     parameters = List.copyOf(parameters);
@@ -93,19 +122,74 @@ public record CouncilCall(
 
   /** How it is written, with what has to be given. */
   public String usage() {
-    return name()
-        + written().stream()
+    List<String> names =
+        written().stream()
             .map(parameter ->
-                " "
-                    + parameter
-                        .substring(parameter.indexOf(' ') + 1)
-                        .toUpperCase(java.util.Locale.ROOT))
-            .collect(Collectors.joining());
+                parameter.substring(parameter.indexOf(' ') + 1).toUpperCase(Locale.ROOT))
+            .toList();
+    return COMPLETED.contains(name())
+        ? name() + " CHAIN [" + String.join(" ", names.subList(1, names.size())) + "]"
+        : name() + " " + String.join(" ", names);
+  }
+
+  /**
+   * Why contracts of a version refuse it; empty if they do not.
+   *
+   * @param isByCouncil whether a council calls, not a key
+   */
+  public Optional<String> refusal(ContractsVersion version, boolean isByCouncil) {
+    if (!version.isAtLeast2()) {
+      return SINCE_VERSION_2.contains(name())
+          ? Optional.of(name() + " needs contracts version 2, and these are version " + version)
+          : Optional.empty();
+    }
+    if (function.equals("setAdmin") && isByCouncil) {
+      return Optional.of("the council cannot give its role away in contracts version 2");
+    }
+    if (function.equals("prolongPause") && !contract.equals("TokenBridge")) {
+      return Optional.of(
+          "nobody can prolong a pause of the "
+              + contract
+              + " in contracts version 2: hold payouts with TokenBridge.prolongPause");
+    }
+    return Optional.empty();
+  }
+
+  /** The contracts that can be called on a chain, by name. */
+  static Map<String, String> contracts(ChainFile file) {
+    return Map.of(
+        "Outbox", file.outbox().toHex(),
+        "Inbox", file.inbox().toHex(),
+        "TokenBridge", file.bridge().toHex(),
+        "StakeRegistry", file.registry().toHex());
+  }
+
+  /** The address of its contract. */
+  String target(ChainFile file) {
+    return Objects.requireNonNull(contracts(file).get(contract));
   }
 
   /** Whether it names another chain's validators: that chain is its first argument. */
   public boolean namesTable() {
     return parameters.contains(TABLE);
+  }
+
+  /** Whether only the chain is given, and the other arguments are to be read from the chains. */
+  boolean needsCompletion(List<String> arguments) {
+    return COMPLETED.contains(name()) && arguments.size() == 1;
+  }
+
+  /**
+   * Checks what was typed, without a chain.
+   *
+   * @throws IllegalArgumentException as {@link #encode}
+   */
+  public void check(List<String> arguments) {
+    if (needsCompletion(arguments)) {
+      var _ = value(parameters.getFirst(), arguments.getFirst());
+    } else {
+      String _ = encode(arguments, new byte[0]);
+    }
   }
 
   private List<String> written() {
@@ -141,7 +225,16 @@ public record CouncilCall(
     String name = parameter.substring(type.length() + 1);
     return switch (type) {
       case "string" -> new Utf8String(argument);
+      case "bool" -> {
+        if (!argument.matches("true|false")) {
+          throw new IllegalArgumentException(name + " '" + argument + "' is not true or false");
+        }
+        yield new Bool(argument.equals("true"));
+      }
       case "address" -> {
+        if (name.equals("token") && argument.matches("native|0x0{40}")) {
+          yield Address.DEFAULT;
+        }
         BridgeAddress address =
             Eip55.read(argument)
                 .orElseThrow(
@@ -193,7 +286,12 @@ public record CouncilCall(
       return new BigInteger(1, Arrays.copyOfRange(head, 1, head.length));
     }
 
-    private String text() {
+    /** What the contract is called with. */
+    String data() {
+      return call.encode(arguments, Numeric.hexStringToByteArray(table));
+    }
+
+    String text() {
       // Somebody else wrote it, and it ends in terminals.
       return (call.name() + " " + String.join(" ", arguments)).replaceAll("\\p{C}", "?");
     }
@@ -204,18 +302,21 @@ public record CouncilCall(
    * #encode} does: the contract might read it otherwise than people.
    */
   public static Optional<Given> read(String contract, byte[] data) {
+    return selected(contract, data).flatMap(call -> call.read(Numeric.toHexString(data)));
+  }
+
+  /** The function that call data selects, however its arguments are written. */
+  static Optional<CouncilCall> selected(String contract, byte[] data) {
     String hex = Numeric.toHexString(data);
     return ALL.stream()
         .filter(call -> call.contract.equals(contract) && hex.startsWith(call.selector()))
-        .findFirst()
-        .flatMap(call -> call.read(hex));
+        .findFirst();
   }
 
   private Optional<Given> read(String data) {
     try {
       Given given = decode(data.substring(SELECTOR_CHARS));
-      String again = encode(given.arguments(), Numeric.hexStringToByteArray(given.table()));
-      return again.equals(data) ? Optional.of(given) : Optional.empty();
+      return given.data().equals(data) ? Optional.of(given) : Optional.empty();
     } catch (RuntimeException malformed) { // web3j names no special one
       return Optional.empty();
     }

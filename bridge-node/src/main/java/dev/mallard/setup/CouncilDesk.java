@@ -1,6 +1,5 @@
 package dev.mallard.setup;
 
-import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
@@ -13,9 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.crypto.ContractUtils;
@@ -74,13 +71,14 @@ public final class CouncilDesk {
               + admin.toHex()
               + " administers chain "
               + file.id()
-              + " alone: with its key, `mallard connect --hand-over` lets the validators do it");
+              + " alone: with its key, `mallard council call` makes a call, and"
+              + " `mallard connect --hand-over` lets the validators do it");
     }
     return new CouncilDesk(file, chain, admin);
   }
 
   /** Whether somebody who administers a contract is a council of this chain's validators. */
-  private static boolean isCouncil(ChainFile file, ChainClient chain, BridgeAddress admin)
+  static boolean isCouncil(ChainFile file, ChainClient chain, BridgeAddress admin)
       throws IOException {
     if (!chain.hasCode(admin.toHex())) {
       return false;
@@ -254,32 +252,24 @@ public final class CouncilDesk {
    * people read of it says only which chain: whoever proposed keys of his own could make up all
    * that arrives from there.
    *
-   * @throws IOException if it names others, or fails {@link #checkBundleLimits}
+   * @throws IOException if it names others, or fails another check of {@link AdminCalls}
    */
   public void checkTable(long id, Chains chains) throws IOException {
     Council.Proposal said = ChainContracts.ask(council.proposal(BigInteger.valueOf(id)));
-    CouncilCall.Given given = CouncilCall.read(nameOf(said.target), said.data).orElse(null);
-    if (given == null || !given.call().namesTable()) {
+    Optional<CouncilCall> call = CouncilCall.selected(nameOf(said.target), said.data);
+    if (call.isEmpty()) {
       return;
     }
-    ChainFile other = chains.find(given.arguments().getFirst());
-    try (ChainClient there = ChainClient.connect(other)) {
-      BigInteger epoch = given.epoch();
-      StakeRegistry registry = ChainContracts.registry(other.registry(), there);
-      boolean isEpoch =
-          epoch.signum() > 0 && epoch.compareTo(ChainContracts.ask(registry.epoch())) <= 0;
-      if (!isEpoch
-          || !Numeric.toHexString(ChainContracts.ask(registry.tableUpdate(epoch)))
-              .equals(given.table())) {
-        throw new IOException(
-            "proposal "
-                + id
-                + " names others than validate chain "
-                + other.id()
-                + ": its proposer wants to speak for that chain. Don't agree");
-      }
-    }
-    checkBundleLimits(given.call(), given.arguments(), chains);
+    CouncilCall.Given given =
+        CouncilCall.read(nameOf(said.target), said.data)
+            .orElseThrow(() ->
+                new IOException(
+                    "proposal "
+                        + id
+                        + " calls "
+                        + call.get().name()
+                        + " with arguments that cannot be checked. Don't agree"));
+    new AdminCalls(new DeployedChain(file, chain), chains).verify(given, "proposal " + id);
   }
 
   /**
@@ -290,32 +280,13 @@ public final class CouncilDesk {
    */
   public void checkBundleLimits(CouncilCall call, List<String> arguments, Chains chains)
       throws IOException {
-    if (!call.name().equals("Inbox.addSource")) {
-      return;
-    }
-    ChainFile other = chains.find(arguments.getFirst());
-    try (ChainClient there = ChainClient.connect(other)) {
-      var _ = ChainCapacity.choose(other, there, chain); // receipts must fit on their way back
-      Optional<ChainCapacity.Choice> choice = ChainCapacity.choose(file, chain, there);
-      if (choice.isPresent() && !choice.get().isRecorded()) {
-        BundleLimits limits = choice.get().fitting();
-        throw new IOException(
-            String.format(
-                Locale.ROOT,
-                "bundles would not fit a transaction on chain %1$s: first propose and carry out"
-                    + " `Outbox.setBundleLimits %1$s %2$d %3$d %4$d`",
-                other.id(),
-                limits.gasMax(),
-                limits.entriesMax(),
-                limits.payloadBytesMax()));
-      }
-    }
+    new AdminCalls(new DeployedChain(file, chain), chains).checkBundleLimits(call, arguments);
   }
 
   /** Proposes something, and agrees to it; says so if it could not be carried out now. */
   public Work proposing(Wallet validator, CouncilCall call, String data) throws IOException {
     requireValidator(validator);
-    String target = Objects.requireNonNull(contracts().get(call.contract()));
+    String target = call.target(file);
     String trouble =
         chain
             .refusal(council.getContractAddress(), target, data)
@@ -376,15 +347,8 @@ public final class CouncilDesk {
     return new Work(chain, payer, BigInteger.ZERO, List.of(new Step(what, gas, isDone, act)));
   }
 
-  private Map<String, String> contracts() {
-    return Map.of(
-        "Outbox", file.outbox().toHex(),
-        "Inbox", file.inbox().toHex(),
-        "TokenBridge", file.bridge().toHex());
-  }
-
   private String nameOf(String target) {
-    return contracts().entrySet().stream()
+    return CouncilCall.contracts(file).entrySet().stream()
         .filter(entry -> ChainContracts.isSame(entry.getValue(), target))
         .map(Map.Entry::getKey)
         .findFirst()

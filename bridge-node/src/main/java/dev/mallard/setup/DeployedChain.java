@@ -2,17 +2,27 @@ package dev.mallard.setup;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.evm.LogSearch;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.web3j.abi.EventEncoder;
+import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.DefaultBlockParameter;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.utils.Numeric;
 
 /** A chain file with a client of its chain, for reading. The caller closes the client. */
 public record DeployedChain(ChainFile file, ChainClient chain) {
+  /** Blocks whose logs are in memory at once. */
+  private static final long WINDOW_BLOCKS = 10_000;
+
   /** The Outbox that a StakeRegistry belongs to. */
   public static BridgeAddress outboxOf(BridgeAddress registry, ChainClient chain)
       throws IOException {
@@ -29,7 +39,8 @@ public record DeployedChain(ChainFile file, ChainClient chain) {
     return BigInteger.valueOf(file.id().value());
   }
 
-  ContractsVersion version() throws IOException {
+  /** The version of its contracts. */
+  public ContractsVersion version() throws IOException {
     return ContractsVersion.read(chain.web3j(), file.outbox().toHex());
   }
 
@@ -65,5 +76,22 @@ public record DeployedChain(ChainFile file, ChainClient chain) {
   /** The remote TokenBridge that is bound; zero if none is. */
   BridgeAddress peer(BigInteger remote) throws IOException {
     return BridgeAddress.fromHex(ChainContracts.ask(contracts().bridge().peers(remote)));
+  }
+
+  /** Whether its Inbox accepts entries from another chain. */
+  public boolean receivesFrom(DeployedChain source) throws IOException {
+    return ChainContracts.ask(contracts().inbox().tableEnd(source.id())).signum() != 0;
+  }
+
+  /** Reads, in order, the events of blocks {@code from..to} whose first topic is another chain. */
+  void scan(
+      BridgeAddress contract, Event event, BigInteger other, long from, long to, Consumer<Log> each)
+      throws IOException {
+    List<String> topics =
+        List.of(EventEncoder.encode(event), Numeric.toHexStringWithPrefixZeroPadded(other, 64));
+    LogSearch search = new EvmNode(file.rpc(), file.profile()).logs(contract, topics);
+    for (long first = from; first <= to; first += WINDOW_BLOCKS) {
+      search.all(first, Math.min(to, first + WINDOW_BLOCKS - 1)).forEach(each);
+    }
   }
 }

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +16,20 @@ import org.web3j.utils.Numeric;
 
 final class CouncilCallTest {
   private static final Map<String, String> CODE =
-      Map.of("Inbox", Inbox.BINARY, "Outbox", Outbox.BINARY, "TokenBridge", TokenBridge.BINARY);
+      Map.of(
+          "Inbox",
+          Inbox.BINARY,
+          "Outbox",
+          Outbox.BINARY,
+          "TokenBridge",
+          TokenBridge.BINARY,
+          "StakeRegistry",
+          StakeRegistry.BINARY);
 
   private static String given(String parameter) {
+    if (parameter.startsWith("bool")) {
+      return "true";
+    }
     return parameter.startsWith("address")
         ? "0x00000000000000000000000000000000000000aa"
         : parameter.startsWith("string") ? "name" : "18";
@@ -47,6 +60,50 @@ final class CouncilCallTest {
     assertRefused(price, "messageGas '4294967296' is no number of 32 bits", "7", "1", "4294967296");
     assertRefused(price, "chain '-7' is no number", "-7", "1", "1");
     assertEquals("0x11 0x22334455", CouncilCall.describe("0x11", new byte[] {34, 51, 68, 85}));
+  }
+
+  @Test
+  void onlyATokenMayBeTheZeroAddress() {
+    String zero = "0x" + "0".repeat(40);
+    CouncilCall limit = CouncilCall.named("TokenBridge.setLimit").orElseThrow();
+    String data = limit.encode(List.of("native", "7", "5", "1"), new byte[0]);
+    assertEquals(
+        "TokenBridge.setLimit " + zero + " 7 5 1",
+        CouncilCall.describe("TokenBridge", Numeric.hexStringToByteArray(data)));
+    assertRefused(CouncilCall.named("Inbox.setAdmin").orElseThrow(), "is no address", zero);
+    assertRefused(CouncilCall.named("Inbox.setPaused").orElseThrow(), "true or false", "7", "on");
+  }
+
+  @Test
+  void eachVersionRefusesItsOwnCalls() {
+    assertEquals(
+        List.of(
+            "Inbox.reanchor",
+            "Outbox.announceReplacement",
+            "Outbox.open",
+            "Outbox.setBridge",
+            "Outbox.withdrawReplacement",
+            "StakeRegistry.admit",
+            "TokenBridge.cancelRange"),
+        refusedBy(ContractsVersion.UNVERSIONED, true));
+    assertEquals(
+        List.of(
+            "Inbox.prolongPause",
+            "Inbox.setAdmin",
+            "Outbox.prolongPause",
+            "Outbox.setAdmin",
+            "TokenBridge.setAdmin"),
+        refusedBy(ContractsVersion.CURRENT, true));
+    assertEquals(
+        List.of("Inbox.prolongPause", "Outbox.prolongPause"),
+        refusedBy(ContractsVersion.CURRENT, false));
+  }
+
+  private static List<String> refusedBy(ContractsVersion version, boolean isByCouncil) {
+    return CouncilCall.all().stream()
+        .filter(call -> call.refusal(version, isByCouncil).isPresent())
+        .map(CouncilCall::name)
+        .toList();
   }
 
   /** Who is asked to agree must see, or have compared, all that the contract will read. */

@@ -1,11 +1,14 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.api.TextTable;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.setup.AdminCalls;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.CouncilCall;
 import dev.mallard.setup.CouncilDesk;
 import dev.mallard.setup.CouncilDesk.Proposal;
+import dev.mallard.setup.DeployedChain;
 import dev.mallard.setup.Wallet;
 import dev.mallard.setup.Work;
 import java.io.IOException;
@@ -137,7 +140,9 @@ public final class CouncilCommand implements Runnable {
       }
       out.println();
       out.println("What can be proposed:");
-      CouncilCall.all()
+      ContractsVersion version = new DeployedChain(file, chain).version();
+      CouncilCall.all().stream()
+          .filter(call -> call.refusal(version, true).isEmpty())
           .forEach(call -> out.println("  " + call.usage() + "\n      " + call.meaning()));
     }
     out.flush();
@@ -178,44 +183,69 @@ public final class CouncilCommand implements Runnable {
       @Mixin At at,
       @Mixin WorkOptions options)
       throws IOException {
+    CouncilCall call = named("propose", what);
+    return decide(
+        at,
+        options,
+        (chain, desk, wallet) -> {
+          AdminCalls calls = new AdminCalls(chain, at::other);
+          return desk.proposing(wallet, call, calls.encode(call, arguments(what), true));
+        });
+  }
+
+  @Command(
+      name = "call",
+      description = "Make a call without a vote: as guardian, or as an administrator with a key.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      footer = {"", "It takes the same calls as `mallard council propose`, with the same checks."})
+  int call(
+      @Parameters(
+              paramLabel = "WHAT",
+              arity = "1..*",
+              description = "As in: TokenBridge.setPaused 1002 true, or Inbox.reanchor 1002")
+          List<String> what,
+      @Mixin At at,
+      @Mixin WorkOptions options)
+      throws IOException {
+    CouncilCall call = named("call", what);
+    PrintWriter out = spec.commandLine().getOut();
+    ChainFile file = at.chain();
+    try (ChainClient chain = ChainClient.connect(file)) {
+      AdminCalls calls = new AdminCalls(new DeployedChain(file, chain), at::other);
+      String data = calls.encode(call, arguments(what), false);
+      Work work = calls.calling(Wallet.open(chain, options.open(terminal)), call, data);
+      WorkOptions.End end = options.carryOut(List.of(work), terminal, out);
+      return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+    }
+  }
+
+  private CouncilCall named(String command, List<String> what) {
     CouncilCall call =
         CouncilCall.named(what.getFirst())
             .orElseThrow(() ->
                 mistake(
+                    command,
                     "a council does not decide '"
                         + what.getFirst()
                         + "', but: "
                         + CouncilCall.all().stream()
                             .map(CouncilCall::name)
                             .collect(Collectors.joining(", "))));
-    List<String> arguments = what.subList(1, what.size());
-    String data;
     try {
-      data = call.encode(arguments, call.namesTable() ? table(at, arguments) : new byte[0]);
+      call.check(arguments(what));
     } catch (IllegalArgumentException misfit) {
-      throw mistake(String.valueOf(misfit.getMessage()));
+      throw mistake(command, String.valueOf(misfit.getMessage()));
     }
-    return decide(
-        at,
-        options,
-        (desk, wallet) -> {
-          desk.checkBundleLimits(call, arguments, at::other);
-          return desk.proposing(wallet, call, data);
-        });
+    return call;
   }
 
-  private ParameterException mistake(String text) {
-    return new ParameterException(spec.subcommands().get("propose"), text);
+  private static List<String> arguments(List<String> what) {
+    return what.subList(1, what.size());
   }
 
-  private static byte[] table(At at, List<String> arguments) throws IOException {
-    if (arguments.isEmpty()) {
-      return new byte[0];
-    }
-    ChainFile other = at.other(arguments.getFirst());
-    try (ChainClient chain = ChainClient.connect(other)) {
-      return CouncilDesk.validatorsOf(other, chain);
-    }
+  private ParameterException mistake(String command, String text) {
+    return new ParameterException(spec.subcommands().get(command), text);
   }
 
   @Command(
@@ -236,7 +266,7 @@ public final class CouncilCommand implements Runnable {
     return decide(
         at,
         options,
-        (desk, wallet) -> {
+        (chain, desk, wallet) -> {
           Proposal proposal = desk.proposal(id);
           if (proposal.isMade()) {
             throw new IOException(proposal.text() + " is done already");
@@ -254,7 +284,7 @@ public final class CouncilCommand implements Runnable {
   /** What a validator does at its council. */
   @FunctionalInterface
   private interface Act {
-    Work work(CouncilDesk desk, Wallet wallet) throws IOException;
+    Work work(DeployedChain chain, CouncilDesk desk, Wallet wallet) throws IOException;
   }
 
   private int decide(At at, WorkOptions options, Act act) throws IOException {
@@ -263,7 +293,8 @@ public final class CouncilCommand implements Runnable {
     try (ChainClient chain = ChainClient.connect(file)) {
       CouncilDesk desk = CouncilDesk.open(file, chain);
       Wallet wallet = Wallet.open(chain, options.open(terminal));
-      WorkOptions.End end = options.carryOut(List.of(act.work(desk, wallet)), terminal, out);
+      Work work = act.work(new DeployedChain(file, chain), desk, wallet);
+      WorkOptions.End end = options.carryOut(List.of(work), terminal, out);
       if (end == WorkOptions.End.DONE) {
         out.println("See what becomes of it with `mallard council show`.");
       }

@@ -42,7 +42,7 @@ final class CouncilCommandsTest {
       assertTrue(council(network, 0, "show").contains("done"));
       assertTrue(refused(network, 3, "approve", "1").contains("is done already"));
       String early = council(network, 3, "propose", "Inbox.renewTable", "92");
-      assertTrue(early.contains("would fail now: the registered validator set is"), early);
+      assertTrue(early.contains("would fail now: no replacement of the validator set"), early);
       assertTrue(council(network, 0, "show").contains("Inbox.renewTable 92"));
       assertTrue(council(network, 0, "approve", "2").contains("agree to Inbox.renewTable 92"));
     }

@@ -1,0 +1,177 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.DeployedChain;
+import dev.mallard.setup.Divergence;
+import dev.mallard.setup.FalseCertificates;
+import dev.mallard.setup.RecoveryStatus;
+import dev.mallard.setup.Rewind;
+import dev.mallard.setup.Wallet;
+import dev.mallard.setup.Work;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code mallard recover}: the steps after a forgery that need no administrator. */
+@Command(
+    name = "recover",
+    description = "Find a forgery, slash its signers, and finish the rewind of an Inbox.",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    footer = {
+      "",
+      "Each needs both chain files, and RPCs that are up to date and have all logs since the",
+      "deployment. Begin with `mallard recover status`; docs/SECURITY.md has the runbook."
+    })
+public final class RecoverCommand implements Runnable {
+  private final Terminal terminal;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  private RecoverCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  /**
+   * The command with its subcommands.
+   *
+   * @param terminal who is asked
+   */
+  public static CommandLine commandLine(Terminal terminal) {
+    return new CommandLine(new RecoverCommand(terminal));
+  }
+
+  /** What a subcommand does with one stream; false if the command is to fail. */
+  @FunctionalInterface
+  private interface Visit {
+    boolean succeeds(DeployedChain source, DeployedChain destination) throws IOException;
+  }
+
+  /** Which streams to look at. */
+  static final class Streams {
+    @Option(
+        names = "--from",
+        paramLabel = "CHAIN",
+        description = "Only the streams from this chain (default: all).")
+    private @Nullable Long from;
+
+    @Mixin private BridgeOptions bridge = new BridgeOptions();
+
+    private int visit(Visit visit) throws IOException {
+      List<DeployedChain> chains = new ArrayList<>();
+      try {
+        for (ChainFile file : bridge.chains()) {
+          chains.add(new DeployedChain(file, ChainClient.connect(file)));
+        }
+        return visit(chains, visit);
+      } finally {
+        chains.forEach(chain -> chain.chain().close());
+      }
+    }
+
+    private int visit(List<DeployedChain> chains, Visit visit) throws IOException {
+      Long only = from;
+      boolean isAny = false;
+      boolean isGood = true;
+      for (DeployedChain source : chains) {
+        for (DeployedChain destination : chains) {
+          if ((only == null || source.file().id().value() == only)
+              && destination.receivesFrom(source)) {
+            isAny = true;
+            isGood &= visit.succeeds(source, destination);
+          }
+        }
+      }
+      if (!isAny) {
+        throw new IOException(
+            only == null
+                ? "these chains are not connected"
+                : "none of these chains receives from chain " + only);
+      }
+      return isGood ? ExitCode.OK : ExitCode.FAILED;
+    }
+  }
+
+  @Override
+  public void run() {
+    spec.commandLine().usage(spec.commandLine().getOut());
+  }
+
+  @Command(
+      name = "status",
+      description = {
+        "Compare each Inbox with the Outbox that sends to it, and name the next step.",
+        "Exits with 1 while a recovery is unfinished."
+      },
+      mixinStandardHelpOptions = true,
+      sortOptions = false)
+  int status(@Mixin Streams streams) throws IOException {
+    PrintWriter out = spec.commandLine().getOut();
+    return streams.visit((source, destination) -> {
+      RecoveryStatus status = new RecoveryStatus(Divergence.read(source, destination));
+      status.lines().forEach(out::println);
+      out.flush();
+      return status.isSound();
+    });
+  }
+
+  @Command(
+      name = "report",
+      description = {
+        "Slash the signers of the false certificates that an Inbox accepted.",
+        "Any account on their chain may; it earns a twentieth of their bonds."
+      },
+      mixinStandardHelpOptions = true,
+      sortOptions = false)
+  int report(@Mixin Streams streams, @Mixin WorkOptions options) throws IOException {
+    BridgeKey key = options.open(terminal);
+    return streams.visit((source, destination) -> {
+      Work work =
+          FalseCertificates.read(Divergence.read(source, destination))
+              .reporting(Wallet.open(source.chain(), key));
+      return carryOut(work, options, name(source, destination) + ": nobody to slash");
+    });
+  }
+
+  @Command(
+      name = "unwind",
+      description = {
+        "Finish the rewind that Inbox.reanchor began, and cancel the forged payouts that are void.",
+        "Any account on the Inbox's chain may. If interrupted, run it again."
+      },
+      mixinStandardHelpOptions = true,
+      sortOptions = false)
+  int unwind(@Mixin Streams streams, @Mixin WorkOptions options) throws IOException {
+    BridgeKey key = options.open(terminal);
+    return streams.visit((source, destination) -> {
+      Work work =
+          Rewind.finishing(
+              Divergence.read(source, destination), Wallet.open(destination.chain(), key));
+      return carryOut(work, options, name(source, destination) + ": nothing to unwind");
+    });
+  }
+
+  private static String name(DeployedChain source, DeployedChain destination) {
+    return "Chain " + source.file().id() + " to chain " + destination.file().id();
+  }
+
+  private boolean carryOut(Work work, WorkOptions options, String ifEmpty) throws IOException {
+    PrintWriter out = spec.commandLine().getOut();
+    if (work.steps().isEmpty()) {
+      out.println(ifEmpty);
+      out.flush();
+      return true;
+    }
+    return options.carryOut(List.of(work), terminal, out) != WorkOptions.End.REFUSED;
+  }
+}

@@ -1,0 +1,249 @@
+package dev.mallard.setup;
+
+import dev.mallard.c3b.stream.Signature;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.setup.AcceptedHistory.Delivery;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.tuweni.bytes.Bytes;
+
+/** The false certificates that an Inbox accepted, as evidence for the source ([EPOCH-7]). */
+public final class FalseCertificates {
+  private static final int SIGNERS_A_STEP = 16;
+  private static final long SIGNER_GAS = 200_000;
+  private static final int HASHES_A_STEP = 512;
+  private static final long NOTE_GAS = 700_000;
+
+  private final Divergence divergence;
+  private final DeployedChain source;
+  private final ContractsVersion version;
+  private final StakeRegistry registry;
+  private final List<Lie> lies = new ArrayList<>();
+  private final Set<BridgeAddress> signers = new HashSet<>();
+
+  /** A false certificate, with the signers that no earlier one has. */
+  private record Lie(
+      Delivery delivery,
+      StakeRegistry.Attestation attestation,
+      Map<BridgeAddress, Signature> signatures) {}
+
+  private FalseCertificates(Divergence divergence) throws IOException {
+    this.divergence = divergence;
+    this.source = divergence.source();
+    this.version = source.version();
+    this.registry = source.contracts().registry();
+  }
+
+  /** Takes them from the delivery transactions. */
+  public static FalseCertificates read(Divergence divergence) throws IOException {
+    FalseCertificates found = new FalseCertificates(divergence);
+    for (Delivery delivery : divergence.lies()) {
+      found.add(delivery);
+    }
+    return found;
+  }
+
+  private void add(Delivery delivery) throws IOException {
+    DeliveryCall call = divergence.accepted().call(delivery);
+    DeployedChain destination = divergence.destination();
+    StakeRegistry.Attestation said =
+        new StakeRegistry.Attestation(
+            destination.id(),
+            call.epoch(),
+            BigInteger.valueOf(delivery.sequence()),
+            BigInteger.valueOf(delivery.count()),
+            delivery.acc().toBytes(),
+            call.header());
+    Hash32 digest =
+        Hash32.of(
+            ChainContracts.ask(
+                destination
+                    .contracts()
+                    .inbox()
+                    .attestationDigest(
+                        source.id(),
+                        said.epoch,
+                        said.sequence,
+                        said.count,
+                        said.acc,
+                        said.header)));
+    Map<BridgeAddress, Signature> signatures = new LinkedHashMap<>();
+    for (Signature signature : call.signatures()) {
+      Optional<BridgeAddress> signer = SignatureSchemes.fastest().recover(digest, signature);
+      if (signer.isPresent() && signers.add(signer.get())) {
+        signatures.put(signer.get(), signature);
+      }
+    }
+    if (!signatures.isEmpty()) {
+      lies.add(new Lie(delivery, said, signatures));
+    }
+  }
+
+  /** Whether more of an epoch's stake than may lie has signed one, or is slashed. */
+  boolean taint(BigInteger epoch) throws IOException {
+    var table = ChainContracts.ask(registry.table(epoch));
+    List<?> rows = table.component1();
+    BigInteger faulty = BigInteger.ZERO;
+    for (Object row : rows) {
+      StakeRegistry.Validator validator = (StakeRegistry.Validator) row;
+      BridgeAddress key = BridgeAddress.fromHex(validator.bridgeKey);
+      if (signers.contains(key) || isSlashed(key)) {
+        faulty = faulty.add(validator.stake);
+      }
+    }
+    return faulty.compareTo(table.component3()) > 0;
+  }
+
+  /** The signers that still have a bond to lose. */
+  List<BridgeAddress> slashable() throws IOException {
+    List<BridgeAddress> keys = new ArrayList<>();
+    for (Lie lie : lies) {
+      keys.addAll(slashable(lie));
+    }
+    return keys;
+  }
+
+  private List<BridgeAddress> slashable(Lie lie) throws IOException {
+    BigInteger now = ChainTime.now(source.chain());
+    List<BridgeAddress> keys = new ArrayList<>();
+    for (BridgeAddress key : lie.signatures().keySet()) {
+      if (!isSlashed(key)
+          && ChainContracts.ask(registry.bondFreeAt(key.toHex())).compareTo(now) > 0) {
+        keys.add(key);
+      }
+    }
+    return keys;
+  }
+
+  private boolean isSlashed(BridgeAddress key) throws IOException {
+    return version.isAtLeast2()
+        ? ChainContracts.ask(registry.isSlashed(key.toHex()))
+        : BridgeAddress.fromHex(ChainContracts.ask(registry.ownerOf(key.toHex())))
+            .equals(RegistryReader.NOBODY);
+  }
+
+  /** Whether the source knows the Inbox that they were signed for; it cannot judge them before. */
+  boolean canBeJudged() throws IOException {
+    DeployedChain destination = divergence.destination();
+    return ChainContracts.isSame(
+        ChainContracts.ask(source.contracts().outbox().inboxAt(destination.id())),
+        destination.file().inbox().toHex());
+  }
+
+  /**
+   * Slashes the signers; no steps if none has a bond.
+   *
+   * @param reporter an account on the source, which gets the reward
+   */
+  public Work reporting(Wallet reporter) throws IOException {
+    List<Step> steps = new ArrayList<>();
+    for (Lie lie : lies) {
+      List<BridgeAddress> keys = slashable(lie);
+      if (!keys.isEmpty()) {
+        steps.add(noting(reporter, lie.delivery()));
+      }
+      for (int from = 0; from < keys.size(); from += SIGNERS_A_STEP) {
+        int to = Math.min(keys.size(), from + SIGNERS_A_STEP);
+        steps.add(slashing(reporter, lie, keys.subList(from, to)));
+      }
+    }
+    if (!steps.isEmpty() && !canBeJudged()) {
+      throw new IOException(
+          "chain "
+              + source.file().id()
+              + " cannot slash this forgery: its Outbox does not know the Inbox of chain "
+              + divergence.destination().file().id()
+              + ", which version 1 learns only after the connection's first epoch");
+    }
+    return new Work(source.chain(), reporter, BigInteger.ZERO, steps);
+  }
+
+  private Step slashing(Wallet reporter, Lie lie, List<BridgeAddress> keys) {
+    Bytes signatures =
+        Bytes.concatenate(
+            lie.signatures().entrySet().stream()
+                .filter(signed -> keys.contains(signed.getKey()))
+                .map(signed -> signed.getValue().compact())
+                .toList());
+    return new Step(
+        "slash "
+            + keys.stream().map(BridgeAddress::toHex).collect(Collectors.joining(", "))
+            + " for the certificate in transaction "
+            + lie.delivery().transaction(),
+        SIGNER_GAS * (keys.size() + 1),
+        () -> slashable(lie).stream().noneMatch(keys::contains),
+        ChainContracts.transaction(
+            source.chain(),
+            reporter,
+            registry,
+            registry.report(lie.attestation(), signatures.toArray())));
+  }
+
+  /** A count that was not reached, or an impossible sequence, needs no note. */
+  private Step noting(Wallet reporter, Delivery delivery) {
+    long count = delivery.count();
+    long behind = Math.max(0, divergence.sent().count() - count);
+    return new Step(
+        "record the true accumulator at entry " + count + " in the StakeRegistry",
+        NOTE_GAS * (2 + behind / HASHES_A_STEP),
+        () -> count > divergence.sent().count() || delivery.sequence() > count || isNoted(count),
+        () -> note(reporter, count));
+  }
+
+  /** Steps end at fixed counts, so that a later run finds where an earlier one stopped. */
+  private void note(Wallet reporter, long count) throws IOException {
+    SentHistory sent = divergence.sent();
+    long noted = count;
+    while (noted <= sent.count() && !isNoted(noted)) {
+      noted += HASHES_A_STEP;
+    }
+    if (noted > sent.count()) {
+      noted = notePresent(reporter);
+    }
+    while (noted > count) {
+      long next = count + (noted - count - 1) / HASHES_A_STEP * HASHES_A_STEP;
+      List<byte[]> hashes = sent.hashes(next, noted).stream().map(Hash32::toBytes).toList();
+      var call =
+          registry.noteFormerAcc(
+              divergence.destination().id(),
+              BigInteger.valueOf(next),
+              sent.acc(next).toBytes(),
+              hashes);
+      ChainContracts.transaction(source.chain(), reporter, registry, call).carryOut();
+      noted = next;
+    }
+  }
+
+  /** The count that was noted: the stream may have grown meanwhile. */
+  private long notePresent(Wallet reporter) throws IOException {
+    SentHistory sent = divergence.sent();
+    long before = sent.count();
+    var call = registry.noteAcc(divergence.destination().id());
+    ChainContracts.transaction(source.chain(), reporter, registry, call).carryOut();
+    sent.catchUp();
+    for (long count = sent.count(); count >= before; count--) {
+      if (isNoted(count)) {
+        return count;
+      }
+    }
+    throw new IOException("the StakeRegistry does not show the note yet: repeat the command");
+  }
+
+  private boolean isNoted(long count) throws IOException {
+    var call = registry.accAt(divergence.destination().id(), BigInteger.valueOf(count));
+    return !Hash32.of(ChainContracts.ask(call)).equals(Hash32.ZERO);
+  }
+}

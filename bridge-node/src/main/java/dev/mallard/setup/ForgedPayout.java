@@ -1,0 +1,79 @@
+package dev.mallard.setup;
+
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.setup.AcceptedHistory.Held;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * A payout that still waits, and whose entry the source never sent.
+ *
+ * @param amount in the token's smallest unit
+ * @param readyAt when its rate limit releases it, in seconds
+ */
+record ForgedPayout(
+    BigInteger id, String token, BigInteger amount, String recipient, BigInteger readyAt) {
+
+  /** All of a stream, in order; also those whose entries a rewind has made void. */
+  static List<ForgedPayout> find(Divergence divergence, List<Held> forged) throws IOException {
+    OptionalLong since = divergence.firstFalseBlock();
+    if (since.isEmpty()) {
+      return List.of();
+    }
+    DeployedChain destination = divergence.destination();
+    List<Log> logs = new ArrayList<>();
+    destination.scan(
+        destination.file().bridge(),
+        TokenBridge.TRANSFERDELAYED_EVENT,
+        divergence.source().id(),
+        since.getAsLong(),
+        destination.chain().latestBlock(),
+        logs::add);
+    boolean hasCauses = destination.version().isAtLeast2();
+    Set<Hash32> hashes =
+        forged.stream().map(held -> held.entry().hash()).collect(Collectors.toSet());
+    List<ForgedPayout> found = new ArrayList<>();
+    for (Log log : logs) {
+      TokenBridge.TransferDelayedEventResponse event =
+          TokenBridge.getTransferDelayedEventFromLog(log);
+      var payout = ChainContracts.ask(destination.contracts().bridge().delayed(event.id));
+      if (payout.component5().signum() != 0
+          && (hasCauses ? hasForgedCause(divergence, hashes, event.id) : cameWith(forged, event))) {
+        found.add(
+            new ForgedPayout(
+                event.id,
+                payout.component1(),
+                payout.component5(),
+                payout.component3(),
+                payout.component2()));
+      }
+    }
+    return found;
+  }
+
+  /** A void entry that the source did send becomes valid when it is delivered again. */
+  private static boolean hasForgedCause(Divergence divergence, Set<Hash32> forged, BigInteger id)
+      throws IOException {
+    ChainContracts contracts = divergence.destination().contracts();
+    byte[] cause = ChainContracts.ask(contracts.bridge().causeOf(id));
+    return forged.contains(Hash32.of(cause))
+        || (ChainContracts.ask(contracts.inbox().isVoid(divergence.source().id(), cause))
+            && !divergence.sent().contains(Hash32.of(cause)));
+  }
+
+  /** Version 1 records no cause. */
+  private static boolean cameWith(
+      List<Held> forged, TokenBridge.TransferDelayedEventResponse event) {
+    return forged.stream()
+        .anyMatch(held ->
+            held.delivery().transaction().equals(event.log.getTransactionHash())
+                && held.entry().subject() == event.index.longValue());
+  }
+}

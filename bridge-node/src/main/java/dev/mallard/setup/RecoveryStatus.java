@@ -1,0 +1,200 @@
+package dev.mallard.setup;
+
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.setup.AcceptedHistory.Held;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** How far a stream is through the runbook of docs/SECURITY.md, and its next step. */
+public final class RecoveryStatus {
+  private static final int LISTED_MAX = 50;
+
+  private final Divergence divergence;
+  private final DeployedChain source;
+  private final DeployedChain destination;
+  private final List<Held> forged;
+  private final List<ForgedPayout> payouts;
+  private final FalseCertificates certificates;
+  private final List<BridgeAddress> slashable;
+  private final boolean hasForgedSet;
+  private final OptionalLong rewind;
+
+  /** Reads what the comparison leaves open. */
+  public RecoveryStatus(Divergence divergence) throws IOException {
+    this.divergence = divergence;
+    this.source = divergence.source();
+    this.destination = divergence.destination();
+    this.forged = divergence.forged();
+    this.payouts = ForgedPayout.find(divergence, forged);
+    this.certificates = FalseCertificates.read(divergence);
+    this.slashable = certificates.canBeJudged() ? certificates.slashable() : List.of();
+    this.hasForgedSet = divergence.hasForgedSet();
+    this.rewind = Rewind.target(divergence);
+  }
+
+  /** Whether nothing is left to do. */
+  public boolean isSound() {
+    return !needsAnchor() && rewind.isEmpty() && payouts.isEmpty() && slashable.isEmpty();
+  }
+
+  private boolean needsAnchor() {
+    return divergence.hasDiverged() || hasForgedSet;
+  }
+
+  /** For people. */
+  public List<String> lines() throws IOException {
+    AcceptedHistory.State state = divergence.accepted().state();
+    List<String> lines = new ArrayList<>();
+    String verdict = needsAnchor() ? "DIVERGED" : "the Inbox agrees with the Outbox";
+    lines.add("Chain " + source.id() + " to chain " + destination.id() + ": " + verdict);
+    lines.add(
+        "  sent: count "
+            + divergence.sent().count()
+            + ", at block "
+            + divergence.sent().lastBlock());
+    lines.add("  accepted: count " + state.count() + ", sequence " + state.sequence());
+    if (divergence.hasDiverged()) {
+      Divergence.Anchor anchor = divergence.anchor();
+      lines.add(
+          "  last common delivery: count " + anchor.count() + ", sequence " + anchor.sequence());
+      if (forged.isEmpty()) {
+        lines.add("  forged sequence: the entries are genuine, but no such bundle ends there");
+      }
+    }
+    if (hasForgedSet) {
+      lines.add("  forged validator set: epoch " + Long.toUnsignedString(state.epoch()));
+    }
+    list(
+        lines,
+        forged.stream()
+            .map(held ->
+                "forged entry "
+                    + held.entry().index()
+                    + ", in transaction "
+                    + held.delivery().transaction())
+            .toList());
+    list(lines, payouts.stream().map(RecoveryStatus::describe).toList());
+    list(lines, slashable.stream().map(key -> "signer with a bond: " + key.toHex()).toList());
+    if (!divergence.lies().isEmpty() && !certificates.canBeJudged()) {
+      lines.add("  nobody can be slashed: the source's Outbox does not know this Inbox");
+    }
+    if (!isSound()) {
+      lines.add("  Next: " + next());
+    }
+    return lines;
+  }
+
+  private static void list(List<String> lines, List<String> items) {
+    items.stream().limit(LISTED_MAX).forEach(item -> lines.add("  " + item));
+    if (items.size() > LISTED_MAX) {
+      lines.add("  and " + (items.size() - LISTED_MAX) + " more");
+    }
+  }
+
+  private static String describe(ForgedPayout payout) {
+    return "forged payout "
+        + payout.id()
+        + ": "
+        + payout.amount()
+        + " units of "
+        + (ChainContracts.isSomewhere(payout.token()) ? payout.token() : "the native token")
+        + " to "
+        + payout.recipient()
+        + (payout.readyAt().signum() == 0 ? "" : ", delayed until " + time(payout.readyAt()));
+  }
+
+  private String next() throws IOException {
+    boolean isPaused = ChainContracts.ask(destination.contracts().bridge().isPaused(source.id()));
+    if (rewind.isPresent() || (!needsAnchor() && !payouts.isEmpty())) {
+      return "any account runs `mallard recover unwind`";
+    }
+    boolean isAnnounced = destination.version().isAtLeast2() && readyAt().signum() != 0;
+    if (needsAnchor()
+        && !isPaused
+        && !isAnnounced
+        && (!payouts.isEmpty() || !slashable.isEmpty())) {
+      return "the guardian holds payouts: " + pausing(true);
+    }
+    if (!slashable.isEmpty()) {
+      return "any account runs `mallard recover report`";
+    }
+    if (!payouts.isEmpty() && !outwaitNotice(isAnnounced, isPaused)) {
+      return "cancel the forged payouts: " + administering(cancellation());
+    }
+    if (!destination.version().isAtLeast2()) {
+      return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy anew";
+    }
+    if (hasForgersInOffice()) {
+      return "new validators bond on chain "
+          + source.id()
+          + " (`mallard validator join`) and run their nodes, which start an epoch";
+    }
+    if (!isAnnounced) {
+      return "start the notice: " + administering("Outbox.announceReplacement " + source.id());
+    }
+    if (isPaused) {
+      return "the notice runs once payouts resume: " + pausing(false);
+    }
+    return readyAt().compareTo(ChainTime.now(destination.chain())) > 0
+        ? "wait until the notice ends at "
+            + time(readyAt())
+            + "; a pause or cancellation restarts it"
+        : "the notice has passed: " + administering("Inbox.reanchor " + source.id());
+  }
+
+  /** Such payouts become void in time, and cancelling them now would restart the notice. */
+  private boolean outwaitNotice(boolean isAnnounced, boolean isPaused) throws IOException {
+    if (!isAnnounced || isPaused) {
+      return false;
+    }
+    BigInteger end = readyAt().max(ChainTime.now(destination.chain()));
+    return payouts.stream().allMatch(payout -> payout.readyAt().compareTo(end) > 0);
+  }
+
+  /** The first run of consecutive ids, so that no genuine payout is among them. */
+  private String cancellation() throws IOException {
+    BigInteger first = payouts.getFirst().id();
+    BigInteger last = first;
+    for (ForgedPayout payout : payouts) {
+      last = payout.id().equals(last.add(BigInteger.ONE)) ? payout.id() : last;
+    }
+    return last.equals(first) || !destination.version().isAtLeast2()
+        ? "TokenBridge.cancel " + first
+        : "TokenBridge.cancelRange " + source.id() + " " + first + " " + last;
+  }
+
+  private boolean hasForgersInOffice() throws IOException {
+    StakeRegistry registry = source.contracts().registry();
+    return certificates.taint(ChainContracts.ask(registry.epoch()));
+  }
+
+  private BigInteger readyAt() throws IOException {
+    return ChainContracts.ask(destination.contracts().outbox().replacementOf(source.id()))
+        .component2();
+  }
+
+  private String pausing(boolean isOn) {
+    return command("call", "TokenBridge.setPaused " + source.id() + " " + isOn);
+  }
+
+  private String administering(String call) throws IOException {
+    BridgeAddress admin =
+        BridgeAddress.fromHex(ChainContracts.ask(destination.contracts().outbox().admin()));
+    boolean isCouncil = CouncilDesk.isCouncil(destination.file(), destination.chain(), admin);
+    return command(isCouncil ? "propose" : "call", call);
+  }
+
+  private String command(String verb, String call) {
+    return "`mallard council " + verb + " " + call + " --at " + destination.id() + "`";
+  }
+
+  private static Instant time(BigInteger seconds) {
+    return Instant.ofEpochSecond(
+        seconds.min(BigInteger.valueOf(Instant.MAX.getEpochSecond())).longValueExact());
+  }
+}

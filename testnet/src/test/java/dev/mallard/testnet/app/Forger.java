@@ -1,0 +1,187 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
+
+/** Holds a source chain's bridge keys, and certifies whatever a test likes, true or false. */
+final class Forger {
+  /** Where forged payouts go. */
+  static final String ACCOUNT = "0x00000000000000000000000000000000000f0e0d";
+
+  private static final int SUBMITTER = 4;
+  private static final int WORD = 32;
+
+  private final RecoveryChain source;
+  private final RecoveryChain destination;
+  private final List<BridgeKey> keys;
+
+  private Step last = new Step(Hash32.ZERO, Hash32.ZERO);
+
+  /** An entry's step in the accumulator. */
+  record Step(Hash32 accBefore, Hash32 hash) {}
+
+  Forger(RecoveryChain source, RecoveryChain destination, List<BridgeKey> keys) {
+    this.source = source;
+    this.destination = destination;
+    this.keys = List.copyOf(keys);
+  }
+
+  /** The entries that the source has sent and the Inbox has not reached. */
+  List<Inbox.Entry> pending() throws Exception {
+    BigInteger count = destination.inbox.stream(source.id).send().component1();
+    return source.client.logs(source.outbox.getContractAddress(), Outbox.SENT_EVENT, 0).stream()
+        .map(Outbox::getSentEventFromLog)
+        .filter(sent -> sent.index.compareTo(count) > 0)
+        .map(sent ->
+            new Inbox.Entry(
+                sent.index,
+                sent.sender,
+                sent.recipient,
+                sent.gasLimit,
+                sent.flags,
+                sent.deadline,
+                sent.fee,
+                sent.payload))
+        .toList();
+  }
+
+  /** A transfer of the destination's native token to {@link #ACCOUNT}, which nobody sent. */
+  Inbox.Entry payout(long index, BigInteger wei) {
+    byte[] account = BridgeAddress.fromHex(ACCOUNT).toBytes();
+    ByteBuffer payload = ByteBuffer.allocate(100).putLong(destination.id.longValueExact());
+    payload.put(BridgeAddress.ZERO.toBytes()).put(word(wei)).put(account).put(account);
+    return entry(index, destination.bridge.getContractAddress(), 600_000, payload.array());
+  }
+
+  /** A message without effect. */
+  Inbox.Entry filler(long index) {
+    return entry(index, ACCOUNT, 0, new byte[] {1});
+  }
+
+  /** Names other validators for the next epoch. */
+  Inbox.Entry validatorSet(long index, byte[] table) {
+    Inbox.Entry entry = entry(index, ACCOUNT, 0, table);
+    return new Inbox.Entry(
+        entry.index,
+        entry.sender,
+        entry.recipient,
+        entry.gasLimit,
+        BigInteger.valueOf(0x80),
+        entry.deadline,
+        entry.fee,
+        table);
+  }
+
+  private Inbox.Entry entry(long index, String recipient, long gas, byte[] payload) {
+    return new Inbox.Entry(
+        BigInteger.valueOf(index),
+        source.bridge.getContractAddress(),
+        recipient,
+        BigInteger.valueOf(gas),
+        BigInteger.ZERO,
+        BigInteger.ZERO,
+        BigInteger.ZERO,
+        payload);
+  }
+
+  /** Of the newest delivery. */
+  Step lastEntry() {
+    return last;
+  }
+
+  /** Signs with all keys and delivers; the transaction's hash. */
+  String deliver(List<Inbox.Entry> entries, long sequence) throws Exception {
+    return deliver(entries, sequence, UnaryOperator.identity());
+  }
+
+  /** The same with other call data. */
+  String deliver(List<Inbox.Entry> entries, long sequence, UnaryOperator<String> rewrite)
+      throws Exception {
+    Inbox inbox = destination.inbox;
+    var state = inbox.stream(source.id).send();
+    Hash32 acc = Hash32.of(state.component4());
+    for (Inbox.Entry entry : entries) {
+      last = new Step(acc, hash(entry));
+      acc = KeccakAccumulator.extend(acc, last.hash());
+    }
+    BigInteger epoch = state.component3();
+    BigInteger number = BigInteger.valueOf(sequence);
+    byte[] header = Hash.sha3(acc.toBytes());
+    byte[] digest =
+        inbox
+            .attestationDigest(
+                source.id, epoch, number, entries.getLast().index, acc.toBytes(), header)
+            .send();
+    List<BridgeKey> signers =
+        keys.stream().sorted((a, b) -> a.address().toHex().compareTo(b.address().toHex())).toList();
+    byte[] codes = new byte[(signers.size() + 3) / 4];
+    ByteBuffer signatures = ByteBuffer.allocate(2 * WORD * signers.size());
+    for (int i = 0; i < signers.size(); i++) {
+      byte[] compact = signers.get(i).sign(Hash32.of(digest)).compact().toArray();
+      codes[i / 4] |= (byte) ((compact[WORD] < 0 ? 0b11 : 0b10) << (6 - 2 * (i % 4)));
+      compact[WORD] &= 0x7f;
+      signatures.put(compact);
+    }
+    Inbox.Certificate certificate =
+        new Inbox.Certificate(epoch, number, header, codes, signatures.array());
+    String data =
+        rewrite.apply(inbox.deliver(source.id, entries, certificate).encodeFunctionCall());
+    Wallet submitter = Wallet.open(destination.client, SUBMITTER);
+    return destination
+        .client
+        .transact(submitter, inbox.getContractAddress(), BigInteger.ZERO, data)
+        .getTransactionHash();
+  }
+
+  /** Gives a delivery's entries negative offsets, which only the Inbox's own reader takes. */
+  static String withWrappedOffset(String data) {
+    byte[] bytes = Numeric.hexStringToByteArray(data);
+    int array = 4 + number(bytes, 4 + WORD);
+    int count = number(bytes, array);
+    int moved = bytes.length;
+    ByteBuffer out = ByteBuffer.wrap(Arrays.copyOf(bytes, moved + WORD * (count + 1)));
+    out.put(4 + WORD, word(BigInteger.valueOf(moved - 4)));
+    out.position(moved).put(word(BigInteger.valueOf(count)));
+    for (int i = 1; i <= count; i++) {
+      int offset = array + number(bytes, array + i * WORD) - moved;
+      out.put(word(BigInteger.valueOf(offset).mod(BigInteger.TWO.pow(256))));
+    }
+    return Numeric.toHexString(out.array());
+  }
+
+  private static int number(byte[] bytes, int at) {
+    return new BigInteger(1, bytes, at, WORD).intValueExact();
+  }
+
+  private Hash32 hash(Inbox.Entry entry) {
+    ByteBuffer words = ByteBuffer.allocate(10 * WORD);
+    List.of(
+            source.id,
+            destination.id,
+            entry.index,
+            Numeric.toBigInt(entry.sender),
+            Numeric.toBigInt(entry.recipient),
+            entry.gasLimit,
+            entry.flags,
+            entry.deadline,
+            entry.fee)
+        .forEach(value -> words.put(word(value)));
+    return KeccakAccumulator.keccak(words.put(Hash.sha3(entry.payload)).array());
+  }
+
+  private static byte[] word(BigInteger value) {
+    return Numeric.toBytesPadded(value, WORD);
+  }
+}

@@ -1,0 +1,358 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.RecoveryChain.NATIVE;
+import static dev.mallard.testnet.app.RecoveryChain.coins;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.contracts.Council;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.setup.CouncilCall;
+import dev.mallard.setup.Registration;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.NodelessNetwork;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.tx.gas.DefaultGasProvider;
+import org.web3j.utils.Numeric;
+
+/**
+ * {@code mallard recover} and the council's part in it, on chains without nodes. Each case begins
+ * with 10 native tokens of chain 93 held on chain 94, and one genuine delivery from there.
+ */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class RecoverCommandsTest {
+  private static final String SAVINGS = "0x0000000000000000000000000000000000005afe";
+  private static final Duration DAY = Duration.ofDays(1);
+
+  @AutoClose private NodelessNetwork network;
+  @AutoClose private RecoveryChain home;
+  @AutoClose private RecoveryChain source;
+  private Forger forger;
+  private String admin;
+  private String holder;
+  private List<String> snapshots = List.of();
+
+  @BeforeAll
+  void deposit(@TempDir Path temp) throws Exception {
+    network = new NodelessNetwork(temp, 93, 30, 30);
+    network.sayAwake();
+    home = new RecoveryChain(network.folder(), 93);
+    source = new RecoveryChain(network.folder(), 94);
+    forger = new Forger(source, home, List.of(source.key(0), source.key(1)));
+    admin = " --yes --key " + Typed.account(temp, "admin", 0);
+    holder = " --yes --key " + Typed.account(temp, "holder", 1);
+    run("transfer --amount 10 --from 93" + holder);
+    Forger relay = new Forger(home, source, List.of(home.key(0), home.key(1)));
+    relay.deliver(relay.pending(), 1);
+    forger.deliver(forger.pending(), 1);
+  }
+
+  @BeforeEach
+  void snapshot() throws Exception {
+    snapshots = List.of(home.rpc.ask("evm_snapshot"), source.rpc.ask("evm_snapshot"));
+  }
+
+  @AfterEach
+  void revert() throws Exception {
+    home.rpc.order("evm_revert", snapshots.getFirst());
+    source.rpc.order("evm_revert", snapshots.getLast());
+  }
+
+  @Test
+  void aSoundBridgeNeedsNothing() {
+    assertSays(
+        run("recover status"),
+        "Chain 93 to chain 94: the Inbox agrees",
+        "Chain 94 to chain 93: the Inbox agrees");
+    assertSays(run("recover report" + holder), "Chain 94 to chain 93: nobody to slash");
+    assertSays(run("recover unwind" + holder), "Chain 94 to chain 93: nothing to unwind");
+    assertSays(refused("recover status --from 7"), "none of these chains receives from chain 7");
+    assertSays(refused("council propose Inbox.reanchor 94" + validator(0)), "nothing to rewind");
+  }
+
+  @Test
+  void anAdministratorWithAKeyRecoversAndOnlyForgedPayoutsAreCancelled() throws Exception {
+    takeBackTheRole();
+    run("council call TokenBridge.setLimit " + NATIVE + " 94 1 1" + admin);
+    redeem(3);
+    List<Inbox.Entry> entries = new ArrayList<>(forger.pending());
+    entries.add(forger.payout(3, coins(2)));
+    entries.add(forger.payout(4, coins(1)));
+    String first = forger.deliver(entries, 2, Forger::withWrappedOffset);
+    forger.deliver(LongStream.rangeClosed(5, 140).mapToObj(forger::filler).toList(), 3);
+
+    String status = refused("recover status --from 94");
+    assertSays(
+        status,
+        "DIVERGED",
+        "last common delivery: count 1, sequence 1",
+        "forged entry 3, in transaction " + first,
+        "and 88 more",
+        "forged payout 2: " + coins(2) + " units of the native token to " + Forger.ACCOUNT,
+        "`mallard council call TokenBridge.setPaused 94 true --at 93`");
+    assertFalse(status.contains("entry 2,") || status.contains("payout 1:"), status);
+    assertSays(refused("recover unwind --from 94" + holder), "no rewind has begun");
+    run("council call TokenBridge.setPaused 94 true" + admin);
+
+    run("recover report --dry-run" + holder);
+    assertEquals(BigInteger.ZERO, source.registry.slashed().send());
+    run("recover report" + holder);
+    assertEquals(BigInteger.valueOf(60), source.registry.slashed().send());
+    assertSays(run("recover report --from 94" + holder), "nobody to slash");
+    assertSays(refused("recover status"), "call TokenBridge.cancelRange 94 2 3 --at 93");
+    run("council call TokenBridge.cancelRange 94 2 2" + admin);
+
+    run("council call Outbox.announceReplacement 94" + admin);
+    run("council call TokenBridge.setPaused 94 false" + admin);
+    home.pass(DAY.multipliedBy(29));
+    source.pass(DAY.multipliedBy(29));
+    BridgeKey successor = newEpoch(5);
+    assertSays(refused("council call Inbox.reanchor 94" + admin), "would fail");
+    home.pass(DAY);
+    assertSays(run("council call Inbox.reanchor 94" + admin), "Inbox.reanchor 94 1 1");
+
+    unwindOneEntry();
+    assertSays(
+        run("recover unwind --from 94" + holder),
+        "done: unwind entries 12 to 139",
+        "done: unwind entries 2 to 11",
+        "done: cancel the void payout 3");
+    assertSays(run("recover unwind --from 94" + holder), "nothing to unwind");
+    assertEquals(coins(7), home.bridge.escrowed(NATIVE, source.id).send());
+
+    Forger honest = new Forger(source, home, List.of(successor));
+    honest.deliver(honest.pending(), 3);
+    home.send(account(5), home.bridge, home.bridge.release(BigInteger.ONE));
+    assertEquals(coins(3), home.client.balance(SAVINGS));
+    assertEquals(BigInteger.ZERO, home.client.balance(Forger.ACCOUNT));
+    run("recover status");
+  }
+
+  /** As a run that was interrupted leaves it, but off this command's own steps. */
+  private void unwindOneEntry() throws Exception {
+    Forger.Step last = forger.lastEntry();
+    home.send(
+        account(5),
+        home.inbox,
+        home.inbox.unwind(source.id, last.accBefore().toBytes(), List.of(last.hash().toBytes())));
+  }
+
+  @Test
+  void approversRefuseWhatTheChainsDoNotSay() throws Exception {
+    forger.deliver(List.of(forger.filler(2)), 2);
+    redeem(1);
+    redeem(1);
+    assertSays(refused("council propose Inbox.renewTable 94" + validator(0)), "use Inbox.reanchor");
+    assertSays(refused("council propose Inbox.reanchor 94" + validator(0)), "signed a forgery");
+    assertSays(run("recover report" + holder), "done: record the true accumulator at entry 2");
+    BridgeKey successor = newEpoch(5);
+    byte[] forgers = source.registry.tableUpdate(BigInteger.ONE).send();
+    byte[] genuine = source.registry.tableUpdate(BigInteger.TWO).send();
+    byte[] other = genuine.clone();
+    other[other.length - 1]++;
+
+    assertSays(disapproved(reanchor(forgers, 1, 1)), "signed a forgery");
+    assertSays(disapproved(reanchor(other, 1, 1)), "names others than validate chain 94");
+    assertSays(disapproved(reanchor(genuine, 0, 0)), "but the chains give `Inbox.reanchor 94 1 1`");
+    assertSays(disapproved(reanchor(genuine, 1, 0)), "but the chains give `Inbox.reanchor 94 1 1`");
+    assertSays(disapproved(reanchor(genuine, 1, 1) + "00"), "arguments that cannot be checked");
+
+    run("council propose Inbox.reanchor 94" + validator(0));
+    newEpoch(2);
+    assertTrue(source.registry.isActive(successor.address().toHex()).send());
+    assertSays(run("council approve 6" + validator(1)), "done: agree to Inbox.reanchor 94 1 1");
+  }
+
+  @Test
+  void aForgedSequenceIsFoundEvenIfItCannotBeSlashed() throws Exception {
+    source.rpc.order("evm_setAutomine", false);
+    for (int account = 2; account <= 3; account++) {
+      var message =
+          source.outbox.send(
+              home.id,
+              SAVINGS,
+              BigInteger.valueOf(50_000),
+              BigInteger.ZERO,
+              BigInteger.ZERO,
+              new byte[1],
+              BigInteger.ZERO);
+      BigInteger fee =
+          source
+              .outbox
+              .quote(home.id, BigInteger.valueOf(50_000), BigInteger.ZERO, BigInteger.ONE)
+              .send();
+      source.client.send(
+          Wallet.open(source.client, account),
+          source.outbox.getContractAddress(),
+          fee,
+          message.encodeFunctionCall(),
+          300_000);
+    }
+    source.rpc.order("anvil_mine", 1);
+    source.rpc.order("evm_setAutomine", true);
+    forger.deliver(forger.pending(), 3);
+
+    String status = refused("recover status --from 94");
+    assertSays(status, "accepted: count 3, sequence 3", "count 1, sequence 1", "forged sequence");
+    assertSays(run("recover report --from 94" + holder), "nobody to slash");
+  }
+
+  @Test
+  void aForgedSetIsFoundAndItsAuthorsAreSlashed() throws Exception {
+    ByteBuffer table = ByteBuffer.wrap(source.registry.tableUpdate(BigInteger.ONE).send());
+    forger.deliver(List.of(forger.validatorSet(2, table.putLong(1, 2).array())), 1_000);
+
+    assertSays(refused("recover status"), "forged validator set: epoch 2", "forged entry 2");
+    run("recover report" + holder);
+    assertEquals(BigInteger.valueOf(60), source.registry.slashed().send());
+  }
+
+  @Test
+  void theCouncilIsToldWhatVersion2Refuses() throws Exception {
+    String propose = "council propose ";
+    assertSays(refused(propose + "Inbox.setAdmin " + SAVINGS + validator(0)), "give its role away");
+    assertSays(
+        refused(propose + "Inbox.prolongPause 94" + validator(0)), "TokenBridge.prolongPause");
+    assertSays(refused(propose + "Outbox.prolongPause 94" + validator(0)), "nobody can prolong");
+    assertSays(
+        refused(propose + "Outbox.setBridge " + SAVINGS + validator(0)), "another TokenBridge");
+    assertSays(
+        refused(propose + "Outbox.open 94 " + SAVINGS + " " + SAVINGS + validator(0)),
+        "the chains give `Outbox.open 94 " + source.outbox.getContractAddress());
+    assertSays(refused("council call Outbox.announceReplacement 94" + admin), "would fail");
+    String offered = run("council show");
+    assertSays(offered, "Nothing was proposed", "Inbox.reanchor CHAIN [COUNT SEQUENCE]");
+    assertFalse(offered.contains("setAdmin"), offered);
+
+    run(propose + "StakeRegistry.admit " + SAVINGS + " true" + validator(0));
+    run("council approve 1" + validator(1));
+    home.pass(DAY);
+    run("council approve 1" + holder);
+    assertTrue(home.registry.isAdmitted(SAVINGS).send());
+  }
+
+  @Test
+  void aSetIsRenewedOnlyAfterTheNotice() throws Exception {
+    takeBackTheRole();
+    run("council call Outbox.announceReplacement 94" + admin);
+    run("council call Outbox.withdrawReplacement 94" + admin);
+    assertEquals(BigInteger.ZERO, home.outbox.replacementOf(source.id).send().component1());
+    run("council call Outbox.announceReplacement 94" + admin);
+    home.pass(DAY.multipliedBy(31));
+    assertSays(refused("council call Inbox.renewTable 94" + admin), "epoch 1, which has expired");
+    source.pass(DAY.multipliedBy(31));
+    newEpoch(5);
+    run("council call Inbox.renewTable 94" + admin);
+    assertEquals(BigInteger.TWO, home.inbox.stream(source.id).send().component3());
+  }
+
+  /** The state before a hand-over, as only a test chain can restore it. */
+  private void takeBackTheRole() throws Exception {
+    String council = home.outbox.admin().send();
+    String data = home.outbox.setAdmin(Wallet.testCredentials(0).getAddress()).encodeFunctionCall();
+    home.rpc.order("anvil_impersonateAccount", council);
+    home.rpc.order("anvil_setBalance", council, "0xde0b6b3a7640000");
+    for (var contract : List.of(home.outbox, home.inbox, home.bridge)) {
+      var call = Map.of("from", council, "to", contract.getContractAddress(), "data", data);
+      home.client.awaitReceipt(home.rpc.ask("eth_sendTransaction", call));
+    }
+  }
+
+  /** A test account bonds for its own key on the source, and starts an epoch. */
+  private BridgeKey newEpoch(int account) throws Exception {
+    BridgeKey key = account(account);
+    BridgeAddress registry = BridgeAddress.fromHex(source.registry.getContractAddress());
+    new Registration(registry, source.client, Wallet.open(source.client, key), key.address())
+        .joining(key, new Endpoint("127.0.0.1", 700), BigInteger.valueOf(100))
+        .open()
+        .carryOut(step -> {});
+    source.pass(Duration.ofMinutes(1));
+    source.send(key, source.registry, source.registry.awake());
+    source.send(key, source.registry, source.registry.endEpoch());
+    source.pass(Duration.ZERO);
+    return key;
+  }
+
+  private static BridgeKey account(int account) {
+    return BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
+  }
+
+  private void redeem(int amount) throws Exception {
+    String token = source.wrapped(home).getContractAddress();
+    run(
+        "transfer --from 94 --token "
+            + token
+            + " --amount "
+            + amount
+            + " --recipient "
+            + SAVINGS
+            + holder);
+  }
+
+  private static String reanchor(byte[] table, long count, long sequence) {
+    return CouncilCall.named("Inbox.reanchor")
+        .orElseThrow()
+        .encode(List.of("94", Long.toString(count), Long.toString(sequence)), table);
+  }
+
+  /** What an approver is told of a proposal that was made without the command. */
+  private String disapproved(String data) throws Exception {
+    Council council =
+        Council.load(
+            home.outbox.admin().send(),
+            home.client.web3j(),
+            home.client.reader(),
+            new DefaultGasProvider());
+    byte[] call = Numeric.hexStringToByteArray(data);
+    home.send(home.key(0), council, council.propose(home.inbox.getContractAddress(), call));
+    BigInteger id = council.count().send();
+    String answer = refused("council approve " + id + validator(1));
+    assertFalse(council.agrees(id, home.key(1).address().toHex()).send());
+    return answer;
+  }
+
+  private String validator(int index) {
+    return " --yes --key " + home.keystore(index);
+  }
+
+  private String run(String command) {
+    return Typed.run(words(command));
+  }
+
+  private String refused(String command) {
+    assertNotEquals(0, Typed.execute(words(command)), command);
+    return Typed.output(words(command));
+  }
+
+  private String[] words(String command) {
+    return (command + " --dir " + network.folder().root()).split(" ", -1);
+  }
+
+  private static void assertSays(String output, String... parts) {
+    for (String part : parts) {
+      assertTrue(output.contains(part), () -> "no '" + part + "' in:\n" + output);
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.contracts.BridgedToken;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.localnet.ValidatorKeys;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.tx.Contract;
+import org.web3j.tx.gas.DefaultGasProvider;
+
+/** One anvil of a local network, as the recovery tests look at it. */
+final class RecoveryChain implements AutoCloseable {
+  static final String NATIVE = BridgeAddress.ZERO.toHex();
+  static final BigInteger COIN = BigInteger.TEN.pow(18);
+
+  private static final DefaultGasProvider UNUSED = new DefaultGasProvider();
+
+  final BigInteger id;
+  final ChainClient client;
+  final EvmNode rpc;
+  final Outbox outbox;
+  final Inbox inbox;
+  final StakeRegistry registry;
+  final TokenBridge bridge;
+  private final NetworkFolder folder;
+
+  RecoveryChain(NetworkFolder folder, long id) throws IOException {
+    ChainFile file = ChainFile.read(folder.chainFile(id));
+    this.folder = folder;
+    this.id = BigInteger.valueOf(id);
+    this.client = ChainClient.connect(file);
+    this.rpc = new EvmNode(file.rpc());
+    this.outbox = Outbox.load(file.outbox().toHex(), client.web3j(), client.reader(), UNUSED);
+    this.inbox = Inbox.load(file.inbox().toHex(), client.web3j(), client.reader(), UNUSED);
+    this.registry =
+        StakeRegistry.load(file.registry().toHex(), client.web3j(), client.reader(), UNUSED);
+    this.bridge = TokenBridge.load(file.bridge().toHex(), client.web3j(), client.reader(), UNUSED);
+  }
+
+  static BigInteger coins(int whole) {
+    return COIN.multiply(BigInteger.valueOf(whole));
+  }
+
+  /** The path of a validator's keystore. */
+  String keystore(int validator) {
+    return folder.node("node-" + id + "-" + validator).resolve("bridge-key.json").toString();
+  }
+
+  BridgeKey key(int validator) throws IOException {
+    return ValidatorKeys.load(folder.node("node-" + id + "-" + validator)).bridge();
+  }
+
+  /** The wrapped token of another chain's native token. */
+  BridgedToken wrapped(RecoveryChain home) throws Exception {
+    String address = bridge.bridged(home.id, NATIVE).send();
+    return BridgedToken.load(address, client.web3j(), client.reader(), UNUSED);
+  }
+
+  void send(BridgeKey from, Contract to, RemoteFunctionCall<?> call) throws IOException {
+    Wallet wallet = Wallet.open(client, from);
+    client.transact(wallet, to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
+  }
+
+  /** Lets time pass, and makes all blocks so far final. */
+  void pass(Duration time) throws IOException {
+    rpc.order("evm_increaseTime", time.toSeconds());
+    rpc.order("anvil_mine", 3);
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}
