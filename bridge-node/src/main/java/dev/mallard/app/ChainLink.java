@@ -36,6 +36,11 @@ record ChainLink(
     return topology.remoteTable();
   }
 
+  /** Whether either Inbox seems to have gone back ([EPOCH-9]). */
+  boolean isRewindLikely() {
+    return replica.source().withdrawnTo().isPresent() || replica.destination().inbox().isRewound();
+  }
+
   /** Work that waits on its loops, for metrics. */
   int waiting() {
     return replica.source().waiting() + replica.destination().waiting();

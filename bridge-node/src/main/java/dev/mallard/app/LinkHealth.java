@@ -7,6 +7,7 @@ import dev.mallard.replica.SourceStatus;
 import dev.mallard.stake.StreamId;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -14,10 +15,14 @@ import java.util.OptionalLong;
  * messages waits too long for its next stage; nobody is blamed for an idle one.
  */
 final class LinkHealth {
+  private static final String FORGERY_REMEDY =
+      "follow the recovery runbook in docs/SECURITY.md; keep the node running and keep its data folder";
+
   private final ChainBoard board;
   private final WaitClock acknowledged;
   private final WaitClock reported;
   private final WaitClock executed;
+  private final WaitClock unsent;
   private final QuietClock deliveries = new QuietClock();
 
   LinkHealth(ChainBoard board, int waitSecondsMax) {
@@ -26,6 +31,7 @@ final class LinkHealth {
     this.acknowledged = new WaitClock(millis);
     this.reported = new WaitClock(millis);
     this.executed = new WaitClock(millis);
+    this.unsent = new WaitClock(millis);
   }
 
   /**
@@ -74,6 +80,40 @@ final class LinkHealth {
           "name an RPC in chain.rpc-urls that takes transactions; others deliver in its place");
     }
     return stream(stream.stream().toString(), stream.halted());
+  }
+
+  /**
+   * The destination acknowledges bundles that this chain has not sent ([EPOCH-9]). A node that
+   * catches up sees the same, but then it keeps building bundles.
+   */
+  Optional<NodeStatus.Health> forgedOutgoing(SourceStatus stream, long nowMillis) {
+    long next = Math.min(stream.quacked(), stream.built() + 1);
+    if (!unsent.isTooLong(unsent.waited(next, stream.built(), nowMillis))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        bad(
+            "forgery " + stream.stream(),
+            "the other chain's nodes acknowledge bundle "
+                + stream.quacked()
+                + ", and this chain has sent "
+                + stream.built()
+                + " up to block "
+                + stream.readBlock()
+                + ": that Inbox has accepted entries that this chain did not send, unless this node is behind",
+            "if this node reads the newest finalized block, " + FORGERY_REMEDY));
+  }
+
+  /** The local Inbox contradicts a certified bundle ([EPOCH-9]). */
+  static Optional<NodeStatus.Health> forgedIncoming(StreamId stream, String divergence) {
+    return divergence.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            bad(
+                "forgery " + stream,
+                "the Inbox has accepted entries that the source did not send, or the source's validators certify two streams: "
+                    + divergence,
+                FORGERY_REMEDY));
   }
 
   /** How long messages that leave have waited. */

@@ -71,6 +71,12 @@ final class LiveView implements NodeView {
     running = node;
   }
 
+  /** Its streams start again ([EPOCH-9]). */
+  void onRewinding() {
+    waitsFor = STARTING;
+    running = null;
+  }
+
   /** Whether it has neither begun to run nor found a reason why it can't. */
   boolean isStarting() {
     return running == null && STARTING.equals(waitsFor);

@@ -69,7 +69,7 @@ public final class MallardNode implements AutoCloseable {
   private final Upkeep upkeep;
   private final List<NodeConfig.Remote> unconnected;
   private final Thread upkeepThread = new Thread(this::keepUp, "upkeep");
-  private final Semaphore stop = new Semaphore(0);
+  private final Semaphore wake = new Semaphore(0);
   private volatile @Nullable RunningNode running;
   private volatile boolean closed;
 
@@ -193,7 +193,7 @@ public final class MallardNode implements AutoCloseable {
     node.clerk.ifPresent(Clerk::start);
     node.upkeepThread.start();
     node.governance.start();
-    long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.tryKey());
+    long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.watch());
     return node;
   }
 
@@ -218,8 +218,8 @@ public final class MallardNode implements AutoCloseable {
     while (!closed) {
       boolean isComplete = keepUpOnce();
       try {
-        if (stop.tryAcquire(isComplete ? UPKEEP_MILLIS : pause, TimeUnit.MILLISECONDS)) {
-          return;
+        if (wake.tryAcquire(isComplete ? UPKEEP_MILLIS : pause, TimeUnit.MILLISECONDS)) {
+          wake.drainPermits();
         }
       } catch (InterruptedException stopped) {
         return;
@@ -233,7 +233,16 @@ public final class MallardNode implements AutoCloseable {
   /** Whether nothing is missing that would keep messages waiting. */
   private boolean keepUpOnce() {
     RunningNode node = running;
-    if (node == null) {
+    if (node != null && upkeep.isRewindDue(node)) {
+      // Everything in memory may stem from the forgery: peers, validator sets, frontiers.
+      view.onRewinding();
+      closeRunning();
+      upkeep.rewind(node);
+      unconnected.clear();
+      unconnected.addAll(config.remotes());
+      node = null;
+    }
+    if (node == null && !closed) {
       node = start();
     }
     if (node == null) {
@@ -279,10 +288,13 @@ public final class MallardNode implements AutoCloseable {
     }
   }
 
-  private void tryKey() {
+  private void watch() {
     RunningNode node = running;
     if (node != null) {
       node.tryKey();
+      if (node.links().stream().anyMatch(ChainLink::isRewindLikely)) {
+        wake.release();
+      }
     }
   }
 
@@ -301,7 +313,7 @@ public final class MallardNode implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    stop.release();
+    wake.release();
     governance.close();
     try {
       upkeepThread.join(TimeUnit.SECONDS.toMillis(10));

@@ -50,6 +50,11 @@ final class NodeHealth {
       rows.add(peers(node, link));
       board.beliefHealth(link.other(), Instant.now()).ifPresent(rows::add);
       link.pruning().row().ifPresent(rows::add);
+      link.health().forgedOutgoing(link.replica().source().status(), now).ifPresent(rows::add);
+      LinkHealth.forgedIncoming(
+              link.replica().destination().stream(),
+              link.replica().destination().inbox().divergence())
+          .ifPresent(rows::add);
       rows.add(link.health().source(link.replica().source().status(), now));
       rows.add(link.health().destination(link.replica().destination().status(), now));
     }

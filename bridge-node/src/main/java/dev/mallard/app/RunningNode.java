@@ -196,6 +196,7 @@ final class RunningNode implements AutoCloseable {
             config.delivery().retentionBundles(),
             origin.limits(),
             origin.outboxes());
+    long rewoundAt = store.finalizedState().replaced(remote.id()).eventsFrom();
     LoopLimits pace = pace(config.c3b());
     network.expect(first); // who left may still have to hear from this node
     network.expect(present.start().table());
@@ -244,9 +245,9 @@ final class RunningNode implements AutoCloseable {
     replica.start();
     accounts.add(replica.source());
     Optional<OutboxCursor> cursor = replica.recovered().cursor();
+    long eventsFrom = eventsFrom(cursor, rewoundAt);
     OutboxRecovery recovery = checkpoints.isPresent() ? checkpoints.get() : OutboxRecovery.NONE;
-    follower.add(
-        new LinkFollower(chain, values.outgoing(), cursor, eventsFrom(cursor), events, recovery));
+    follower.add(new LinkFollower(chain, values.outgoing(), cursor, eventsFrom, events, recovery));
     followerThread.wake();
     if (!remote.contacts().isEmpty()) {
       network.seek(remote.id(), remote.contacts());
@@ -261,10 +262,10 @@ final class RunningNode implements AutoCloseable {
 
   /**
    * Blocks from the durable cursor on may hold events that this node did not see while it was away;
-   * a new node needs none of the past.
+   * a new node needs none of the past, and no node those before a rewind.
    */
-  private static long eventsFrom(Optional<OutboxCursor> cursor) {
-    return cursor.map(read -> read.block().number()).orElse(0L);
+  private static long eventsFrom(Optional<OutboxCursor> cursor, long rewoundAt) {
+    return cursor.map(read -> Math.max(read.block().number(), rewoundAt)).orElse(0L);
   }
 
   /** Who signs for this node. */

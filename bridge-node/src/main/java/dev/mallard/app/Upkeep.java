@@ -5,6 +5,8 @@ import dev.mallard.chain.Mistake;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.replica.Rewinds;
+import dev.mallard.replica.SourceStream;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -16,6 +18,7 @@ import dev.mallard.store.FinalizedState;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -34,6 +37,7 @@ final class Upkeep {
   private final BridgeAddress key;
   private final ValidatorList registry;
   private final StartupState state;
+  private final Rewinds rewinds;
   private final ValidatorDuties duties;
   private final LieReports reports;
 
@@ -45,6 +49,7 @@ final class Upkeep {
     // A second light client would be asked so seldom that its trust ran out.
     this.registry = chain instanceof ValidatorList own ? own : Connectors.localValidators(config);
     this.state = new StartupState(chain, registry, store);
+    this.rewinds = new Rewinds(chain, store);
     this.duties = chain.duties();
     this.reports =
         new LieReports(
@@ -81,11 +86,45 @@ final class Upkeep {
   /** Serves another chain, if the local Inbox knows it. */
   void connect(RunningNode node, NodeConfig.Remote remote) throws IOException {
     requireRightContracts(remote.id());
+    Optional<Rewinds.Replacement> replacement = rewinds.pending(remote.id());
+    if (replacement.isPresent()) {
+      rewinds.apply(replacement.get());
+    }
     // First the Inbox: once it knows the other chain, the Outbox knows its first epoch.
     BelievedTable present = state.trusted(remote.id());
     FinalizedState.Origin origin = state.origin(remote.id());
     node.connect(remote, origin, present, registry);
     LOG.info("chain {} is connected", remote.id());
+  }
+
+  /** Whether a stream must start again from an earlier place ([EPOCH-9]). */
+  boolean isRewindDue(RunningNode node) {
+    try {
+      for (ChainLink link : node.links()) {
+        if (link.replica().source().withdrawnTo().isPresent()
+            || rewinds.pending(link.other()).isPresent()) {
+          return true;
+        }
+      }
+    } catch (IOException | RuntimeException away) { // an RPC may answer anything
+      LOG.debug("looking for replacements later: {}", away.getMessage());
+    }
+    return false;
+  }
+
+  /** Rewinds the outgoing streams of a stopped node; {@link #connect} does the incoming ones. */
+  void rewind(RunningNode stopped) {
+    for (ChainLink link : stopped.links()) {
+      SourceStream source = link.replica().source();
+      try {
+        if (source.withdrawnTo().isPresent()) {
+          rewinds.resendAfter(source.stream(), source.withdrawnTo().getAsLong());
+        }
+      } catch (IOException e) {
+        LOG.error(
+            "stream {} is rewound later. Check the disk: {}", source.stream(), e.getMessage());
+      }
+    }
   }
 
   /** Before anything is read from them: a wrong contract's answers would be blamed on the RPC. */

@@ -32,6 +32,9 @@ public sealed interface Input {
   /** Others validate now, here or there: the newest stake tables are to be asked for again. */
   record TablesChanged() implements Sender, Receiver {}
 
+  /** The source has taken back what it announced ([EPOCH-9]). */
+  record SourceRewound() implements Receiver {}
+
   /** The next bundle in order has its certificate ([CERT-2]). */
   record BundleCertified(CertifiedBundle bundle) implements Sender {}
 

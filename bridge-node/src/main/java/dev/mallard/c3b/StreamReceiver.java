@@ -157,6 +157,7 @@ public final class StreamReceiver {
       case Input.InboxFinalized inbox -> onInbox(inbox.sequence(), inbox.count(), out);
       case Input.FetchAsked asked -> onFetchAsked(asked, out);
       case Input.TablesChanged changed -> onTables();
+      case Input.SourceRewound rewound -> begin(held.executed());
     }
     checkInvariants();
   }

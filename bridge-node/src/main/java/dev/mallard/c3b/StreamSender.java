@@ -369,11 +369,11 @@ public final class StreamSender {
 
   /**
    * Who certified a bundle is believed no more, because it waited for too long: whoever validates
-   * now says the same ([EPOCH-8]).
+   * now says the same ([EPOCH-8]), even if it has built the bundle and never saw its certificate.
    */
   private void onRenewalAsked(Input.RenewalAsked asked, Consumer<Effect.Sender> out) {
     int receiver = destination.indexOf(asked.peer()).orElse(NOWHERE);
-    if (receiver != NOWHERE && asked.sequence() <= top && renewals.take(receiver, clock.now())) {
+    if (receiver != NOWHERE && renewals.take(receiver, clock.now())) {
       out.accept(new Effect.AttestAgain(asked.peer(), asked.epoch(), asked.sequence()));
     }
   }

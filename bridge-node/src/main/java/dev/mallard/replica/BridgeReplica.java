@@ -159,6 +159,7 @@ public final class BridgeReplica implements AutoCloseable {
         ports.signing(),
         topology,
         new EpochNews(stream, topology.remotes(), ports.peers(), ports.signing()),
+        new InboxCheck(held.held()),
         values.retentionBundles());
   }
 

@@ -52,6 +52,9 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   private final int retentionBundles;
   private final BundleServer server;
 
+  private final InboxCheck inbox;
+  private final Retreat retreat = new Retreat();
+  private boolean isProbing;
   private long crossed;
   private long finalCount;
   private volatile String halted = "";
@@ -74,6 +77,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
       Workers signing,
       Topology topology,
       EpochNews epochs,
+      InboxCheck inbox,
       int retentionBundles) {
     this.stream = stream;
     this.loop = loop;
@@ -91,6 +95,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     this.signing = signing;
     this.topology = topology;
     this.epochs = epochs;
+    this.inbox = inbox;
     this.tables = new TableWatch(topology);
     this.watch = new PeerWatch(topology, peers);
     this.retentionBundles = Math.max(1, retentionBundles); // the last one is a checkpoint
@@ -113,6 +118,11 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     return status;
   }
 
+  /** Whether the Inbox still follows the stream. */
+  public InboxCheck inbox() {
+    return inbox;
+  }
+
   // --- inputs from other threads ---
 
   /**
@@ -127,6 +137,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
           } else {
             broadcasts.onShownBy(from, message.bundle().header().sequence());
           }
+          probe(message.bundle());
           long bytes = message.bundle().body().sizeBytes();
           if (journal.hasRoom(bytes + BundleIntake.COMMIT_BYTES_MAX)) {
             step(new Input.BundleOffered(from, message.bundle()));
@@ -153,8 +164,10 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     loop.post(() -> {
       delivery.onInbox(latest);
       renewal.onExecuted(latest.sequence());
-      finalCount = finalized.count();
-      step(new Input.InboxFinalized(finalized.sequence(), finalized.count()));
+      if (inbox.onFinalized(finalized)) {
+        finalCount = finalized.count();
+        step(new Input.InboxFinalized(finalized.sequence(), finalized.count()));
+      }
     });
   }
 
@@ -179,7 +192,27 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   // --- on the loop ---
 
   private void announce(ReplicaId replica, long top, long quacked) {
+    retreat.onReport(replica, top, loop.nowMillis());
     step(new Input.Announced(replica, top, quacked));
+  }
+
+  /** The core refuses a bundle that does not fit the Inbox unverified; it may prove a forgery. */
+  private void probe(OfferedBundle bundle) {
+    if (!isProbing && inbox.divergence().isEmpty() && inbox.contradicts(bundle.header())) {
+      isProbing =
+          workers.offer(
+              () -> onProbed(bundle, verifier.verify(bundle) instanceof BundleVerdict.Verified),
+              () -> onProbed(bundle, false));
+    }
+  }
+
+  private void onProbed(OfferedBundle bundle, boolean isCertified) {
+    loop.post(() -> {
+      isProbing = false;
+      if (isCertified) {
+        inbox.onCertified(bundle.header());
+      }
+    });
   }
 
   private void step(Input.Receiver input) {
@@ -190,6 +223,10 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   public void onTick(long nowMillis) {
     topology.remotes().onTime(loop.wallMillis());
     lookAtTables(nowMillis);
+    long unheld = status.announced() > core.held() ? status.announced() : 0;
+    if (retreat.look(topology.remoteTable(), unheld, nowMillis).isPresent()) {
+      core.step(nowMillis, new Input.SourceRewound(), this::carryOut);
+    }
     core.step(nowMillis, new Input.Tick(), this::carryOut);
     broadcasts.onTick(core.executed());
     if (watch.isNews(nowMillis)) {
@@ -221,7 +258,14 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
       case Effect.ServeBundles serve -> workers.offer(() -> server.serve(serve));
       case Effect.HeldAdvanced held -> delivery.onHeld(held.sequence());
       case Effect.InboundExecuted made -> recordExecuted(made.sequence());
-      case Effect.PeerFaulted fault -> peers.onFault(fault.peer(), fault.fault());
+      case Effect.PeerFaulted fault -> blame(fault);
+    }
+  }
+
+  /** After a forgery it is the genuine bundles that do not fit ([EPOCH-9]). */
+  private void blame(Effect.PeerFaulted fault) {
+    if (fault.fault() != PeerFault.BROKEN_CONTINUITY || inbox.divergence().isEmpty()) {
+      peers.onFault(fault.peer(), fault.fault());
     }
   }
 
@@ -305,6 +349,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   }
 
   private void journalBundle(CertifiedBundle bundle) {
+    inbox.onHeld(bundle.header());
     disk.commit(
         List.of(new StoreWrite.Inbound(bundle)),
         () -> {

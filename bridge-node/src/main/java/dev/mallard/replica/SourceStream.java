@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -70,6 +71,9 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private final RenewalServer renewals;
   private final long windowBytes;
 
+  private final EpochTables remotes;
+  private final Retreat retreat = new Retreat();
+  private volatile OptionalLong withdrawnTo = OptionalLong.empty();
   private volatile long quacked;
   private long crossings;
   private long resends;
@@ -108,6 +112,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     this.index = index;
     this.epochs = epochs;
     this.locals = topology.locals();
+    this.remotes = topology.remotes();
     this.renewals = renewals;
     this.tables = new TableWatch(topology);
     this.watch = new PeerWatch(topology, peers);
@@ -158,6 +163,14 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     return now.built() > now.certified() && !isReadWanted();
   }
 
+  /**
+   * The bundle to which the destination has gone back behind the quack frontier, if it has: the
+   * stream must start again from there ([EPOCH-9]).
+   */
+  public OptionalLong withdrawnTo() {
+    return withdrawnTo;
+  }
+
   StreamLoop loop() {
     return loop;
   }
@@ -197,10 +210,10 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
         replica,
         ack,
         passed -> {
-          Input.Sender arrived =
+          Input.AckArrived arrived =
               new Input.AckArrived(
                   replica, ack.cumulative(), message.phi(), message.crossing(), ack);
-          if (!passed || !loop.offer(() -> step(arrived), done)) {
+          if (!passed || !loop.offer(() -> onAck(arrived), done)) {
             done.run(); // a peer says it again: what finds no room may be dropped
           }
         });
@@ -230,6 +243,11 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   }
 
   // --- on the loop ---
+
+  private void onAck(Input.AckArrived ack) {
+    retreat.onReport(ack.replica(), ack.cumulative(), loop.nowMillis());
+    step(ack);
+  }
 
   private void build(OutboxRead.Progress progress) {
     boolean isReaderPaused = intake.isFullOfReadings();
@@ -310,6 +328,10 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     }
     core.step(nowMillis, new Input.Tick(), this::carryOut);
     certification.onTick();
+    StakeTable remote = remotes.newest();
+    if (withdrawnTo.isEmpty() && remotes.isBelieved(remote.epoch())) {
+      withdrawnTo = retreat.look(remote, quacked, nowMillis);
+    }
     if (nowMillis >= statusDueAt || isIdle()) {
       status = snapshot();
       statusDueAt = nowMillis + StreamLoop.STATUS_MILLIS;

@@ -1,6 +1,7 @@
 package dev.mallard.store;
 
 import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochStart;
@@ -145,6 +146,12 @@ public final class BridgeStore implements Journal, AutoCloseable {
   @Override
   public Optional<Attestation> readAttested(StreamId stream, long sequence) throws StoreException {
     return recovery.attested(stream, sequence);
+  }
+
+  /** The header of own bundle {@code first}, if all up to {@code last} are stored. Blocks. */
+  public Optional<BundleHeader> readUnbroken(StreamId stream, long first, long last)
+      throws StoreException {
+    return recovery.unbroken(stream, first, last);
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.mallard.store;
 
 import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Epoch;
@@ -75,12 +76,7 @@ public final class FinalizedState {
     // First, so that an origin without this record always means the version 1 domain.
     if (origin.outboxes().isPresent()) {
       NamedOutboxes named = origin.outboxes().get();
-      write(
-          outboxesKey(remote),
-          new RecordWriter(RECORD_BYTES_MAX, ByteBuffer::allocate)
-              .begin(VERSION)
-              .address(named.local())
-              .address(named.remote()));
+      write(outboxesKey(remote), begin().address(named.local()).address(named.remote()));
     }
     BundleLimits limits = origin.limits();
     write(
@@ -118,6 +114,37 @@ public final class FinalizedState {
                 in.u8() == 0 ? Optional.empty() : Optional.of(in.u64())));
   }
 
+  /**
+   * The last replacement of a remote validator set that the store reflects ([EPOCH-9]).
+   *
+   * @param eventsFrom the Inbox's events before this block may be about forged entries
+   */
+  public record Replaced(InboxRecovery recovery, long eventsFrom) {}
+
+  /** Marks a replacement as applied. */
+  public void saveReplaced(RsmId remote, Replaced replaced) throws StoreException {
+    InboxRecovery recovery = replaced.recovery();
+    write(
+        replacedKey(remote),
+        begin()
+            .u64(recovery.replacements())
+            .u64(recovery.anchorCount())
+            .u64(recovery.voidUntil())
+            .u64(replaced.eventsFrom()));
+  }
+
+  /** See {@link #saveReplaced}. */
+  public Replaced replaced(RsmId remote) throws StoreException {
+    return read(
+            replacedKey(remote),
+            in -> new Replaced(new InboxRecovery(in.u64(), in.u64(), in.u64()), in.u64()))
+        .orElse(new Replaced(InboxRecovery.NONE, 0));
+  }
+
+  private static String replacedKey(RsmId remote) {
+    return "finalized-replaced-" + remote.value();
+  }
+
   private static String originKey(RsmId remote) {
     return "finalized-origin-" + remote.value();
   }
@@ -130,10 +157,13 @@ public final class FinalizedState {
     return "finalized-trusted-" + remote.value();
   }
 
+  private static RecordWriter begin() {
+    return new RecordWriter(RECORD_BYTES_MAX, ByteBuffer::allocate).begin(VERSION);
+  }
+
   private static RecordWriter begin(StakeTable table) {
-    RecordWriter out = new RecordWriter(RECORD_BYTES_MAX, ByteBuffer::allocate);
     return StakesCodec.putTable(
-        out.begin(VERSION).u64(table.rsm().value()).u64(table.epoch().number()), table);
+        begin().u64(table.rsm().value()).u64(table.epoch().number()), table);
   }
 
   private static StakeTable table(RecordReader in) throws StoreException {

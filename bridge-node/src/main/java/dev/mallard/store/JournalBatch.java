@@ -126,7 +126,7 @@ final class JournalBatch implements AutoCloseable {
           batch.put(Family.CURSOR, StoreKeys.stream(stream), StoreCodec.encode(out, cursor));
       case StoreWrite.Outbound own -> {
         long sequence = own.header().sequence();
-        if (sequence > marks(stream).quacked()) {
+        if (marks(stream).highWater().isEmpty() || sequence > dropped(marks(stream))) {
           batch.put(
               Family.OUTBOUND, StoreKeys.numbered(stream, sequence), StoreCodec.encode(out, own));
         }
@@ -149,6 +149,12 @@ final class JournalBatch implements AutoCloseable {
       }
       case StoreWrite.InboundExecuted executed -> addExecuted(executed);
       case StoreWrite.InboundDropped dropped -> addDropped(dropped);
+      case StoreWrite.InboundRewound rewound -> {
+        dropAfter(Family.INBOUND, stream, 0);
+        putExecuted(
+            stream, marks(stream).withExecuted(rewound.sequence(), rewound.count()).withDropped(0));
+      }
+      case StoreWrite.OutboundRewound rewound -> addRewound(rewound);
       case StoreWrite.Evidence evidence -> {
         byte[] key = StoreKeys.replica(stream, evidence.replica().key());
         batch.put(Family.EVIDENCE, key, StoreCodec.encode(out, evidence));
@@ -180,15 +186,18 @@ final class JournalBatch implements AutoCloseable {
       checkSignedBefore(asked, highest.get());
       return;
     }
-    batch.put(Family.HIGH_WATER, StoreKeys.stream(stream), StoreCodec.encode(out, asked));
-    if (asked.sequence() > dropped(now.quacked())) {
-      byte[] key = StoreKeys.numbered(stream, asked.sequence());
-      batch.put(Family.ATTESTED, key, StoreCodec.encode(out, asked));
-      BundleKey bundle = new BundleKey(stream, asked.sequence());
-      attestedInBatch.put(bundle, asked);
-      attestedInCommit.add(bundle);
+    // After a rewind the records reach beyond the mark.
+    Optional<Attestation> signed = recovery.attested(stream, asked.sequence());
+    if (signed.isPresent() && !signed.get().equals(asked)) {
+      checkSignedBefore(asked, signed.get());
     }
-    marksInCommit.put(stream, now.withHighWater(asked));
+    batch.put(Family.HIGH_WATER, StoreKeys.stream(stream), StoreCodec.encode(out, asked));
+    byte[] key = StoreKeys.numbered(stream, asked.sequence());
+    batch.put(Family.ATTESTED, key, StoreCodec.encode(out, asked));
+    BundleKey bundle = new BundleKey(stream, asked.sequence());
+    attestedInBatch.put(bundle, asked);
+    attestedInCommit.add(bundle);
+    moveOwn(stream, now, now.withHighWater(asked));
   }
 
   private static boolean isBeyond(Attestation asked, Attestation highest) {
@@ -228,10 +237,38 @@ final class JournalBatch implements AutoCloseable {
       return;
     }
     batch.put(Family.FRONTIER, StoreKeys.stream(stream), StoreCodec.encode(out, frontier));
+    moveOwn(stream, now, now.withQuacked(frontier.quacked()));
+  }
+
+  private void moveOwn(StreamId stream, StreamMarks before, StreamMarks after)
+      throws StoreException {
     for (Family own : List.of(Family.OUTBOUND, Family.CERTIFICATE, Family.ATTESTED)) {
-      drop(own, stream, dropped(now.quacked()), dropped(frontier.quacked()));
+      drop(own, stream, dropped(before), dropped(after));
     }
-    marksInCommit.put(stream, now.withQuacked(frontier.quacked()));
+    marksInCommit.put(stream, after);
+  }
+
+  /** What was signed stays recorded, and binds whatever is built again. */
+  private void addRewound(StoreWrite.OutboundRewound rewound) throws StoreException {
+    StreamId stream = rewound.stream();
+    StreamMarks now = marks(stream);
+    long quacked = Math.min(now.quacked(), rewound.quacked());
+    StoreWrite.QuackFrontier frontier = new StoreWrite.QuackFrontier(stream, quacked, Map.of());
+    batch.put(Family.FRONTIER, StoreKeys.stream(stream), StoreCodec.encode(out, frontier));
+    now = now.withQuacked(quacked);
+    if (rewound.isReadAgain()) {
+      batch.delete(Family.CURSOR, StoreKeys.stream(stream));
+      batch.delete(Family.HIGH_WATER, StoreKeys.stream(stream));
+      dropAfter(Family.OUTBOUND, stream, quacked);
+      dropAfter(Family.CERTIFICATE, stream, quacked);
+      now = now.withoutHighWater();
+    }
+    marksInCommit.put(stream, now);
+  }
+
+  private void dropAfter(Family family, StreamId stream, long sequence) throws StoreException {
+    batch.deleteRange(
+        family, StoreKeys.numbered(stream, sequence + 1), StoreKeys.streamEnd(stream));
   }
 
   private void addExecuted(StoreWrite.InboundExecuted executed) throws StoreException {
@@ -269,8 +306,13 @@ final class JournalBatch implements AutoCloseable {
     marksInCommit.put(stream, now);
   }
 
-  private static long dropped(long quacked) {
-    return Math.max(0, quacked - BEHIND_MAX);
+  /**
+   * Own bundles up to here are gone. Retention counts from the last bundle built if that is earlier
+   * than the frontier: after a forgery, acks cover bundles that do not exist yet ([EPOCH-9]).
+   */
+  private static long dropped(StreamMarks marks) {
+    long built = marks.highWater().map(Attestation::sequence).orElse(marks.quacked());
+    return Math.max(0, Math.min(marks.quacked(), built) - BEHIND_MAX);
   }
 
   /** Drops {@code after + 1 .. last} ([GC-1]). */

@@ -108,6 +108,13 @@ public interface MessageIndex {
    */
   default void onUnfinal(List<UnfinalEntries> blocks) {}
 
+  /**
+   * The Inbox went back to {@code count} entries: what it did with later ones is void ([EPOCH-9]).
+   *
+   * @param isIncoming whether the later entries themselves may be forged, and are forgotten too
+   */
+  default void onRewound(StreamId stream, long count, boolean isIncoming) {}
+
   /** Hears of each message that is asked for by its id; must return at once. */
   default void tellReadsTo(Consumer<MessageRecord> reader) {}
 

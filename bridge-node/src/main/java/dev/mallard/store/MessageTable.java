@@ -66,6 +66,7 @@ final class MessageTable implements AutoCloseable {
           reach(outcomes.stream(), outcomes.kind(), range);
           list(outcomes.transaction(), outcomes.stream(), range.first(), range.last());
         }
+        case MessageUpdate.Rewound rewound -> rewind(rewound);
         case MessageUpdate.Fact fact -> learn(fact);
         case MessageUpdate.Retried retried -> {
           note(retried.stream(), StageTable.RETRIED, StageRange.of(retried));
@@ -217,6 +218,58 @@ final class MessageTable implements AutoCloseable {
         StoreKeys.arrival(last));
   }
 
+  private void rewind(MessageUpdate.Rewound rewound) throws RocksDBException, StoreException {
+    StreamId stream = rewound.stream();
+    writeBatch();
+    for (int kind = 1; kind <= StageTable.KINDS; kind++) {
+      boolean isOwnWork =
+          kind == MessageStage.SENT.code()
+              || kind == MessageStage.FINALIZED.code()
+              || kind == MessageStage.CERTIFIED.code();
+      if (rewound.isIncoming() || !isOwnWork) {
+        forgetAfter(new StageTable.StreamKind(stream, kind), rewound.count());
+      }
+    }
+    if (rewound.isIncoming()) {
+      List<byte[]> keys = new ArrayList<>();
+      database.scan(
+          Family.MESSAGE,
+          StoreKeys.numbered(stream, rewound.count() + 1),
+          StoreKeys.streamEnd(stream),
+          row -> keys.add(row.key().clone()));
+      for (byte[] key : keys) {
+        forget(key);
+      }
+      told.remove(stream);
+    }
+    writeBatch();
+  }
+
+  private void forgetAfter(StageTable.StreamKind of, long count)
+      throws RocksDBException, StoreException {
+    StageTable stages = new StageTable(database);
+    List<StageRange> ranges = new ArrayList<>(stages.of(of, count).stream().toList());
+    database.scan(
+        Family.MESSAGE_STAGE,
+        of.key(count + 1),
+        of.key(Long.MAX_VALUE),
+        row -> ranges.add(stages.decode(row)));
+    for (StageRange range : ranges) {
+      if (range.first() > count) {
+        delete(Family.MESSAGE_STAGE, of.key(range.first()));
+        if (range.transaction().isPresent()) {
+          unlist(range.transaction().get(), of.stream(), range.first());
+        }
+      } else {
+        put(
+            Family.MESSAGE_STAGE,
+            of.key(range.first()),
+            range.part(range.first(), count).encode(out));
+      }
+    }
+    reached.remove(of);
+  }
+
   // --- pruning ---
 
   private void prune() throws RocksDBException, StoreException {
@@ -249,6 +302,7 @@ final class MessageTable implements AutoCloseable {
               new RecordReader(record.get(), database.naming(Family.MESSAGE, key)));
       MessageRecord message = told.message();
       delete(Family.MESSAGE, key);
+      delete(Family.MESSAGE_ARRIVAL, StoreKeys.arrival(told.arrival()));
       delete(Family.MESSAGE_SENDER, StoreKeys.sender(message.sender(), told.arrival()));
       if (message.transfer().isPresent()) {
         for (BridgeAddress account : message.transfer().get().accounts()) {

@@ -52,6 +52,14 @@ sealed interface MessageUpdate {
     }
   }
 
+  /** See {@link MessageIndex#onRewound}. */
+  record Rewound(StreamId stream, long count, boolean isIncoming) implements MessageUpdate {
+    @Override
+    public int weight() {
+      return 1;
+    }
+  }
+
   /** Why one failed became known. */
   record Failure(StreamId stream, long index, Bytes reason) implements MessageUpdate {
     @Override

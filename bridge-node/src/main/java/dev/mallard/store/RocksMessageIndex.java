@@ -152,6 +152,11 @@ final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   }
 
   @Override
+  public void onRewound(StreamId stream, long count, boolean isIncoming) {
+    enqueue(new MessageUpdate.Rewound(stream, count, isIncoming));
+  }
+
+  @Override
   public void onUnfinal(List<UnfinalEntries> blocks) {
     List<MessageRecord> newest = new ArrayList<>();
     for (UnfinalEntries sent : blocks) {

@@ -188,6 +188,8 @@ final class StoreCodec {
           StoreWrite.Evidence _,
           StoreWrite.InboundExecuted _,
           StoreWrite.InboundDropped _,
+          StoreWrite.InboundRewound _,
+          StoreWrite.OutboundRewound _,
           StoreWrite.StakesDropped _ ->
           fixed;
       case StoreWrite.Outbound outbound -> fixed + outbound.body().sizeBytes();

@@ -79,6 +79,23 @@ public final class StoreRecovery {
         : Optional.empty();
   }
 
+  /** See {@link BridgeStore#readUnbroken}. */
+  public Optional<BundleHeader> unbroken(StreamId stream, long first, long last)
+      throws StoreException {
+    long[] next = {first};
+    store.scan(
+        Family.OUTBOUND,
+        StoreKeys.numbered(stream, first),
+        StoreKeys.numbered(stream, last + 1),
+        row -> StoreKeys.numberAtEnd(row.key()) == next[0] && ++next[0] <= last);
+    return next[0] <= last
+        ? Optional.empty()
+        : read(
+            Family.OUTBOUND,
+            StoreKeys.numbered(stream, first),
+            in -> StoreCodec.decodeOutbound(stream, first, in).header());
+  }
+
   /** What was signed for an own bundle, if it is remembered. */
   public Optional<Attestation> attested(StreamId stream, long sequence) throws StoreException {
     return read(

@@ -82,6 +82,21 @@ public sealed interface StoreWrite {
   /** Drops inbound bundles up to a number ([GC-1]). */
   record InboundDropped(StreamId stream, long sequence) implements StoreWrite {}
 
+  /**
+   * The Inbox was rewound: drops all inbound bundles, and takes its state as executed ([EPOCH-9]).
+   *
+   * @param count entries executed up to that bundle
+   */
+  record InboundRewound(StreamId stream, long sequence, long count) implements StoreWrite {}
+
+  /**
+   * The destination lacks what was quacked: lowers the frontier ([EPOCH-9]).
+   *
+   * @param isReadAgain whether later bundles are missing, so that the Outbox is read from its start
+   */
+  record OutboundRewound(StreamId stream, long quacked, boolean isReadAgain)
+      implements StoreWrite {}
+
   /** From a bundle on others certify the stream ([EPOCH-1]); kept by stream and epoch. */
   record Stakes(StreamId stream, EpochStart start) implements StoreWrite {}
 

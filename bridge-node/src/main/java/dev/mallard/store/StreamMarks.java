@@ -4,7 +4,7 @@ import dev.mallard.c3b.stream.Attestation;
 import java.util.Optional;
 
 /**
- * What never goes back, of one stream.
+ * What goes back only with a rewind ([EPOCH-9]), of one stream.
  *
  * @param quacked cumulative quack frontier
  * @param highWater highest attestation signed
@@ -24,6 +24,10 @@ record StreamMarks(
 
   StreamMarks withHighWater(Attestation value) {
     return new StreamMarks(quacked, Optional.of(value), executedSequence, executedCount, dropped);
+  }
+
+  StreamMarks withoutHighWater() {
+    return new StreamMarks(quacked, Optional.empty(), executedSequence, executedCount, dropped);
   }
 
   StreamMarks withExecuted(long sequence, long count) {

@@ -8,6 +8,7 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.Validators;
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.deliver.DeliveryLimits;
@@ -51,6 +52,11 @@ final class HandReplica implements PeerTransport, LinkListener, Journal {
   private final PeerRouter router;
 
   HandReplica(StakeTable local, StakeTable remote, BridgeStore store) throws StoreException {
+    this(local, remote, store, new PrunedChain().submitter(Blocks.STREAM));
+  }
+
+  HandReplica(StakeTable local, StakeTable remote, BridgeStore store, DeliverySubmitter submitter)
+      throws StoreException {
     this.store = store;
     replica =
         new BridgeReplica(
@@ -72,7 +78,7 @@ final class HandReplica implements PeerTransport, LinkListener, Journal {
                 this,
                 this,
                 new NoIndex(),
-                new PrunedChain().submitter(Blocks.STREAM),
+                submitter,
                 Validators.key(1),
                 SignatureSchemes.fastest(),
                 () -> {}));
@@ -98,6 +104,15 @@ final class HandReplica implements PeerTransport, LinkListener, Journal {
     settle();
     loops.forEach(loop -> loop.now += 1_000);
     replica.source().onTick(loops.getFirst().now);
+  }
+
+  /** Lets time pass for both streams. */
+  void pass(long millis) {
+    settle();
+    loops.forEach(loop -> loop.now += millis);
+    replica.source().onTick(loops.getFirst().now);
+    replica.destination().onTick(loops.getLast().now);
+    settle();
   }
 
   @Nullable Throwable haltCause() {

@@ -90,6 +90,11 @@ public interface ChainConnector extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** The replacements of the source's validator set up to a block ([EPOCH-9]). */
+  default InboxRecovery recovery(StreamId incoming, BlockRef at) throws ChainUnavailableException {
+    return InboxRecovery.NONE;
+  }
+
   /** Whom the Inbox believes, as it stands at a block. */
   default BelievedTable believed(RsmId source, InboxState inbox) throws ChainUnavailableException {
     StakeTable table = remoteStakeTable(source, inbox.epoch());

@@ -108,6 +108,34 @@ public final class ContractErrors {
       EpochTooYoung(uint256) the epoch is too young before {0 time}
       NothingChanged(uint256) too little has changed to end it before {0 time}
       NotEnoughAwake(uint256,uint256) too few nodes say that they run: those with a stake of {0} wei do, and {1} are needed
+      BondTooFast(uint256,uint256) a bond of {0} wei is more than the {1} that may be added now: bond less, and the rest later
+      NotAdmitted(address) {0} is not admitted as a validator: ask the administrator
+      BelowStakeFloor(uint256,uint256) the next validator set would have {0} wei of stake, and {1} are needed: more validators must bond
+      NothingDue(address) no fees are due to {0}
+      RoleStays() the council cannot give its role away
+      OnlyAdmin(address) {0} is not the administrator
+      OnlyBridge(address) {0} is not the TokenBridge that the Outbox names
+      BridgeNotAllowed(address) the Outbox cannot name {0} as its TokenBridge: it names one contract, once, before any chain is connected
+      CannotOpen(uint64) chain {0} cannot be opened: it is connected already, it is this chain, or its Inbox is missing
+      SourceExists(uint64) the Inbox already has a validator set of chain {0}
+      NotConnected(uint64) chain {0} is not connected
+      PauseIsBounded() this pause cannot be prolonged: only the TokenBridge's payouts can be held for longer
+      NoticeIsFixed() the notice period cannot change once a chain is connected
+      AlreadyAnnounced(uint64) a replacement of the validator set of chain {0} is already announced
+      NotAnnounced(uint64) no replacement of the validator set of chain {0} is announced: propose Outbox.announceReplacement first
+      NoticeRuns(uint256) the notice of the replacement runs until {0 time}
+      RemoteSetExpired(uint64,uint256) the validator set of chain {0} expired at {1 time}, so nothing could come back: deposits are closed
+      ReplacementPending(uint64) the administrator has announced a replacement of the validator set of chain {0}: deposits are closed
+      WrongAnchor(uint64,uint64) the Inbox cannot go back to entry {0} in bundle {1}: it must have accepted that entry, and each bundle has one
+      Unwinding(uint64) the Inbox is being rewound to entry {0}: any account can finish that with Inbox.unwind
+      EntryIsVoid(bytes32) this entry is void: the Inbox was rewound after a forgery
+      PayoutVoid(uint256) payout {0} is void: its entry was rewound, a rewind is not finished, or it repeats a refund
+      PayoutCancelled() the destination's administrator cancelled the payout
+      NotDelayed(uint256) no payout {0} is waiting
+      NoSuchClaim(bytes32) no such claim is open: it was settled, or its cancellation has not arrived
+      NotProven(uint64) entry {0} is not proven: the StakeRegistry has not noted its accumulator, or it was never sent
+      OnlyOldBridge(address) {0} is not the TokenBridge that this contract migrates from
+      FeeNotCovered(uint256,uint256) {0} wei are available for a fee of {1}
       Panic(uint256) the contract ran into error {0} of its language
       """;
 

@@ -12,6 +12,7 @@ import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.LieReport;
 import dev.mallard.chain.Mistake;
@@ -72,6 +73,7 @@ public final class EvmConnector implements ChainConnector {
   private final OutboxReader outboxReader;
   private final OutboxStart outboxStart;
   private final InboxReader inboxReader;
+  private final ConnectionReader connections;
   private final UnfinalReader unfinalReader;
   private final BridgeAddress payer;
   private final FlightQueue flights;
@@ -131,6 +133,7 @@ public final class EvmConnector implements ChainConnector {
             options.deploymentBlock(),
             options.limits().logRangeBlocksMax());
     this.inboxReader = new InboxReader(pool, options.inbox(), options.tokenBridge(), states);
+    this.connections = new ConnectionReader(pool, options.outbox(), options.inbox());
     this.unfinalReader =
         new UnfinalReader(options.chain(), options.outbox(), options.rpcUrls().getFirst(), http);
     this.payer = signer.address();
@@ -238,7 +241,13 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public Optional<NamedOutboxes> namedOutboxes(StreamId outgoing) throws ChainUnavailableException {
     requireSource(outgoing);
-    return NamedOutboxesReader.read(pool, options.outbox(), outgoing, heads().finalized().ref());
+    return connections.namedOutboxes(outgoing, heads().finalized().ref());
+  }
+
+  @Override
+  public InboxRecovery recovery(StreamId incoming, BlockRef at) throws ChainUnavailableException {
+    requireDestination(incoming);
+    return connections.recovery(incoming, at);
   }
 
   @Override

@@ -15,7 +15,10 @@ import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.certify.SignedContact;
 import dev.mallard.certify.SigningDomain;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.contracts.Outbox;
 import dev.mallard.net.TlsIdentity;
+import dev.mallard.setup.ChainClient;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
@@ -26,12 +29,16 @@ import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.NetworkState;
 import dev.mallard.wire.PeerMessage;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import org.web3j.tx.gas.DefaultGasProvider;
+import org.web3j.utils.Numeric;
 
 /**
  * A validator who lies: it has the real key, and nothing runs any more that is honest with it. It
@@ -68,8 +75,25 @@ final class LyingNode {
     this.id = new ReplicaId(here.chain(), key.address());
     this.outgoing = new StreamId(here.chain(), there.chain());
     this.incoming = new StreamId(there.chain(), here.chain());
-    this.attestations = new AttestationDigest(there.chain(), there.inbox());
+    this.attestations =
+        new AttestationDigest(there.chain(), there.inbox(), namedOutbox(side, there.chain()));
     this.acks = new AckDigest(there.chain());
+  }
+
+  /** The own Outbox, if attestations for that chain name it ([CERT-1]). */
+  private static Optional<BridgeAddress> namedOutbox(NetworkState.Side side, RsmId destination)
+      throws IOException {
+    String address = side.contracts().orElseThrow().outbox();
+    try (ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl())) {
+      if (!ContractsVersion.read(chain.web3j(), address).isAtLeast2()) {
+        return Optional.empty();
+      }
+      Outbox outbox = Outbox.load(address, chain.web3j(), chain.reader(), new DefaultGasProvider());
+      String call = outbox.outboxAt(BigInteger.valueOf(destination.value())).encodeFunctionCall();
+      return Numeric.toBigInt(chain.call(address, call)).signum() == 0
+          ? Optional.empty()
+          : Optional.of(BridgeAddress.fromHex(address));
+    }
   }
 
   private static SigningDomain domain(NetworkState.Side side) {

@@ -1,0 +1,98 @@
+package dev.mallard.replica;
+
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.chain.InboxState;
+import dev.mallard.stake.Hash32;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the finalized Inbox with the certified bundles around it ([EPOCH-9]). They differ only
+ * if the source's validators have certified something that their chain did not send. On the
+ * stream's loop, except {@link #divergence} and {@link #isRewound}.
+ */
+public final class InboxCheck {
+  /** Of bundles that are held or being written, from the Inbox's last one on ([G-4]). */
+  private final NavigableMap<Long, BundleHeader> headers = new TreeMap<>();
+
+  private @Nullable InboxState inbox;
+  private volatile String divergence = "";
+  private volatile boolean isRewound;
+
+  InboxCheck(List<BundleHeader> held) {
+    held.forEach(header -> headers.put(header.sequence(), header));
+  }
+
+  /** Takes the finalized state; false if it contradicts a held bundle. */
+  boolean onFinalized(InboxState now) {
+    InboxState before = inbox;
+    isRewound |= before != null && now.count() < before.count();
+    inbox = now;
+    long sequence = now.sequence();
+    Optional<BundleHeader> contradicted =
+        Stream.of(headers.floorEntry(sequence), headers.higherEntry(sequence))
+            .filter(Objects::nonNull)
+            .map(Map.Entry::getValue)
+            .filter(this::contradicts)
+            .findFirst();
+    contradicted.ifPresent(this::onCertified);
+    boolean hasMoved = before != null && before.count() != now.count();
+    if (contradicted.isEmpty() && hasMoved && headers.containsKey(sequence)) {
+      divergence = "";
+    }
+    headers.headMap(sequence, false).clear();
+    return contradicted.isEmpty();
+  }
+
+  /** A verified bundle is about to be written. */
+  void onHeld(BundleHeader header) {
+    headers.put(header.sequence(), header);
+    onCertified(header);
+  }
+
+  /** A bundle has a valid certificate. */
+  void onCertified(BundleHeader header) {
+    InboxState now = inbox;
+    if (now != null && contradicts(header)) {
+      divergence =
+          "its state after bundle "
+              + now.sequence()
+              + " (entry "
+              + now.count()
+              + ") contradicts the certified bundle "
+              + header.sequence();
+    }
+  }
+
+  /** Whether the header and the Inbox cannot both belong to one stream. */
+  boolean contradicts(BundleHeader header) {
+    InboxState now = inbox;
+    if (now == null || now.acc().equals(Hash32.ZERO)) {
+      return false; // empty, or a log without an accumulator
+    }
+    long ahead = header.sequence() - now.sequence();
+    if (ahead == 0) {
+      return header.lastIndex() != now.count() || !header.accAfter().equals(now.acc());
+    }
+    if (ahead == 1) {
+      return header.firstIndex() != now.count() + 1 || !header.accBefore().equals(now.acc());
+    }
+    return ahead > 0 ? header.firstIndex() <= now.count() : header.lastIndex() >= now.count();
+  }
+
+  /** How the Inbox differs from the stream; empty if it is not known to. */
+  public String divergence() {
+    return divergence;
+  }
+
+  /** Whether the finalized Inbox has gone back. */
+  public boolean isRewound() {
+    return isRewound;
+  }
+}
