@@ -246,6 +246,8 @@ class BridgeStoreTest {
     assertEquals(certified.certificate(), store.readOutbound(OUT, 1).orElseThrow().proof());
     long far = JournalBatch.BEHIND_MAX + 1;
     await(store.commit(List.of(new StoreWrite.QuackFrontier(OUT, far, StoreFixtures.acks(far)))));
+    assertTrue(store.readOutbound(OUT, 1).isPresent(), "acks of unbuilt bundles may be false");
+    await(store.commit(StoreFixtures.built(far)));
     assertEquals(Optional.empty(), store.readOutbound(OUT, 1));
   }
 
