@@ -5,6 +5,7 @@ import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.evm.LogSearch;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.TransactionClient;
 import dev.mallard.chain.evm.TransactionTemplate;
@@ -426,6 +427,11 @@ public final class ChainClient implements AutoCloseable {
     TimedWait wait = new TimedWait(SEARCH_TIMEOUT, LOG::info, InstantSource.system());
     return node.logs(BridgeAddress.fromHex(contract), words)
         .newest(fromBlock, latestBlock(), fits, wait);
+  }
+
+  /** See {@link EvmNode#logsAnywhere}. */
+  LogSearch logsAnywhere(List<String> kinds, String secondArgument) {
+    return node.logsAnywhere(kinds, secondArgument);
   }
 
   @Override

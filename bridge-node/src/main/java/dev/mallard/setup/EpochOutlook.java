@@ -1,18 +1,22 @@
 package dev.mallard.setup;
 
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Who validates on a chain now, and what the next epoch changes.
@@ -25,6 +29,9 @@ import java.util.TreeSet;
  *     bonds
  * @param isKnownEverywhere whether all connected chains have taken up its validators
  * @param members who validates, who will, and whose bond is still held; by key
+ * @param formerKeys replaced keys that no longer validate, but can still get their bond slashed
+ * @param evidence how long a key stays liable once no connected chain believes it
+ * @param limits empty on contracts version 1
  */
 public record EpochOutlook(
     long chain,
@@ -34,7 +41,11 @@ public record EpochOutlook(
     Optional<String> obstacle,
     boolean isStakeElsewhere,
     boolean isKnownEverywhere,
-    List<Member> members) {
+    List<Member> members,
+    List<Member> formerKeys,
+    Duration evidence,
+    ContractsVersion version,
+    Optional<StakeLimits> limits) {
   /** Who was in none of so many epochs has been paid back, or could have been. */
   private static final long EPOCHS_BACK = 30;
 
@@ -43,30 +54,35 @@ public record EpochOutlook(
 
   public EpochOutlook {
     members = List.copyOf(members);
+    formerKeys = List.copyOf(formerKeys);
   }
 
   /**
    * One bridge key.
    *
    * @param stake in the present epoch, in wei; 0 for who is not in it
+   * @param stakeBehind the same for its bond, which may be there with the key that it replaces
    * @param bonded wei, also of who has left; or what the registry has noted from a staking module
    * @param isListed whether it will be in the epochs to come
    * @param isSlashed whether its bond is lost, or it is barred: it signed what the chain never sent
    * @param isHeir whether it replaces another key, whose stake it takes over at once
    * @param countsFrom until when others can answer the stake that was bonded last
    * @param isAwake whether its node has said within a day that it runs
+   * @param silentAfter when the next epoch leaves it out, unless its node says that it runs
    * @param isBelieved of who has left: whether a connected chain may still believe the key
    * @param freeAt of who has left: when the bond is free, or sooner once no chain believes the key
    */
   public record Member(
       BridgeAddress key,
       BigInteger stake,
+      BigInteger stakeBehind,
       BigInteger bonded,
       boolean isListed,
       boolean isSlashed,
       boolean isHeir,
       Instant countsFrom,
       boolean isAwake,
+      Instant silentAfter,
       boolean isBelieved,
       Optional<Instant> freeAt) {
     /** Whether it is in the present epoch. */
@@ -104,16 +120,24 @@ public record EpochOutlook(
             epoch,
             now,
             ChainContracts.ask(contract.AWAKE_SECONDS()),
-            ChainContracts.ask(contract.epochSecondsMin()));
+            ChainContracts.ask(contract.epochSecondsMin()),
+            ChainContracts.ask(contract.SILENT_SECONDS()),
+            ChainContracts.ask(contract.epochs(BigInteger.ONE)).component2());
     List<Member> members = new ArrayList<>();
+    List<Member> formerKeys = new ArrayList<>();
     for (BridgeAddress key : keys) {
       Member member = member(contract, key, present.getOrDefault(key, BigInteger.ZERO), rules);
       if (member.isActive()
           || member.bonded().signum() > 0
           || own.filter(key::equals).isPresent()) {
         members.add(member);
+      } else if (!member.isSlashed() && member.freeAt().filter(now::isBefore).isPresent()) {
+        formerKeys.add(member);
       }
     }
+    ContractsVersion version =
+        ContractsVersion.read(chain.web3j(), rules.outbox().getContractAddress());
+    BigInteger total = present.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
     return new EpochOutlook(
         chain.chainId(),
         epoch.longValueExact(),
@@ -122,11 +146,21 @@ public record EpochOutlook(
         chain.refusal(registry.toHex(), contract.endEpoch().encodeFunctionCall()),
         ChainContracts.isSomewhere(ChainContracts.ask(contract.stakeModule())),
         isKnownEverywhere(rules.outbox(), epoch),
-        members);
+        members,
+        formerKeys,
+        Duration.ofSeconds(ChainContracts.ask(contract.evidenceSeconds()).longValue()),
+        version,
+        version.isAtLeast2() ? Optional.of(StakeLimits.read(contract, total)) : Optional.empty());
   }
 
   private record Rules(
-      Outbox outbox, BigInteger epoch, Instant now, BigInteger awake, BigInteger epochMin) {}
+      Outbox outbox,
+      BigInteger epoch,
+      Instant now,
+      BigInteger awake,
+      BigInteger epochMin,
+      BigInteger silent,
+      BigInteger firstEpochAt) {}
 
   private static Member member(
       StakeRegistry contract, BridgeAddress key, BigInteger stake, Rules rules) throws IOException {
@@ -138,6 +172,7 @@ public record EpochOutlook(
     return new Member(
         key,
         stake,
+        node.component3().equals(rules.epoch()) ? node.component4() : stake,
         link.component2(),
         isListed,
         BridgeAddress.fromHex(ChainContracts.ask(contract.ownerOf(key.toHex())))
@@ -145,6 +180,7 @@ public record EpochOutlook(
         node.component4().signum() > 0 && node.component3().equals(rules.epoch()),
         time(node.component2().add(rules.epochMin())).orElseThrow(),
         !rules.now().isAfter(time(node.component1().add(rules.awake())).orElseThrow()),
+        time(node.component1().max(rules.firstEpochAt()).add(rules.silent())).orElseThrow(),
         freeAt.filter(rules.now()::isBefore).isPresent()
             && !isKnownEverywhere(
                 rules.outbox(), ChainContracts.ask(contract.leftFrom(key.toHex()))),
@@ -179,7 +215,55 @@ public record EpochOutlook(
 
   /** What all in the present epoch have together, in wei. */
   public BigInteger total() {
-    return members.stream().map(Member::stake).reduce(BigInteger.ZERO, BigInteger::add);
+    return sum(members.stream().map(Member::stake));
+  }
+
+  /** Whether a member has neither left nor been silent for so long that it is left out. */
+  public boolean isStaying(Member member) {
+    return member.isListed() && (epoch == 0 || !now.isAfter(member.silentAfter()));
+  }
+
+  /** What those who stay have bonded together, in wei: the most that the next epoch can have. */
+  public BigInteger stayingStake() {
+    return sum(members.stream().filter(this::isStaying).map(Member::bonded));
+  }
+
+  /**
+   * When enough of the silent validators stop counting for the others to end the epoch. Empty if
+   * nobody has to wait for that, or if waiting cannot help: on contracts version 1, and where those
+   * who are awake have no more than half of the stake, or less than the floor.
+   */
+  public Optional<Instant> endWithoutSilent() {
+    List<Member> listed = members.stream().filter(Member::isListed).toList();
+    BigInteger awake = sum(listed.stream().filter(Member::isAwake).map(Member::bonded));
+    List<Member> asleep =
+        listed.stream()
+            .filter(member -> !member.isAwake())
+            .sorted(Comparator.comparing(Member::silentAfter))
+            .toList();
+    BigInteger counted = sum(asleep.stream().map(EpochOutlook::kept));
+    if (limits.isEmpty() || awake.compareTo(counted) <= 0) {
+      return Optional.empty();
+    }
+    Optional<Instant> time = Optional.empty();
+    for (Member member : asleep) {
+      if (awake.compareTo(counted.shiftLeft(1)) > 0) {
+        break;
+      }
+      counted = counted.subtract(kept(member));
+      time = Optional.of(member.silentAfter());
+    }
+    boolean isEnough = awake.add(counted).compareTo(limits.get().floor()) >= 0;
+    return time.filter(end -> isEnough && end.isAfter(now));
+  }
+
+  /** A validator whose node is not awake gains no stake. */
+  private static BigInteger kept(Member member) {
+    return member.bonded().min(member.stakeBehind());
+  }
+
+  private static BigInteger sum(Stream<BigInteger> stakes) {
+    return stakes.reduce(BigInteger.ZERO, BigInteger::add);
   }
 
   /** One of the members. */

@@ -57,10 +57,7 @@ public final class Registration {
       return new Work(chain, owner, paid, List.of(register));
     }
     if (isReplaced()) {
-      throw new IOException(
-          "another key has replaced "
-              + key.toHex()
-              + ": name that one's node.toml with --config, or make a new key with `mallard init`");
+      throw replaced();
     }
     BigInteger wanted = isStakeElsewhere() ? stakeElsewhere() : bond;
     BigInteger missing =
@@ -85,6 +82,41 @@ public final class Registration {
             transaction(
                 BigInteger.ZERO, registry.updateEndpoint(key.toHex(), endpoint.toString())));
     return new Work(chain, owner, missing, List.of(add, correct));
+  }
+
+  /**
+   * How much of a bond the registry takes now.
+   *
+   * @param outlook read with this key as its own
+   * @param bond wei, with those that are bonded already
+   * @throws IOException if the owner needs the administrator's admission
+   */
+  public BondPlan plan(EpochOutlook outlook, BigInteger bond) throws IOException {
+    EpochOutlook.Member own = outlook.member(key).orElseThrow();
+    if (isRegistered() && isReplaced()) {
+      throw replaced();
+    }
+    boolean isNew = outlook.epoch() > 0 && !own.isListed() && own.stakeBehind().signum() == 0;
+    if (isNew
+        && outlook.limits().filter(StakeLimits::needsAdmission).isPresent()
+        && !ChainContracts.ask(registry.isAdmitted(owner.address()))) {
+      throw new IOException(
+          "chain "
+              + chain.chainId()
+              + " takes only owners that its administrator has admitted: ask its validators for"
+              + " `mallard council propose StakeRegistry.admit "
+              + owner.address()
+              + " true`, and repeat this command once that is carried out");
+    }
+    long places = ChainContracts.ask(registry.validatorsMax()).longValueExact();
+    return BondPlan.of(outlook, own, bond, bondMin(), places);
+  }
+
+  private IOException replaced() {
+    return new IOException(
+        "another key has replaced "
+            + key.toHex()
+            + ": name that one's node.toml with --config, or make a new key with `mallard init`");
   }
 
   /** Leaves with the end of the epoch; the bond stays for a while. */

@@ -4,8 +4,10 @@ import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.setup.BondPlan;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.EpochOutlook;
+import dev.mallard.setup.KeyReuse;
 import dev.mallard.setup.Registration;
 import dev.mallard.setup.Wallet;
 import dev.mallard.setup.Work;
@@ -29,7 +31,8 @@ import picocli.CommandLine.Spec;
 /** {@code mallard validator}: who validates a chain, and how that changes while it runs. */
 @Command(
     name = "validator",
-    description = "Join, leave or list a chain's validator set, or rotate a bridge key.",
+    description =
+        "Join, leave or list a chain's validator set, rotate a bridge key, or claim fees.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
@@ -38,6 +41,9 @@ import picocli.CommandLine.Spec;
       "The others are paid by the account that owns the bond, which is --key."
     })
 public final class ValidatorCommand implements Runnable {
+  private static final String UNUSED_KEY =
+      "You vouch that the key never served another deployment on this chain: the chain's logs are not searched for it.";
+
   private final Terminal terminal;
   private final Map<String, String> environment;
 
@@ -56,7 +62,8 @@ public final class ValidatorCommand implements Runnable {
    */
   public static CommandLine commandLine(Terminal terminal, Map<String, String> environment) {
     return new CommandLine(new ValidatorCommand(terminal, environment))
-        .addSubcommand(new ValidatorStatusCommand(environment));
+        .addSubcommand(new ValidatorStatusCommand(environment))
+        .addSubcommand(new ValidatorFeesCommand(terminal, environment));
   }
 
   @Override
@@ -77,7 +84,9 @@ public final class ValidatorCommand implements Runnable {
       footer = {
         "",
         "New stake counts from the first epoch that begins when others had time to",
-        "answer it: hours later on most chains. The node must run by then."
+        "answer it: hours later on most chains. The node must run by then.",
+        "Where new stake is capped, it bonds what there is room for, and says when",
+        "to repeat it."
       })
   int join(
       @Mixin ConfigOptions config,
@@ -94,6 +103,7 @@ public final class ValidatorCommand implements Runnable {
               description =
                   "Fills the bridge key's account up to so many native tokens: it pays for deliveries (default: ${DEFAULT-VALUE}).")
           BigDecimal fund,
+      @Option(names = "--unused-key", description = UNUSED_KEY) boolean isUnused,
       @Mixin WorkOptions options)
       throws IOException {
     return change(
@@ -109,10 +119,35 @@ public final class ValidatorCommand implements Runnable {
                   .orElseThrow(() ->
                       new IOException(
                           config.file() + ": write net.endpoint, where others reach this node"));
+          BigInteger possible = possible(owned, bond(bond, owned.registration()));
+          requireUnused(owned, owned.key().address(), isUnused);
           return List.of(
-              owned.registration().joining(owned.key(), endpoint, bond(bond, owned.registration())),
+              owned.registration().joining(owned.key(), endpoint, possible),
               owned.registration().funding(WorkOptions.wei(fund)));
         });
+  }
+
+  /** As much of a bond as the cap on new stake allows; says so if that is less. */
+  private BigInteger possible(Owned owned, BigInteger wanted) throws IOException {
+    EpochOutlook outlook = owned.outlook();
+    BondPlan plan = owned.registration().plan(outlook, wanted);
+    new LimitsText(outlook)
+        .explain(plan, outlook.member(owned.key().address()).orElseThrow(), wanted)
+        .forEach(spec.commandLine().getOut()::println);
+    return plan instanceof BondPlan.Part part ? part.bond() : wanted;
+  }
+
+  /** Refuses to register a key that another deployment could get slashed. */
+  private void requireUnused(Owned owned, BridgeAddress key, boolean isVouchedFor)
+      throws IOException {
+    if (!isVouchedFor && !owned.registration(key).isRegistered()) {
+      new KeyReuse(owned.chain(), owned.contracts().registry(), this::warn).requireSafe(key);
+    }
+  }
+
+  private void warn(String line) {
+    spec.commandLine().getErr().println(line);
+    spec.commandLine().getErr().flush();
   }
 
   private static BigInteger bond(Optional<BigDecimal> chosen, Registration registration)
@@ -148,7 +183,17 @@ public final class ValidatorCommand implements Runnable {
         "be stopped, and when the bond is free. Then withdraw it."
       })
   int leave(@Mixin ConfigOptions config, @Mixin WorkOptions options) throws IOException {
-    return change(config, options, owned -> List.of(owned.registration().leaving()));
+    return change(
+        config,
+        options,
+        owned -> {
+          Work leaving = owned.registration().leaving();
+          EpochOutlook outlook = owned.outlook();
+          new LimitsText(outlook)
+              .leaving(outlook.member(owned.key().address()).orElseThrow())
+              .ifPresent(this::warn);
+          return List.of(leaving);
+        });
   }
 
   @Command(
@@ -164,7 +209,8 @@ public final class ValidatorCommand implements Runnable {
         "First make the other node, with another port or on another machine:",
         "  mallard init --dir new --chain ... --remote ... --endpoint ...",
         "  mallard validator rotate-key --new-key new/bridge-key.json --fund 1 --key ...",
-        "A key that was stolen is good until the epoch ends."
+        "The old key validates until the epoch ends, and can get the bond slashed",
+        "until its unbonding ends; the command and status say when that is."
       })
   int rotateKey(
       @Mixin ConfigOptions config,
@@ -181,6 +227,7 @@ public final class ValidatorCommand implements Runnable {
               description =
                   "Fills the other key's account up to so many native tokens: it pays for deliveries (default: ${DEFAULT-VALUE}).")
           BigDecimal fund,
+      @Option(names = "--unused-key", description = UNUSED_KEY) boolean isUnused,
       @Mixin WorkOptions options)
       throws IOException {
     BridgeKey next = WorkOptions.open(terminal, keystore, null);
@@ -193,13 +240,14 @@ public final class ValidatorCommand implements Runnable {
             throw new IOException(
                 "account " + account + " of the new key has no balance to pay with: add --fund 1");
           }
+          Work replacement = owned.registration().replacement(next);
+          requireUnused(owned, next.address(), isUnused);
           return List.of(
-              owned.registration(next.address()).funding(WorkOptions.wei(fund)),
-              owned.registration().replacement(next));
+              owned.registration(next.address()).funding(WorkOptions.wei(fund)), replacement);
         },
         "From the next epoch on " + account + " validates in its place. Start that key's node now.",
         "If others reach it elsewhere: mallard validator join --config NEW/node.toml",
-        "Keep the old key: fees that it has earned are paid to its account.");
+        "Keep the old key: fees that it has earned are paid to its account (`mallard validator fees`).");
   }
 
   @Command(

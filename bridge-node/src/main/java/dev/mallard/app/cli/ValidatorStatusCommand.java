@@ -75,7 +75,7 @@ final class ValidatorStatusCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static void showOwn(NodeConfig node, PrintWriter out) throws IOException {
+  private void showOwn(NodeConfig node, PrintWriter out) throws IOException {
     BridgeAddress key = node.identity().key().open(SignatureSchemes.fastest()).address();
     NodeConfig.Contracts chain = node.chain().requireContracts();
     ValidatorText text = show(chain.rpcUrls().getFirst(), chain.registry(), Optional.of(key), out);
@@ -83,12 +83,15 @@ final class ValidatorStatusCommand implements Callable<Integer> {
     text.advice(key, held(node)).forEach(out::println);
   }
 
-  private static ValidatorText show(
+  private ValidatorText show(
       URI rpc, BridgeAddress registry, Optional<BridgeAddress> own, PrintWriter out)
       throws IOException {
     try (ChainClient chain = ChainClient.connect(rpc)) {
       ValidatorText text = new ValidatorText(EpochOutlook.read(registry, chain, own));
       text.lines().forEach(out::println);
+      out.flush();
+      text.warnings().forEach(spec.commandLine().getErr()::println);
+      spec.commandLine().getErr().flush();
       return text;
     }
   }

@@ -8,6 +8,8 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Who validates on a chain and who will, and what that means for one node's operator. */
 final class ValidatorText {
@@ -19,9 +21,19 @@ final class ValidatorText {
 
   ValidatorText(EpochOutlook outlook) {
     this.outlook = outlook;
-    this.isInWei =
-        outlook.members().stream()
-            .allMatch(member -> member.stake().max(member.bonded()).compareTo(COINS_MIN) < 0);
+    this.isInWei = isInWei(outlook);
+  }
+
+  static boolean isInWei(EpochOutlook outlook) {
+    return outlook.members().stream()
+        .allMatch(member -> member.stake().max(member.bonded()).compareTo(COINS_MIN) < 0);
+  }
+
+  /** One for each weakness of the contracts' version. */
+  List<String> warnings() {
+    String prefix =
+        "Warning: chain " + outlook.chain() + " has contracts version " + outlook.version() + ": ";
+    return outlook.version().weaknesses().stream().map(weakness -> prefix + weakness).toList();
   }
 
   List<String> lines() {
@@ -49,9 +61,13 @@ final class ValidatorText {
               .map(why -> "It can't end now: " + why + ".")
               .orElse("It can end now."));
     }
+    lines.addAll(new LimitsText(outlook).lines());
     if (!outlook.members().isEmpty()) {
       lines.add("");
       lines.addAll(table());
+    }
+    for (Member former : outlook.formerKeys()) {
+      liability(former).ifPresent(lines::add);
     }
     return lines;
   }
@@ -99,11 +115,16 @@ final class ValidatorText {
     if (!member.isListed()) {
       return member.isActive() ? "leaves" : "has left, " + bond(member);
     }
+    if (!outlook.isStaying(member) && member.stakeBehind().signum() > 0) {
+      return "is left out: silent for 30 days";
+    }
     if (member.isHeir()) {
       return "takes over " + amount(member.bonded()) + " from another key";
     }
     if (member.isActive() && member.bonded().equals(member.stake())) {
-      return "stays";
+      return member.isAwake()
+          ? "stays"
+          : "stays; left out if still silent after " + member.silentAfter();
     }
     return (member.isActive() ? "grows to " : "joins with ")
         + amount(member.bonded())
@@ -140,7 +161,31 @@ final class ValidatorText {
    */
   List<String> advice(BridgeAddress key, long held) {
     Member own = outlook.member(key).orElseThrow();
-    String node = "The node of " + key.toHex();
+    return Stream.concat(duty(own, held).stream(), liability(own).stream()).toList();
+  }
+
+  /** Of a key that has left or was replaced: how long a false attestation by it still costs. */
+  private Optional<String> liability(Member member) {
+    return member
+        .freeAt()
+        .filter(free -> !member.isSlashed() && free.isAfter(outlook.now()))
+        .map(free ->
+            "Key "
+                + member.key().toHex()
+                + (outlook.isStakeElsewhere()
+                    ? " can get its operator tombstoned until "
+                    : " can get the whole bond slashed until ")
+                + free
+                + (member.isBelieved()
+                    ? ", or, if that is sooner, until "
+                        + LimitsText.period(outlook.evidence())
+                        + " after all connected chains have confirmed an epoch without it"
+                    : "")
+                + ": keep it secret.");
+  }
+
+  private List<String> duty(Member own, long held) {
+    String node = "The node of " + own.key().toHex();
     if (own.isSlashed() && outlook.isStakeElsewhere()) {
       return List.of(
           node + " is tombstoned (permanently excluded): the key signed what the chain never sent.",

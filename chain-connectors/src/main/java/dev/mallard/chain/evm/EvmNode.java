@@ -73,6 +73,11 @@ public final class EvmNode {
     return new LogSearch(endpoint, contract, topics);
   }
 
+  /** Finds any contract's logs of these kinds whose second indexed argument is a word, in hex. */
+  public LogSearch logsAnywhere(List<String> kinds, String secondArgument) {
+    return new LogSearch(endpoint, kinds, secondArgument);
+  }
+
   /** Its address without credentials; what its methods throw doesn't repeat it. */
   public String name() {
     return http.name();

@@ -3,24 +3,32 @@ package dev.mallard.chain.evm;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.web3j.protocol.ObjectMapperFactory;
 import org.web3j.protocol.core.methods.response.Log;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** A command's query for the logs of one contract, split by the endpoint's {@link LogReader}. */
+/** A command's query for logs, split by the endpoint's {@link LogReader}. */
 public final class LogSearch {
   private final RpcEndpoint endpoint;
-  private final BridgeAddress contract;
-  private final List<Object> topics;
+  private final BiFunction<Long, Long, RpcCall> ofBlocks;
 
   LogSearch(RpcEndpoint endpoint, BridgeAddress contract, List<String> topics) {
     this.endpoint = endpoint;
-    this.contract = contract;
-    this.topics = List.copyOf(topics);
+    List<Object> wanted = List.copyOf(topics);
+    this.ofBlocks = (from, to) -> RpcCall.logs(contract, wanted, from, to);
+  }
+
+  /** In all contracts: logs of some kinds whose second indexed argument is {@code word}. */
+  LogSearch(RpcEndpoint endpoint, List<String> kinds, String word) {
+    this.endpoint = endpoint;
+    List<Object> wanted = Arrays.asList(List.copyOf(kinds), null, word);
+    this.ofBlocks = (from, to) -> RpcCall.logs(wanted, from, to);
   }
 
   /** Those of blocks {@code from..to}, in order. */
@@ -52,7 +60,7 @@ public final class LogSearch {
   }
 
   private List<Log> query(long from, long to) throws EndpointFaultException {
-    JsonNode logs = endpoint.ask(RpcCall.logs(contract, topics, from, to)).value();
+    JsonNode logs = endpoint.ask(ofBlocks.apply(from, to)).value();
     try {
       return logs.isNull()
           ? List.of()

@@ -84,6 +84,13 @@ record RpcCall(String method, List<Object> params) {
                 quantity(to))));
   }
 
+  /** The same of all contracts. */
+  static RpcCall logs(List<Object> topics, long from, long to) {
+    return new RpcCall(
+        "eth_getLogs",
+        List.of(Map.of("topics", topics, "fromBlock", quantity(from), "toBlock", quantity(to))));
+  }
+
   static String quantity(long number) {
     return "0x" + Long.toHexString(number);
   }

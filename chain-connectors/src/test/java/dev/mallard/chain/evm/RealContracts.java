@@ -154,6 +154,14 @@ final class RealContracts {
         List.of(new Uint64(source.value()), new Uint64(epoch.number()), address(inboxThere)));
   }
 
+  /** Connects a further chain, whose contracts are named. */
+  void open(RsmId chain, BridgeAddress outboxThere, BridgeAddress inboxThere) {
+    call(
+        outbox,
+        "open",
+        List.of(new Uint64(chain.value()), address(outboxThere), address(inboxThere)));
+  }
+
   /** Anybody may, and it must succeed. */
   SubmissionStatus.Mined callRegistry(String data) {
     JsonNode receipt =

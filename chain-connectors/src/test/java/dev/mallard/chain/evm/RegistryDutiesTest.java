@@ -174,6 +174,56 @@ final class RegistryDutiesTest {
     assertEquals("0x0", anvil.rpc("eth_getTransactionCount", KEY.toHex(), "latest").stringValue());
   }
 
+  @Test
+  void belowTheStakeFloorNothingIsPaidUntilStakeIsBack() throws Exception {
+    contracts.activate(TestBridge.KEY, other(0), other(1));
+    contracts.resign(BridgeAddress.fromHex(other(0).getAddress()));
+    contracts.resign(BridgeAddress.fromHex(other(1).getAddress()));
+    ValidatorDuties duties = chain.duties();
+    for (int i = 0; i < 5; i++) {
+      pass(Duration.ofMinutes(2));
+      assertFalse(endsAnEpoch(duties, 1));
+    }
+    assertEquals(1, transactions(), "one heartbeat");
+
+    Function back =
+        new Function("addStake", List.of(new Address(other(0).getAddress())), List.of());
+    assertTrue(contracts.callRegistry(FunctionEncoder.encode(back)).success());
+    contracts.awake(other(0));
+    Eventually.is("the second epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 1));
+    assertEquals(2, transactions());
+  }
+
+  @Test
+  void theEpochEndsOnceAThirdHasBeenSilentForThirtyDays() throws Exception {
+    contracts.activate(TestBridge.KEY, other(0), other(1));
+    ValidatorDuties duties = chain.duties();
+    pass(Duration.ofDays(29));
+    contracts.awake(other(0));
+    for (int i = 0; i < 5; i++) {
+      assertFalse(endsAnEpoch(duties, 1));
+    }
+    assertEquals(1, transactions(), "one heartbeat");
+
+    pass(Duration.ofDays(2));
+    contracts.awake(other(0));
+    Eventually.is("the second epoch", Duration.ofSeconds(20), () -> endsAnEpoch(duties, 1));
+    assertEquals(2, registry.table(new Epoch(2)).size());
+  }
+
+  private static Credentials other(int number) {
+    return Credentials.create(ECKeyPair.create(BigInteger.valueOf(4712L + number)));
+  }
+
+  private void pass(Duration time) {
+    anvil.rpc("evm_increaseTime", time.toSeconds());
+    anvil.mine(1);
+  }
+
+  private long transactions() {
+    return Long.decode(anvil.rpc("eth_getTransactionCount", KEY.toHex(), "latest").stringValue());
+  }
+
   /** Where a staking module holds the stake, somebody has to see that a validator has less. */
   @Test
   void aNodeHasLostStakeNoted() throws Exception {

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -268,6 +269,22 @@ final class RegistryReportTest {
     long calls = calls();
     assertEquals(LieReport.Stage.OPEN, report.proceed(2));
     Eventually.is("the report", PATIENCE, () -> calls() == calls + 1);
+  }
+
+  @Test
+  void aLieInTheFirstEpochOfAnOpenedConnectionCostsTheBond() throws Exception {
+    StreamId opened = new StreamId(chain.rsm(), new RsmId(7003));
+    contracts.open(opened.destination(), KEY, INBOX_THERE);
+    byte[] text =
+        new AttestationText(opened.destination(), INBOX_THERE, Optional.of(contracts.outbox()))
+            .of(opened, SECOND, 1, 1, NEVER_SENT, Hash32.ZERO);
+    Bytes signature = new CredentialsSigner(SIGNER).sign(KeccakAccumulator.keccak(text));
+    LieReport report =
+        report(new SignedStatement(opened, SECOND, 1, 1, NEVER_SENT, Hash32.ZERO, signature));
+    anvil.rpc("evm_increaseTime", 120);
+    anvil.mine(3);
+    await(report, LieReport.Stage.BOND_LOST);
+    assertFalse(registry.isBonded(SIGNER_KEY));
   }
 
   /** Signatures are bound to an Inbox that this chain does not know yet. */

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
@@ -30,6 +31,19 @@ final class Typed {
     StringWriter out = new StringWriter();
     execute(out, arguments);
     return out.toString();
+  }
+
+  /** What a command says that must fail with exit code 1. */
+  static String refused(String... arguments) {
+    StringWriter out = new StringWriter();
+    assertEquals(1, execute(out, arguments), () -> String.join(" ", arguments) + "\n" + out);
+    return out.toString();
+  }
+
+  static void assertSays(String told, String... parts) {
+    for (String part : parts) {
+      assertTrue(told.contains(part), () -> "\"" + part + "\" is missing in:\n" + told);
+    }
   }
 
   /** The exit code. */

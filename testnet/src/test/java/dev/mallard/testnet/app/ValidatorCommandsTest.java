@@ -51,7 +51,8 @@ final class ValidatorCommandsTest {
     client = ChainClient.connect(chain.rpcUrl());
     String file = folder.resolve("a.toml").toString();
     String admin = Typed.account(folder, "admin", 0);
-    Typed.run("deploy", "--rpc", chain.rpcUrl().toString(), "--key", admin, "--out", file, "--yes");
+    String rpc = chain.rpcUrl().toString();
+    Typed.run("deploy", "--rpc", rpc, "--key", admin, "--out", file, "--growth-days", "0", "--yes");
     contracts = ChainFile.read(Path.of(file));
     owner = Typed.account(folder, "owner", 1);
   }

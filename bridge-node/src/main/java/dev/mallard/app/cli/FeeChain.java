@@ -1,0 +1,72 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A chain whose Outbox may hold a validator's fees, and where to reach it.
+ *
+ * @param rpcUrls tried in this order; perhaps none is known
+ */
+record FeeChain(RsmId id, BridgeAddress inbox, List<URI> rpcUrls, ChainProfile profile) {
+  FeeChain {
+    rpcUrls = List.copyOf(rpcUrls);
+  }
+
+  static FeeChain of(ChainFile file) {
+    return new FeeChain(file.id(), file.inbox(), List.of(file.rpc()), file.profile());
+  }
+
+  /**
+   * A node's remote chain.
+   *
+   * @param chosen files that the user named; they go before the configuration
+   * @param configured files that the configuration names
+   */
+  static FeeChain of(NodeConfig.Remote remote, List<ChainFile> chosen, List<ChainFile> configured) {
+    Optional<ChainFile> file = find(remote.id(), configured);
+    List<URI> urls =
+        Stream.concat(
+                remote.registry().stream().flatMap(registry -> registry.rpcUrls().stream()),
+                file.map(ChainFile::rpc).stream())
+            .distinct()
+            .toList();
+    ChainProfile profile = file.map(ChainFile::profile).orElse(ChainProfile.NONE);
+    return find(remote.id(), chosen)
+        .map(FeeChain::of)
+        .orElse(new FeeChain(remote.id(), remote.inbox(), urls, profile));
+  }
+
+  private static Optional<ChainFile> find(RsmId id, List<ChainFile> files) {
+    return files.stream().filter(file -> file.id().equals(id)).findFirst();
+  }
+
+  /** The first RPC that answers for this chain. */
+  ChainClient connect() throws IOException {
+    IOException failure =
+        new IOException("no RPC of it is known: give the chain's file with --chain");
+    for (URI url : rpcUrls) {
+      try {
+        ChainClient chain = ChainClient.connect(url, profile);
+        if (chain.chainId() == id.value()) {
+          return chain;
+        }
+        chain.close();
+        failure =
+            new IOException("its RPC serves chain " + chain.chainId() + ": check the address");
+      } catch (IOException away) {
+        failure = away;
+      }
+    }
+    throw failure;
+  }
+}

@@ -1,0 +1,41 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.api.TextTable;
+import dev.mallard.setup.EpochFees;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** A validator's fees on one remote chain, as a table. */
+final class FeesText {
+  private static final int DECIMALS = 18;
+  private static final MathContext SHOWN = new MathContext(6, RoundingMode.DOWN);
+
+  private static final List<Function<EpochFees, BigInteger>> COLUMNS =
+      List.of(EpochFees::byStake, EpochFees::paid, EpochFees::forDeliveries, EpochFees::due);
+
+  private FeesText() {}
+
+  /** A row for each epoch, and their sum. */
+  static List<String> table(List<EpochFees> epochs) {
+    TextTable table =
+        new TextTable(List.of("epoch", "by stake", "of that paid", "unpaid deliveries", "due"));
+    epochs.forEach(fees -> table.row(row(String.valueOf(fees.epoch()), List.of(fees))));
+    return table.row(row("total", epochs)).lines();
+  }
+
+  private static List<String> row(String name, List<EpochFees> epochs) {
+    return Stream.concat(Stream.of(name), COLUMNS.stream().map(column -> sum(epochs, column)))
+        .toList();
+  }
+
+  /** In native tokens, and never more than it is. */
+  static String sum(List<EpochFees> epochs, Function<EpochFees, BigInteger> column) {
+    BigInteger wei = epochs.stream().map(column).reduce(BigInteger.ZERO, BigInteger::add);
+    return new BigDecimal(wei, DECIMALS).round(SHOWN).stripTrailingZeros().toPlainString();
+  }
+}

@@ -1,0 +1,144 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.setup.BondPlan;
+import dev.mallard.setup.EpochOutlook;
+import dev.mallard.setup.EpochOutlook.Member;
+import dev.mallard.setup.StakeLimits;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The stake floor, the cap on new stake and admission, as validators are told of them. */
+final class LimitsText {
+  private static final int DECIMALS = 18;
+  private static final MathContext SHOWN = new MathContext(6, RoundingMode.DOWN);
+
+  private final EpochOutlook outlook;
+  private final boolean isInWei;
+
+  LimitsText(EpochOutlook outlook) {
+    this.outlook = outlook;
+    this.isInWei = ValidatorText.isInWei(outlook);
+  }
+
+  /** For {@code status}; none on contracts version 1. */
+  List<String> lines() {
+    if (outlook.limits().isEmpty()) {
+      return List.of();
+    }
+    StakeLimits limits = outlook.limits().get();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        limits.floor().signum() == 0
+            ? "Stake floor: half of the first epoch's stake."
+            : "Stake floor: no epoch begins with less than " + amount(limits.floor()) + ".");
+    if (outlook.epoch() > 0 && outlook.stayingStake().compareTo(limits.floor()) < 0) {
+      lines.add(
+          "Only "
+              + amount(outlook.stayingStake())
+              + " stay, so this epoch lasts until more is bonded.");
+    }
+    if (outlook.epoch() > 0) {
+      lines.add(limits.cap().map(this::cap).orElse("New stake is not capped."));
+    }
+    lines.add(
+        limits.needsAdmission()
+            ? "Admission: once the first epoch has begun, the administrator admits each new owner."
+            : "Admission: not needed.");
+    outlook
+        .endWithoutSilent()
+        .ifPresent(time ->
+            lines.add(
+                "A third of the stake or more is silent. The others can end the epoch without it, not before "
+                    + time
+                    + "."));
+    return lines;
+  }
+
+  private String cap(StakeLimits.Cap cap) {
+    return "New stake is capped at "
+        + amount(cap.allowance())
+        + " in "
+        + period(cap.period())
+        + ", for all owners together; there is room for "
+        + amount(cap.room())
+        + " now.";
+  }
+
+  /**
+   * Explains a plan that bonds less than was wanted.
+   *
+   * @throws IOException if nothing can be bonded
+   */
+  List<String> explain(BondPlan plan, Member own, BigInteger wanted) throws IOException {
+    String cap = outlook.limits().flatMap(StakeLimits::cap).map(this::cap).orElse("");
+    return switch (plan) {
+      case BondPlan.Whole _ -> List.of();
+      case BondPlan.Part part ->
+          List.of(
+              cap,
+              (part.bond().equals(own.bonded()) ? "The bond stays at " : "This brings the bond to ")
+                  + amount(part.bond())
+                  + ", of the "
+                  + amount(wanted)
+                  + " that you want.",
+              "Repeat the command to top it up. Room for the rest, or for a full allowance, comes not before "
+                  + part.moreAt()
+                  + ".");
+      case BondPlan.NotYet wait ->
+          throw new IOException(
+              cap
+                  + " A place takes "
+                  + amount(wait.least())
+                  + ": repeat the command, not before "
+                  + wait.roomAt());
+      case BondPlan.TooLarge _ ->
+          throw new IOException(
+              cap
+                  + " The bond of "
+                  + amount(own.bonded())
+                  + " would come back as new stake at once: withdraw it when it is free, and join again");
+    };
+  }
+
+  /** If no epoch could begin without a validator that wants to leave. */
+  Optional<String> leaving(Member own) {
+    if (outlook.epoch() == 0 || !own.isListed()) {
+      return Optional.empty();
+    }
+    BigInteger rest =
+        outlook.stayingStake().subtract(outlook.isStaying(own) ? own.bonded() : BigInteger.ZERO);
+    return outlook
+        .limits()
+        .map(StakeLimits::floor)
+        .filter(floor -> rest.compareTo(floor) < 0)
+        .map(floor ->
+            "Warning: without this validator "
+                + amount(rest)
+                + " stay, below the stake floor of "
+                + amount(floor)
+                + ". No epoch can begin until more is bonded: this node must go on validating, and"
+                + " the bridge stops when the present validator set expires.");
+  }
+
+  private String amount(BigInteger wei) {
+    return isInWei
+        ? wei + " wei"
+        : new BigDecimal(wei, DECIMALS).round(SHOWN).stripTrailingZeros().toPlainString()
+            + " native tokens";
+  }
+
+  /** In days where they are whole. */
+  static String period(Duration time) {
+    if (!time.equals(Duration.ofDays(time.toDays()))) {
+      return time.toSeconds() + " s";
+    }
+    return time.toDays() == 1 ? "1 day" : time.toDays() + " days";
+  }
+}

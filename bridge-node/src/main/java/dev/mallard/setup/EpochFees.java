@@ -1,0 +1,21 @@
+package dev.mallard.setup;
+
+import java.math.BigInteger;
+
+/**
+ * What one validator has earned in a remote Outbox in one epoch of its own chain, in wei.
+ *
+ * @param index its place in that epoch's validator set
+ * @param byStake its share of what all validators divide by stake
+ * @param paid what its bridge key's account has received of that share
+ * @param forDeliveries what it has earned by delivering since its last claim; the Outbox keeps no
+ *     record of what it has paid of that. None on contracts version 1
+ * @param due what a claim would pay now
+ */
+public record EpochFees(
+    long epoch,
+    int index,
+    BigInteger byStake,
+    BigInteger paid,
+    BigInteger forDeliveries,
+    BigInteger due) {}

@@ -1,0 +1,170 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.NodeFolder;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.AnvilChain;
+import dev.mallard.testnet.localnet.Checkout;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.Type;
+import org.web3j.abi.datatypes.generated.Uint64;
+import org.web3j.abi.datatypes.generated.Uint96;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.tx.Contract;
+import org.web3j.tx.gas.DefaultGasProvider;
+
+/** An Outbox, an Inbox and a StakeRegistry of either version, which test account 0 administers. */
+final class BareDeployment {
+  static final BigInteger COIN = BigInteger.TEN.pow(18);
+
+  private static final BridgeAddress NO_BRIDGE = BridgeAddress.fromHex("0x" + "66".repeat(20));
+  private static final String RELEASE =
+      "testnet/src/test/fixtures/1b2c32ae/contracts-abi-0.1.0-SNAPSHOT.jar";
+
+  final Outbox outbox;
+  final Inbox inbox;
+  final StakeRegistry registry;
+  private final ChainClient chain;
+  private final EvmNode anvil;
+  private final URI rpc;
+  private final Wallet admin;
+
+  /** Epochs last 6 hours to 7 days, sets 30 days, and evidence is taken for 7 days more. */
+  BareDeployment(AnvilChain on, ChainClient chain, int version) throws IOException {
+    this.chain = chain;
+    this.rpc = on.rpcUrl();
+    this.anvil = new EvmNode(rpc);
+    this.admin = Wallet.open(chain, 0);
+    Address guardian = new Address(admin.address());
+    String out = deploy(version, Outbox.class, guardian);
+    String in = deploy(version, Inbox.class, new Address(out), guardian);
+    String stakes =
+        deploy(
+            version,
+            StakeRegistry.class,
+            new Address(out),
+            Address.DEFAULT,
+            new Uint96(COIN),
+            new Uint64(10),
+            new Uint64(Duration.ofHours(6).toSeconds()),
+            new Uint64(Duration.ofDays(7).toSeconds()),
+            new Uint64(Duration.ofDays(30).toSeconds()),
+            new Uint64(Duration.ofDays(7).toSeconds()));
+    DefaultGasProvider unused = new DefaultGasProvider();
+    this.outbox = Outbox.load(out, chain.web3j(), chain.reader(), unused);
+    this.inbox = Inbox.load(in, chain.web3j(), chain.reader(), unused);
+    this.registry = StakeRegistry.load(stakes, chain.web3j(), chain.reader(), unused);
+    send(outbox, outbox.setWriters(in, stakes));
+  }
+
+  @SuppressWarnings("rawtypes") // as web3j's encoder takes it
+  private String deploy(int version, Class<? extends Contract> wrapper, Type... arguments)
+      throws IOException {
+    return chain.deploy(admin, binary(version, wrapper), List.of(arguments));
+  }
+
+  private static String binary(int version, Class<? extends Contract> wrapper) throws IOException {
+    URL[] jar = {Checkout.find(RELEASE).orElseThrow().toUri().toURL()};
+    try (URLClassLoader release =
+        new URLClassLoader(jar, wrapper.getClassLoader()) {
+          @Override
+          public Class<?> loadClass(String name) throws ClassNotFoundException {
+            return name.startsWith(wrapper.getName()) ? findClass(name) : super.loadClass(name);
+          }
+        }) {
+      Class<?> chosen = version == 1 ? release.loadClass(wrapper.getName()) : wrapper;
+      return (String) chosen.getField("BINARY").get(null);
+    } catch (ReflectiveOperationException missing) {
+      throw new IOException(missing);
+    }
+  }
+
+  /** As the administrator. */
+  void send(Contract to, RemoteFunctionCall<?> call) throws IOException {
+    send(to, BigInteger.ZERO, call);
+  }
+
+  void send(Contract to, BigInteger wei, RemoteFunctionCall<?> call) throws IOException {
+    chain.transact(Wallet.open(chain, 0), to.getContractAddress(), wei, call.encodeFunctionCall());
+  }
+
+  /** As any account or contract, which gets a coin for the gas. */
+  void sendAs(String from, Contract to, RemoteFunctionCall<?> call) throws IOException {
+    anvil.order("anvil_setBalance", from, "0x" + COIN.toString(16));
+    anvil.order("anvil_impersonateAccount", from);
+    Map<String, String> transaction =
+        Map.of("from", from, "to", to.getContractAddress(), "data", call.encodeFunctionCall());
+    chain.awaitReceipt(anvil.ask("eth_sendTransaction", transaction));
+  }
+
+  void pass(Duration time) throws IOException {
+    anvil.order("evm_increaseTime", time.toSeconds());
+    anvil.order("anvil_mine", 1);
+  }
+
+  /** It has no TokenBridge, so the file names an empty address as one. */
+  ChainFile file() {
+    return file(new RsmId(chain.chainId()), rpc);
+  }
+
+  ChainFile file(RsmId id, URI url) {
+    return new ChainFile(
+        id, url, address(outbox), address(inbox), address(registry), NO_BRIDGE, 1, List.of());
+  }
+
+  private static BridgeAddress address(Contract contract) {
+    return BridgeAddress.fromHex(contract.getContractAddress());
+  }
+
+  /** A node's folder, with a key of its own. */
+  record Home(Path folder, String key) {
+    static Home make(Path parent) throws IOException {
+      Path folder = Files.createTempDirectory(parent, "node");
+      BridgeKey key =
+          new NodeFolder(folder, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 12);
+      return new Home(folder, key.address().toHex());
+    }
+
+    /** Writes a configuration, in place of any that was there. */
+    Home serving(ChainFile local, ChainFile remote) throws IOException {
+      NodeFolder node = new NodeFolder(folder, new SecureRandom());
+      for (ChainFile file : List.of(local, remote)) {
+        Files.writeString(folder.resolve("chain-" + file.id() + ".toml"), file.toToml());
+      }
+      Endpoint endpoint = new Endpoint("127.0.0.1", 700);
+      Files.writeString(
+          node.config(),
+          NodeFolder.configOf(local, List.of(remote), Path.of("data"), endpoint, "127.0.0.1", 1));
+      return this;
+    }
+
+    String config() {
+      return folder.resolve("node.toml").toString();
+    }
+
+    String keystore() {
+      return folder.resolve("bridge-key.json").toString();
+    }
+  }
+}

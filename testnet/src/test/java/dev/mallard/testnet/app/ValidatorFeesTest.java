@@ -1,0 +1,253 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.BareDeployment.COIN;
+import static dev.mallard.testnet.app.Typed.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.TableUpdate;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.FaultModel;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.Stake;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.Validator;
+import dev.mallard.testnet.app.BareDeployment.Home;
+import dev.mallard.testnet.localnet.AnvilChain;
+import dev.mallard.testnet.localnet.FreePorts;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code mallard validator fees}, on a remote chain whose Outbox holds fees of real messages. */
+final class ValidatorFeesTest {
+  private static final RsmId REMOTE = new RsmId(31421);
+  private static final RsmId HOME = new RsmId(31422);
+  private static final BigInteger HOME_ID = BigInteger.valueOf(HOME.value());
+
+  @TempDir private static Path folder = Path.of("");
+  private static AnvilChain chain;
+  private static ChainClient client;
+  private static String payer = "";
+
+  private BareDeployment remote;
+  private Home node;
+  private int version;
+
+  @BeforeAll
+  static void start() throws Exception {
+    int port = FreePorts.pick(1).getFirst();
+    chain = AnvilChain.start(REMOTE, port, 1, 2, folder, folder.resolve("log"), process -> {});
+    client = ChainClient.connect(chain.rpcUrl());
+    payer = Typed.account(folder, "payer", 1);
+  }
+
+  @AfterAll
+  static void stop() {
+    client.close();
+    chain.close();
+  }
+
+  /** The node has a quarter of the stake in epoch 1. Its own chain is never asked. */
+  private void connect(int contractsVersion) throws IOException {
+    version = contractsVersion;
+    remote = new BareDeployment(chain, client, version);
+    node = Home.make(folder);
+    reach(chain.rpcUrl());
+    remote.send(remote.inbox, remote.inbox.addSource(HOME_ID, set(1, 1, 2, node.key())));
+    BigInteger gas = BigInteger.valueOf(990_000);
+    remote.send(remote.outbox, remote.outbox.setPrice(HOME_ID, BigInteger.TEN.pow(14), gas));
+    BigInteger none = BigInteger.ZERO;
+    BigInteger limit = BigInteger.valueOf(10_000);
+    remote.send(
+        remote.outbox,
+        coins(100),
+        remote.outbox.send(HOME_ID, node.key(), limit, none, none, new byte[0], coins(100)));
+  }
+
+  private void reach(URI rpc) throws IOException {
+    node.serving(remote.file(HOME, closedPort()), remote.file(REMOTE, rpc));
+  }
+
+  private static URI closedPort() throws IOException {
+    return URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
+  }
+
+  /** Equal stakes, with so many keys before and behind the given one. */
+  private static byte[] set(long epoch, int before, int behind, String key) throws IOException {
+    List<String> keys = new ArrayList<>();
+    for (int i = 0; i < before; i++) {
+      keys.add("0x" + "00".repeat(18) + (1000 + i));
+    }
+    keys.add(key);
+    for (int i = 0; i < behind; i++) {
+      keys.add("0x" + "ff".repeat(18) + (1000 + i));
+    }
+    List<Validator> rows = new ArrayList<>();
+    keys.forEach(
+        hex -> rows.add(new Validator(rows.size(), BridgeAddress.fromHex(hex), Stake.of(10))));
+    FaultModel faults = FaultModel.bft(Stake.of(10L * rows.size()));
+    long now = client.block(client.latestBlock()).getTimestamp().longValueExact();
+    return TableUpdate.write(new StakeTable(HOME, new Epoch(epoch), rows, faults), now + 3_600)
+        .toArray();
+  }
+
+  private void install(long epoch, int before, int behind, String key) throws IOException {
+    if (version == 2) {
+      remote.send(remote.outbox, remote.outbox.announceReplacement(HOME_ID));
+    }
+    remote.pass(Duration.ofDays(31));
+    remote.send(remote.inbox, remote.inbox.renewTable(HOME_ID, set(epoch, before, behind, key)));
+  }
+
+  /** As a receipt of an outsider's delivery does. */
+  private void credit(long epoch, BigInteger wei) throws IOException {
+    remote.sendAs(
+        remote.inbox.getContractAddress(),
+        remote.outbox,
+        remote.outbox.creditFees(HOME_ID, BigInteger.valueOf(epoch), wei));
+  }
+
+  private static BigInteger coins(long count) {
+    return COIN.multiply(BigInteger.valueOf(count));
+  }
+
+  private String[] fees(String... more) {
+    return Stream.concat(Stream.of("validator", "fees", "--config", node.config()), Stream.of(more))
+        .toArray(String[]::new);
+  }
+
+  private String claim(String... more) {
+    Stream<String> claim = Stream.of("--claim", "--key", payer, "--yes");
+    return Typed.run(fees(Stream.concat(claim, Stream.of(more)).toArray(String[]::new)));
+  }
+
+  private static void assertRow(String told, String row) {
+    assertTrue(told.lines().anyMatch(line -> line.strip().replaceAll(" +", " ").equals(row)), told);
+  }
+
+  @Test
+  void showsAndClaimsTheShareByStakeAndTheDeliveries() throws IOException {
+    connect(2);
+    assertSays(Typed.run(fees()), "as a validator of chain 31422, epoch 1: nothing earned");
+    credit(1, coins(4));
+    remote.sendAs(
+        remote.inbox.getContractAddress(),
+        remote.outbox,
+        remote.outbox.creditDelivery(HOME_ID, BigInteger.ONE, coins(8), node.key()));
+    assertRow(Typed.run(fees()), "1 2 0 4 6");
+
+    assertSays(claim("--dry-run"), "claim the fees of epoch 1");
+    assertEquals(BigInteger.ZERO, client.balance(node.key()));
+    assertSays(claim(), "Claimed 6 native tokens");
+    assertEquals(coins(6), client.balance(node.key()));
+
+    BigInteger nonce = client.nonce(Wallet.open(client, 1).address());
+    assertRow(claim(), "1 2 2 0 0");
+    assertEquals(nonce, client.nonce(Wallet.open(client, 1).address()));
+    credit(1, coins(4));
+    assertRow(Typed.run(fees()), "1 3 2 0 1");
+  }
+
+  @Test
+  void claimsOnVersion1AndSkipsWhatIsNotWorthTheGas() throws IOException {
+    connect(1);
+    credit(1, coins(4));
+    install(2, 7, 2, node.key());
+    credit(2, BigInteger.valueOf(1_000));
+
+    String told = claim();
+    assertRow(told, "1 1 0 0 1");
+    assertSays(told, "Skipping 1 epoch", "--include-small");
+    assertEquals(COIN, client.balance(node.key()));
+    claim("--include-small");
+    assertEquals(COIN.add(BigInteger.valueOf(100)), client.balance(node.key()));
+  }
+
+  @Test
+  void aFormerKeyIsPaidWithoutANode() throws IOException {
+    connect(2);
+    credit(1, coins(4));
+    install(2, 0, 1, Home.make(folder).key());
+    credit(2, coins(4));
+    String file = Files.writeString(folder.resolve("b.toml"), remote.file().toToml()).toString();
+
+    String told =
+        Typed.run(
+            "validator",
+            "fees",
+            "--bridge-key",
+            node.key(),
+            "--chain",
+            file,
+            "--claim",
+            "--key",
+            payer,
+            "--yes");
+    assertRow(told, "total 1 0 0 1");
+    assertSays(told, "Fees held on chain 31422 are not shown");
+    assertEquals(COIN, client.balance(node.key()));
+  }
+
+  @Test
+  void oneRunReadsAThousandEpochs() throws IOException {
+    connect(1);
+    credit(1, coins(4));
+    install(1_005, 9, 0, node.key());
+    credit(1_005, coins(20));
+    AtomicInteger calls = new AtomicInteger();
+    try (DialectProxy proxy = new DialectProxy(chain.rpcUrl())) {
+      proxy.speak(
+          List.of(call -> {
+            calls.incrementAndGet();
+            return call.forward();
+          }));
+      reach(URI.create(proxy.url()));
+      String told = Typed.run(fees());
+      assertRow(told, "total 2 0 0 2");
+      assertSays(told, "epochs 6 to 1005", "--to-epoch 5");
+      assertTrue(calls.get() < 1_050, calls::toString);
+      assertRow(Typed.run(fees("--to-epoch", "5")), "total 1 0 0 1");
+    }
+  }
+
+  @Test
+  void saysWhatIsMissing() throws IOException {
+    connect(2);
+    credit(1, coins(4));
+    assertSays(Typed.refused(fees("--claim")), "--key");
+    assertEquals(2, Typed.execute(fees("--bridge-key", "0x12")));
+    assertEquals(2, Typed.execute(fees("--to-epoch", "0")));
+    assertSays(Typed.refused("validator", "fees"), "--config", "--bridge-key");
+    String empty = Files.createTempDirectory(folder, "empty").toString();
+    assertSays(
+        Typed.refused("validator", "fees", "--bridge-key", node.key(), "--dir", empty),
+        "give its file with --chain");
+
+    ChainFile other = remote.file(new RsmId(31423), chain.rpcUrl());
+    node.serving(remote.file(HOME, closedPort()), other);
+    assertSays(Typed.refused(fees()), "chain 31423: its RPC serves chain 31421");
+    reach(closedPort());
+    String told = Typed.refused(fees());
+    assertSays(told, "chain 31421: no chain answers");
+    assertFalse(told.contains("nothing earned"), told);
+    Path file = Files.writeString(folder.resolve("reachable.toml"), remote.file().toToml());
+    assertRow(Typed.run(fees("--chain", file.toString())), "1 1 0 0 1");
+  }
+}

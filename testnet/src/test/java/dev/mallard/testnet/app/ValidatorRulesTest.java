@@ -1,0 +1,323 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.BareDeployment.COIN;
+import static dev.mallard.testnet.app.Typed.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.app.BareDeployment.Home;
+import dev.mallard.testnet.localnet.AnvilChain;
+import dev.mallard.testnet.localnet.FreePorts;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.abi.EventEncoder;
+
+/** What the validator commands say and refuse: stake limits, admission, and used keys. */
+@Tag("system")
+final class ValidatorRulesTest {
+  private static final RsmId CHAIN = new RsmId(31431);
+  private static final RsmId OTHER = new RsmId(31432);
+  private static final String SOMEWHERE = "0x" + "77".repeat(20);
+  private static final String REUSED = "has been registered in another StakeRegistry";
+
+  @TempDir private static Path folder = Path.of("");
+  private static AnvilChain chain;
+  private static ChainClient client;
+  private static String owner = "";
+  private static String account = "";
+
+  @BeforeAll
+  static void start() throws Exception {
+    int port = FreePorts.pick(1).getFirst();
+    chain = AnvilChain.start(CHAIN, port, 1, 2, folder, folder.resolve("log"), process -> {});
+    client = ChainClient.connect(chain.rpcUrl());
+    owner = Typed.account(folder, "owner", 1);
+    account = Wallet.open(client, 1).address();
+    // Commands take the later of the chain's time and the clock.
+    new EvmNode(chain.rpcUrl()).order("evm_increaseTime", Duration.ofDays(1).toSeconds());
+  }
+
+  @AfterAll
+  static void stop() {
+    client.close();
+    chain.close();
+  }
+
+  private static BareDeployment deploy(int version) throws IOException {
+    return new BareDeployment(chain, client, version);
+  }
+
+  private static Home at(BareDeployment contracts, Home node, URI rpc) throws IOException {
+    return node.serving(contracts.file(CHAIN, rpc), contracts.file(OTHER, rpc));
+  }
+
+  private static Home at(BareDeployment contracts, Home node) throws IOException {
+    return at(contracts, node, chain.rpcUrl());
+  }
+
+  private static Home node(BareDeployment contracts) throws IOException {
+    return at(contracts, Home.make(folder));
+  }
+
+  private static String[] typed(Home node, String what, String... more) {
+    return Stream.concat(
+            Stream.of("validator", what, "--config", node.config(), "--key", owner, "--yes"),
+            Stream.of(more))
+        .toArray(String[]::new);
+  }
+
+  private static String on(Home node, String what, String... more) {
+    return Typed.run(typed(node, what, more));
+  }
+
+  /** Also asserts that nothing was sent. */
+  private static String refused(Home node, String what, String... more) throws IOException {
+    BigInteger nonce = client.nonce(account);
+    String told = Typed.refused(typed(node, what, more));
+    assertEquals(nonce, client.nonce(account), told);
+    return told;
+  }
+
+  private static String status(Home node) {
+    return Typed.run("validator", "status", "--config", node.config());
+  }
+
+  /** The first epoch begins with these bonds. */
+  private static List<Home> activate(BareDeployment contracts, int... bonds) throws IOException {
+    List<Home> nodes = new ArrayList<>();
+    BigInteger total = BigInteger.ZERO;
+    for (int bond : bonds) {
+      nodes.add(node(contracts));
+      on(nodes.getLast(), "join", "--bond", String.valueOf(bond));
+      total = total.add(coins(bond));
+    }
+    contracts.send(
+        contracts.registry, contracts.registry.activate(BigInteger.valueOf(bonds.length), total));
+    return nodes;
+  }
+
+  private static BigInteger coins(long count) {
+    return COIN.multiply(BigInteger.valueOf(count));
+  }
+
+  private static BigInteger bond(BareDeployment contracts, Home node) throws Exception {
+    return contracts.registry.links(node.key()).send().component2();
+  }
+
+  private static void awake(BareDeployment contracts, Home node) throws IOException {
+    contracts.sendAs(node.key(), contracts.registry, contracts.registry.awake());
+  }
+
+  private static void open(BareDeployment contracts, RsmId to, String outbox) throws IOException {
+    contracts.send(
+        contracts.outbox, contracts.outbox.open(BigInteger.valueOf(to.value()), outbox, SOMEWHERE));
+  }
+
+  @Test
+  void joinBondsWhatThereIsRoomForAndTopsUpLater() throws Exception {
+    BareDeployment contracts = deploy(2);
+    Home first = activate(contracts, 100).getFirst();
+    assertSays(
+        status(first), "less than 50 native tokens", "10 native tokens in 7 days", "room for 10 ");
+
+    Home late = node(contracts);
+    assertSays(
+        on(late, "join", "--bond", "15"),
+        "brings the bond to 10 native tokens, of the 15",
+        "Repeat the command");
+    assertEquals(coins(10), bond(contracts, late));
+    assertSays(on(late, "join", "--bond", "15"), "The bond stays at 10");
+    assertSays(refused(node(contracts), "join"), "A place takes 1 native tokens", "not before");
+
+    contracts.pass(Duration.ofDays(4));
+    assertFalse(on(late, "join", "--bond", "15").contains("Repeat"));
+    assertEquals(coins(15), bond(contracts, late));
+  }
+
+  @Test
+  void theLeastBondIsTakenAboveAnAllowanceThatIsUnused() throws Exception {
+    BareDeployment contracts = deploy(2);
+    activate(contracts, 2);
+    Home late = node(contracts);
+    assertSays(on(late, "join", "--bond", "3"), "capped at 0.2 ", "brings the bond to 1 native");
+    assertEquals(COIN, bond(contracts, late));
+  }
+
+  @Test
+  void whoNeedsAdmissionIsToldWhatToAskFor() throws Exception {
+    BareDeployment contracts = deploy(2);
+    contracts.send(
+        contracts.registry, contracts.registry.setRules(BigInteger.ZERO, BigInteger.ZERO, true));
+    Home first = activate(contracts, 10).getFirst();
+    assertSays(status(first), "admits each new owner", "New stake is not capped");
+    contracts.send(contracts.registry, contracts.registry.admit(account, false));
+    on(first, "leave");
+    on(first, "join");
+
+    Home late = node(contracts);
+    assertSays(refused(late, "join", "--fund", "1"), "StakeRegistry.admit " + account + " true");
+    contracts.send(contracts.registry, contracts.registry.admit(account, true));
+    on(late, "join", "--bond", "50");
+    assertEquals(coins(50), bond(contracts, late));
+  }
+
+  @Test
+  void leaveWarnsOfTheStakeFloor() throws Exception {
+    BareDeployment contracts = deploy(2);
+    List<Home> nodes = activate(contracts, 30, 30, 40);
+    assertFalse(on(nodes.get(0), "leave").contains("stake floor"));
+    assertSays(
+        on(nodes.get(1), "leave", "--dry-run"),
+        "40 native tokens stay, below the stake floor of 50");
+    on(nodes.get(1), "leave");
+    contracts.pass(Duration.ofDays(8));
+    awake(contracts, nodes.get(2));
+    assertSays(status(nodes.get(2)), "It can't end now", "Only 40 native tokens stay");
+
+    on(nodes.get(1), "join");
+    awake(contracts, nodes.get(1));
+    contracts.send(contracts.registry, contracts.registry.endEpoch());
+    assertSays(refused(nodes.get(0), "join"), "withdraw it when it is free");
+  }
+
+  @Test
+  void statusSaysWhenTheEpochCanEndWithoutASilentThird() throws Exception {
+    BareDeployment contracts = deploy(2);
+    Home stays = activate(contracts, 60, 40).getFirst();
+    long began = contracts.registry.epochs(BigInteger.ONE).send().component2().longValueExact();
+    Instant silent = Instant.ofEpochSecond(began).plus(Duration.ofDays(30));
+    contracts.pass(Duration.ofDays(29));
+    awake(contracts, stays);
+    assertSays(
+        status(stays),
+        "It can't end now",
+        "end the epoch without it, not before " + silent,
+        "left out if still silent after " + silent);
+    contracts.pass(Duration.ofDays(2));
+    awake(contracts, stays);
+    assertSays(status(stays), "It can end now", "is left out: silent for 30 days");
+  }
+
+  @Test
+  void anOldKeyIsLiableUntilTheTimeThatIsShown() throws Exception {
+    BareDeployment contracts = deploy(2);
+    Home old = activate(contracts, 25).getFirst();
+    Home next = node(contracts);
+    String told = on(old, "rotate-key", "--new-key", next.keystore(), "--fund", "1");
+    assertSays(told, liability(contracts, old) + ", or, if that is sooner, until 7 days after");
+
+    contracts.pass(Duration.ofHours(7));
+    contracts.send(contracts.registry, contracts.registry.endEpoch());
+    contracts.pass(Duration.ofDays(6));
+    assertSays(status(old), "may be stopped", liability(contracts, old) + ": keep it secret");
+    assertSays(status(next), liability(contracts, old));
+    contracts.pass(Duration.ofDays(2));
+    assertFalse(status(next).contains(old.key()));
+  }
+
+  private static String liability(BareDeployment contracts, Home node) throws Exception {
+    long until = contracts.registry.bondFreeAt(node.key()).send().longValueExact();
+    return "Key "
+        + node.key()
+        + " can get the whole bond slashed until "
+        + Instant.ofEpochSecond(until);
+  }
+
+  @Test
+  void aKeyThatServedAnotherDeploymentIsRefusedOnVersion1() throws Exception {
+    BareDeployment first = deploy(1);
+    BareDeployment second = deploy(1);
+    Home registered = node(first);
+    on(registered, "join");
+    assertSays(status(registered), "Warning: chain 31431 has contracts version 1.");
+    assertFalse(status(registered).contains("Stake floor"));
+    Home rotatedIn = node(first);
+    on(registered, "rotate-key", "--new-key", rotatedIn.keystore(), "--fund", "1");
+    on(registered, "withdraw");
+
+    String there = first.registry.getContractAddress();
+    assertSays(refused(at(second, registered), "join", "--fund", "1"), REUSED, there);
+    assertSays(refused(at(second, rotatedIn), "join"), REUSED, there);
+    Home fresh = node(second);
+    on(fresh, "join");
+    assertSays(
+        refused(fresh, "rotate-key", "--new-key", registered.keystore(), "--fund", "1"), REUSED);
+    on(at(first, registered), "join");
+  }
+
+  @Test
+  void onVersion2AUsedKeyIsRefusedUnlessAllAttestationsNameTheOutbox() throws Exception {
+    Home veteran = node(deploy(1));
+    on(veteran, "join");
+    BareDeployment contracts = deploy(2);
+    assertSays(refused(at(contracts, veteran), "join"), REUSED);
+    Home modern = node(deploy(2));
+    on(modern, "join");
+    assertSays(on(at(contracts, modern), "join", "--dry-run"), "register " + modern.key());
+
+    open(contracts, OTHER, SOMEWHERE);
+    assertSays(on(veteran, "join", "--dry-run"), "register " + veteran.key());
+    open(contracts, new RsmId(31433), BridgeAddress.ZERO.toHex());
+    assertSays(refused(veteran, "join"), REUSED);
+    assertSays(refused(modern, "join"), REUSED);
+  }
+
+  @Test
+  void logsOfAContractThatIsNoRegistryAreIgnored() throws Exception {
+    BareDeployment contracts = deploy(1);
+    Home node = node(contracts);
+    String topic = EventEncoder.encode(StakeRegistry.REGISTERED_EVENT).substring(2);
+    String outbox = contracts.outbox.getContractAddress().substring(2);
+    // Logs Registered(0, key), and answers every call with the address of a real Outbox.
+    String code =
+        "0x73" + node.key().substring(2) + "5f7f" + topic + "5f5fa373" + outbox + "5f5260205ff3";
+    String lookAlike = "0x" + "88".repeat(20);
+    new EvmNode(chain.rpcUrl()).order("anvil_setCode", lookAlike, code);
+    assertEquals(
+        1,
+        client.transact(Wallet.open(client, 0), lookAlike, BigInteger.ZERO, "0x").getLogs().size());
+    on(node, "join");
+    assertEquals(COIN, bond(contracts, node));
+  }
+
+  @Test
+  void theSearchKeepsToTheRpcsRangesAndAGapInItIsTold() throws Exception {
+    Home used = node(deploy(1));
+    on(used, "join");
+    new EvmNode(chain.rpcUrl()).order("anvil_mine", 60);
+    BareDeployment contracts = deploy(1);
+    try (DialectProxy proxy = new DialectProxy(chain.rpcUrl())) {
+      URI rpc = URI.create(proxy.url());
+      proxy.speak(List.of(DialectRules.http(DialectRules.rangeOver(20), 400, "range too wide")));
+      assertSays(refused(at(contracts, used, rpc), "join"), REUSED);
+
+      proxy.speak(
+          List.of(call ->
+              call.is("eth_getLogs") && !call.params().getJsonObject(0).containsKey("address")
+                  ? DialectProxy.error(-32701, "specify an address")
+                  : null));
+      Home fresh = at(contracts, Home.make(folder), rpc);
+      assertSays(refused(fresh, "join"), "could not find out", "--unused-key");
+      on(fresh, "join", "--unused-key");
+      assertSays(on(at(deploy(2), Home.make(folder), rpc), "join"), "Warning: could not find out");
+    }
+  }
+}
