@@ -1,0 +1,288 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.ConnectionComparison;
+import dev.mallard.setup.ConnectionComparison.Finding;
+import dev.mallard.setup.ConnectionComparison.Severity;
+import dev.mallard.setup.FirstEpoch;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.localnet.FreePorts;
+import dev.mallard.testnet.localnet.ValidatorKeys;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two administrators connect their chains, and {@code check --live} compares the result. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ConnectCommandTest {
+  private static final String CONNECTED = "The chains are connected";
+  private static final String NOWHERE = BridgeAddress.ZERO.toHex();
+
+  private Path folder = Path.of("");
+  private SetupChain a;
+  private SetupChain b;
+  private List<String> snapshots = List.of();
+
+  @BeforeAll
+  void start(@TempDir Path temp) throws Exception {
+    folder = temp;
+    a = new SetupChain(temp, 31431, 0);
+    b = new SetupChain(temp, 31432, 1);
+  }
+
+  /** Also undoes the time that a test has skipped. */
+  @BeforeEach
+  void reset() throws IOException {
+    if (!snapshots.isEmpty()) {
+      a.rpc.order("evm_revert", snapshots.getFirst());
+      b.rpc.order("evm_revert", snapshots.getLast());
+    }
+    snapshots = List.of(a.rpc.ask("evm_snapshot"), b.rpc.ask("evm_snapshot"));
+    a.reset();
+    b.reset();
+  }
+
+  @AfterAll
+  void stop() {
+    a.close();
+    b.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 2, 4", "1, 1, 5", "2, 1, 4", "1, 2, 5"})
+  void anEpochBetweenTwoRunsLeavesAWorkingBridge(int versionA, int versionB, int runs)
+      throws Exception {
+    a.deploy(versionA);
+    b.deploy(versionB);
+    assertEquals(1, Typed.execute(connect(a)), "the other chain has no epoch yet");
+    String told = Typed.run(connect(b, "--hand-over"));
+    assertTrue(told.contains("Chain 31432 waits for chain 31431"), told);
+    assertEquals(NOWHERE, b.bridge().peers(a.id).send(), "no deposit is possible yet");
+    assertTrue(b.end().isAdmin(), "the administrator can still finish");
+
+    a.endEpoch();
+    for (int run = 3; run <= runs; run++) {
+      assertFalse(told.contains(CONNECTED), told);
+      told = Typed.run(connect(run % 2 == 1 ? a : b));
+    }
+
+    assertTrue(told.contains(CONNECTED), told);
+    for (List<SetupChain> pair : List.of(List.of(a, b), List.of(b, a))) {
+      SetupChain from = pair.getFirst();
+      SetupChain to = pair.getLast();
+      assertEquals(
+          from.outbox().firstEpoch(to.id).send(), to.inbox().stream(from.id).send().component3());
+      assertEquals(to.file().bridge().toHex(), from.bridge().peers(to.id).send());
+    }
+    if (versionA == 2) {
+      String named = versionB == 2 ? b.file().outbox().toHex() : NOWHERE;
+      assertEquals(named, a.outbox().outboxAt(b.id).send());
+      assertEquals(b.file().inbox().toHex(), a.outbox().inboxAt(b.id).send());
+    }
+    assertEquals(List.of(), details(Severity.ERROR));
+    assertEquals(List.of(), details(Severity.INCOMPLETE));
+    assertEquals(versionA + versionB < 4, told.contains("Warning: contracts of chain"), told);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aWrongChainFileIsRefusedBeforeAnythingIsSent(int version) throws Exception {
+    b.deploy(version);
+    ChainFile other = b.file();
+    b.reset();
+    a.deploy(version);
+    b.deploy(version);
+    ChainFile right = b.file();
+    String typo = "0x000000000000000000000000000000000000dead";
+
+    assertRefused(right.bridge().toHex(), typo, "no contract at bridge " + typo);
+    assertRefused("tokens = []", "tokens = [\"" + typo + "\"]", "no contract at token");
+    assertRefused(right.inbox().toHex(), right.registry().toHex(), "is no Inbox");
+    assertRefused(right.inbox().toHex(), other.inbox().toHex(), "the Outbox's inbox is");
+    assertRefused(right.registry().toHex(), other.registry().toHex(), "the Outbox's registry is");
+    assertRefused(right.bridge().toHex(), other.bridge().toHex(), "the TokenBridge's outbox is");
+    assertRefused("id = 31432", "id = 31433", "the rpc serves chain 31432");
+    assertRefused(Files.readString(b.path), a.file().toToml(), "both are of chain 31431");
+
+    activate(a);
+    activate(b);
+    b.send(b.inbox(), b.inbox().addSource(a.id, a.registry().tableUpdate(BigInteger.ONE).send()));
+    b.send(b.outbox(), b.outbox().setPrice(a.id, BigInteger.ONE, b.outbox().LONE_GAS().send()));
+    b.send(b.bridge(), b.bridge().bindPeer(a.id, typo));
+    assertRefused("", "", "chain 31432 has bound " + typo + " as the TokenBridge");
+  }
+
+  @Test
+  void anotherDeploymentIsNotTakenForTheOneThatWasOpened() throws Exception {
+    a.deploy(2);
+    b.deploy(2);
+    assertEquals(1, Typed.execute(connect(a)));
+    String opened = b.file().inbox().toHex();
+    b.reset();
+    b.deploy(2);
+
+    assertRefused("", "", "has bound " + opened + " as the Inbox");
+  }
+
+  @Test
+  void aChainThatWasConnectedWithoutOpeningKeepsTheOldDigestOnBothSides() throws Exception {
+    a.deploy(2);
+    b.deploy(2);
+    activate(a);
+    activate(b);
+    b.send(b.inbox(), b.inbox().addSource(a.id, a.registry().tableUpdate(BigInteger.ONE).send()));
+
+    Typed.run(connect(a));
+    assertTrue(Typed.run(connect(b)).contains(CONNECTED));
+    assertEquals(NOWHERE, a.outbox().outboxAt(b.id).send());
+    assertHas(Severity.WARNING, "a forgery cannot be slashed yet");
+  }
+
+  @Test
+  void aSetThatIsNotTheSourcesOrHasExpiredGetsNoBridge() throws Exception {
+    a.deploy(1);
+    b.deploy(1);
+    activate(a);
+    activate(b);
+    byte[] own = b.registry().tableUpdate(BigInteger.ONE).send();
+    b.send(b.inbox(), b.inbox().addSource(a.id, own));
+    assertRefused("", "", "is not in the source's registry");
+
+    b.send(b.inbox(), b.inbox().addSource(a.id, a.registry().tableUpdate(BigInteger.ONE).send()));
+    b.pass(Duration.ofDays(31));
+    String told = Typed.run(connect(a));
+    assertTrue(told.contains("epoch 1 has expired"), told);
+    assertEquals(NOWHERE, a.bridge().peers(b.id).send());
+  }
+
+  @Test
+  void aLiveCheckComparesBothSidesOrSaysThatItCouldNot() throws Exception {
+    a.deploy(2, "--notice-days=1");
+    b.deploy(2);
+    activate(a);
+    activate(b);
+    long block = a.client.latestBlock();
+    String plan = Typed.run(connect(a, "--dry-run"));
+    assertTrue(plan.contains("open the stream") && plan.contains("set the price"), plan);
+    assertEquals(block, a.client.latestBlock());
+    Path config = node();
+    assertChecked(config, "FAIL  stream 31431-31432: the Inbox has no validator set");
+
+    for (SetupChain turn : List.of(a, b, a, b)) {
+      Typed.run(connect(turn));
+    }
+    assertChecked(config, "ok    stream 31431-31432: the Inbox's validator set of epoch 1");
+    assertChecked(config, "WARN  contracts of chain 31431: a remote validator set is replaced");
+
+    String full = Files.readString(config);
+    Files.writeString(config, full.replaceAll("(?m)^chain-files.*$", ""));
+    assertChecked(config, "ok    stream 31432-31431: the Inbox's validator set of epoch 1");
+    String text = Files.readString(config);
+    int remote = text.indexOf("[[remote]]");
+    Files.writeString(
+        config,
+        text.substring(0, remote)
+            + text.substring(remote)
+                .replaceAll("(?m)^registry.*$", "contacts = [\"127.0.0.1:1\"]")
+                .replaceAll("(?m)^rpc-urls.*$", ""));
+    assertChecked(config, "WARN  connection to chain 31432: could not compare the two sides");
+  }
+
+  @Test
+  void anAccumulatorThatTheSourceNeverHadIsAnError() throws Exception {
+    a.deploy(2);
+    b.deploy(2);
+    activate(a);
+    activate(b);
+    for (SetupChain turn : List.of(a, b, a)) {
+      Typed.run(connect(turn));
+    }
+    String beforeTheEntry = a.rpc.ask("evm_snapshot");
+    a.endEpoch();
+    a.deliverFirst(b);
+    assertHas(Severity.OK, "accumulator after 1 entries is the source's");
+    a.endEpoch();
+    assertHas(Severity.OK, "accumulator after 1 entries is the source's");
+
+    a.rpc.order("evm_revert", beforeTheEntry);
+    assertHas(Severity.ERROR, "the Inbox took 1 entries, and the Outbox sent 0");
+    assertHas(Severity.ERROR, "epoch 2 is not in the source's registry");
+    a.pass(Duration.ofHours(1));
+    a.endEpoch();
+    assertHas(Severity.ERROR, "accumulator after 1 entries is not the source's");
+  }
+
+  private String[] connect(SetupChain admin, String... options) {
+    return Stream.concat(
+            Stream.of("connect", a.path.toString(), b.path.toString(), "--key", admin.key, "--yes"),
+            Stream.of(options))
+        .toArray(String[]::new);
+  }
+
+  private static void activate(SetupChain chain) throws IOException {
+    FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
+  }
+
+  /** The first administrator runs the command with a change in the second chain's file. */
+  private void assertRefused(String right, String wrong, String reason) throws IOException {
+    String text = Files.readString(b.path);
+    Files.writeString(b.path, text.replace(right, wrong));
+    long block = a.client.latestBlock();
+    String told = Typed.output(connect(a));
+    assertTrue(told.contains(reason), told);
+    assertEquals(block, a.client.latestBlock(), told);
+    Files.writeString(b.path, text);
+  }
+
+  private List<String> details(Severity severity) throws IOException {
+    return ConnectionComparison.compare(a.deployed(), b.deployed()).stream()
+        .filter(finding -> finding.severity() == severity)
+        .map(Finding::detail)
+        .toList();
+  }
+
+  private void assertHas(Severity severity, String text) throws IOException {
+    List<String> details = details(severity);
+    assertTrue(details.stream().anyMatch(detail -> detail.contains(text)), details::toString);
+  }
+
+  private Path node() throws IOException {
+    Path home = Files.createDirectory(folder.resolve("node"));
+    ValidatorKeys.generate(new SecureRandom()).save(home, new SecureRandom());
+    List<Integer> ports = FreePorts.pick(2);
+    Typed.run(
+        "init",
+        "--chain=" + a.path,
+        "--remote=" + b.path,
+        "--endpoint=127.0.0.1:" + ports.getFirst(),
+        "--api-port=" + ports.getLast(),
+        "--dir=" + home);
+    return home.resolve("node.toml");
+  }
+
+  private static void assertChecked(Path config, String line) {
+    String told = Typed.output("check", "--live", "--config=" + config);
+    assertTrue(told.contains(line), told);
+  }
+}

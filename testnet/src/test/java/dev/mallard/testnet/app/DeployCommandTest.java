@@ -1,0 +1,173 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.ConnectionComparison.Finding;
+import dev.mallard.setup.ConnectionComparison.Severity;
+import dev.mallard.setup.ContractDeployment;
+import dev.mallard.setup.DeploymentCheck;
+import dev.mallard.setup.FirstEpoch;
+import dev.mallard.setup.RegistryRules;
+import dev.mallard.setup.Step;
+import dev.mallard.setup.Wallet;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code mallard deploy} sets the safeguards, and finishes what was interrupted. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class DeployCommandTest {
+  private SetupChain chain;
+
+  @BeforeAll
+  void start(@TempDir Path folder) throws Exception {
+    chain = new SetupChain(folder, 31421, 0);
+  }
+
+  @BeforeEach
+  void reset() throws IOException {
+    chain.reset();
+  }
+
+  @AfterAll
+  void stop() {
+    chain.close();
+  }
+
+  @Test
+  void thePlanShowsTheDefaultsAndTheyCauseNoWarning() throws Exception {
+    String plan = Typed.run(chain.deployCommand("--dry-run"));
+    assertTrue(plan.contains("a notice of 30 days.") && plan.contains("in 7 days;"), plan);
+    assertFalse(plan.contains("test networks") || Files.exists(chain.path), plan);
+
+    Typed.run(chain.deployCommand());
+    assertEquals(chain.file().bridge().toHex(), chain.outbox().bridge().send());
+    assertEquals(List.of(), warnings());
+  }
+
+  @Test
+  void optionsAreSetOnceAndShortDelaysAreMarked() throws Exception {
+    String[] options = {
+      "--admission=council", "--notice-days=0.5", "--stake-floor=3", "--growth-days=0"
+    };
+    String plan = Typed.run(chain.deployCommand(options));
+    assertTrue(plan.contains("43200 s (for test networks only)"), plan);
+    assertTrue(plan.contains("no cap (for test networks only)"), plan);
+    assertTrue(plan.contains("only admitted owners"), plan);
+    assertEquals(2, warnings().size(), warnings().toString());
+
+    long block = chain.client.latestBlock();
+    Typed.run(chain.deployCommand(options));
+    Typed.run(chain.deployCommand());
+    assertEquals(block, chain.client.latestBlock(), "nothing is sent again, or reset");
+    assertEquals(BigInteger.valueOf(43_200), chain.outbox().noticeSeconds().send());
+    assertEquals(new BigInteger("3000000000000000000"), chain.registry().stakeFloor().send());
+    assertEquals(BigInteger.ZERO, chain.registry().growthSeconds().send());
+    assertTrue(chain.registry().needsAdmission().send());
+  }
+
+  @Test
+  void noFirstEpochBeginsBelowTheFloor() throws Exception {
+    chain.deploy(2, "--stake-floor=3");
+    String refusal =
+        assertThrows(IOException.class, () -> FirstEpoch.look(chain.end(), Set.of())).getMessage();
+    assertTrue(refusal.contains("stake of 1, below its floor of 3"), refusal);
+
+    Typed.run(chain.deployCommand("--stake-floor=1"));
+    FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
+    assertTrue(chain.end().hasEpoch());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--notice-days=-1",
+        "--growth-days=1e9",
+        "--stake-floor=1e30",
+        "--admission=anyone",
+        "--growth-days=8 --stake=staking-module"
+      })
+  void aBadValueIsRefusedBeforeAnythingIsWritten(String options) {
+    assertEquals(2, Typed.execute(chain.deployCommand(options.split(" ", -1))));
+    assertFalse(Files.exists(chain.path));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 5})
+  void anInterruptedDeploymentFinishesAtTheSameAddresses(int stepsDone) throws Exception {
+    ChainFile begun = chain.plan();
+    for (Step step : steps(begun).subList(0, stepsDone)) {
+      step.act().carryOut();
+    }
+
+    Typed.run(chain.deployCommand());
+    assertEquals(begun.bridge(), chain.file().bridge());
+    assertEquals(List.of(), warnings());
+  }
+
+  @Test
+  void aBridgeThatTheOutboxDoesNotNameIsAWarningUntilDeployIsRepeated() throws Exception {
+    for (Step step : steps(chain.plan())) {
+      if (!step.what().contains("which TokenBridge")) {
+        step.act().carryOut();
+      }
+    }
+    assertTrue(warnings().getFirst().contains("does not name the TokenBridge"));
+
+    Typed.run(chain.deployCommand());
+    assertEquals(List.of(), warnings());
+  }
+
+  @Test
+  void theEarlierReleasesContractsAreFinishedIfAllAreThere() throws Exception {
+    chain.beginVersion1(4);
+    ChainFile begun = chain.file();
+    String refusal = Typed.output(chain.deployCommand("--admission=council"));
+    assertTrue(refusal.contains("these contracts are version 1"), refusal);
+
+    Typed.run(chain.deployCommand());
+    assertEquals(begun.outbox(), chain.file().outbox());
+    assertEquals(ContractsVersion.UNVERSIONED.weaknesses().size(), warnings().size());
+  }
+
+  @Test
+  void theEarlierReleasesDeploymentBeginsAgainIfAContractIsMissing() throws Exception {
+    chain.beginVersion1(2);
+    ChainFile begun = chain.file();
+
+    String told = Typed.run(chain.deployCommand());
+    assertTrue(told.contains("begins again"), told);
+    assertNotEquals(begun.outbox(), chain.file().outbox());
+    assertEquals(List.of(), warnings());
+  }
+
+  private List<Step> steps(ChainFile file) throws IOException {
+    Wallet admin = chain.admin();
+    RegistryRules rules = RegistryRules.usual(BigInteger.ONE);
+    return new ContractDeployment(file, chain.client, admin, admin.address(), rules).work().steps();
+  }
+
+  /** Of a deployment that must be complete. */
+  private List<String> warnings() throws IOException {
+    List<Finding> findings = DeploymentCheck.run(chain.deployed());
+    assertEquals(Severity.OK, findings.getFirst().severity(), findings::toString);
+    return findings.stream().skip(1).map(Finding::detail).toList();
+  }
+}

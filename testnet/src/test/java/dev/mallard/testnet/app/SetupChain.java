@@ -1,0 +1,229 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainEnd;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.ContractDeployment;
+import dev.mallard.setup.DeployedChain;
+import dev.mallard.setup.Registration;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.AnvilChain;
+import dev.mallard.testnet.localnet.Checkout;
+import dev.mallard.testnet.localnet.FreePorts;
+import dev.mallard.testnet.localnet.StartFailedException;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.Type;
+import org.web3j.abi.datatypes.generated.Uint64;
+import org.web3j.abi.datatypes.generated.Uint96;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.tx.Contract;
+import org.web3j.tx.gas.DefaultGasProvider;
+
+/** An anvil whose blocks are final at once, with its administrator and one deployment at a time. */
+final class SetupChain implements AutoCloseable {
+  private static final String RELEASE =
+      "testnet/src/test/fixtures/1b2c32ae/contracts-abi-0.1.0-SNAPSHOT.jar";
+
+  private final AnvilChain anvil;
+  private final int account;
+  private final BridgeKey validator =
+      BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom());
+  final BigInteger id;
+  final ChainClient client;
+  final EvmNode rpc;
+  final Path path;
+  final String key;
+
+  SetupChain(Path folder, long id, int account) throws IOException, StartFailedException {
+    this.id = BigInteger.valueOf(id);
+    this.account = account;
+    this.path = folder.resolve(id + ".toml");
+    this.key = Typed.account(folder, "admin" + id, account);
+    int port = FreePorts.pick(1).getFirst();
+    this.anvil =
+        AnvilChain.start(new RsmId(id), port, 0, 2, folder, folder.resolve(id + ".log"), any -> {});
+    this.rpc = new EvmNode(anvil.rpcUrl());
+    this.client = ChainClient.connect(anvil.rpcUrl());
+  }
+
+  /** Forgets the last deployment. */
+  void reset() throws IOException {
+    Files.deleteIfExists(path);
+  }
+
+  String[] deployCommand(String... options) {
+    return Stream.concat(
+            Stream.of("deploy", "--rpc=" + anvil.rpcUrl(), "--key", key, "--out=" + path, "--yes"),
+            Stream.of(options))
+        .toArray(String[]::new);
+  }
+
+  /** Deploys contracts of a major version, and registers one validator. */
+  void deploy(int version, String... options) throws Exception {
+    if (version == 1) {
+      beginVersion1(4);
+    }
+    Typed.run(deployCommand(options));
+    new Registration(file().registry(), client, admin(), validator.address())
+        .joining(validator, new Endpoint("127.0.0.1", 1), BigInteger.TEN.pow(18))
+        .open()
+        .carryOut(step -> {});
+  }
+
+  /** Writes the chain file of the next deployment. */
+  ChainFile plan() throws IOException {
+    ChainFile file = ContractDeployment.plan(client, anvil.rpcUrl(), admin(), List.of());
+    Files.writeString(path, file.toToml());
+    return file;
+  }
+
+  /** What the earlier release leaves if it is interrupted after so many contracts. */
+  @SuppressWarnings("rawtypes") // as web3j's encoder takes them
+  void beginVersion1(int contracts) throws Exception {
+    ChainFile file = plan();
+    Wallet admin = admin();
+    Address guardian = new Address(admin.address());
+    Address outbox = new Address(file.outbox().toHex());
+    Uint64 week = new Uint64(Duration.ofDays(7).toSeconds());
+    List<String> names = List.of("Outbox", "Inbox", "StakeRegistry", "TokenBridge");
+    List<List<Type>> arguments =
+        List.of(
+            List.of(guardian),
+            List.of(outbox, guardian),
+            List.of(
+                outbox,
+                Address.DEFAULT,
+                new Uint96(1),
+                new Uint64(100),
+                new Uint64(Duration.ofHours(6).toSeconds()),
+                week,
+                new Uint64(Duration.ofDays(30).toSeconds()),
+                week),
+            List.of(outbox, new Address(file.inbox().toHex()), guardian));
+    for (int i = 0; i < contracts; i++) {
+      client.deploy(admin, releasedBinary(names.get(i)), arguments.get(i));
+    }
+  }
+
+  private static String releasedBinary(String contract) throws Exception {
+    URL[] jar = {Checkout.find(RELEASE).orElseThrow().toUri().toURL()};
+    try (URLClassLoader release =
+        new URLClassLoader(jar, SetupChain.class.getClassLoader()) {
+          @Override
+          protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            return name.startsWith("dev.mallard.")
+                ? findClass(name)
+                : super.loadClass(name, resolve);
+          }
+        }) {
+      Class<?> wrapper = release.loadClass("dev.mallard.contracts." + contract);
+      return (String) wrapper.getField("BINARY").get(null);
+    }
+  }
+
+  ChainFile file() throws IOException {
+    return ChainFile.read(path);
+  }
+
+  Wallet admin() throws IOException {
+    return Wallet.open(client, account);
+  }
+
+  DeployedChain deployed() throws IOException {
+    return new DeployedChain(file(), client);
+  }
+
+  ChainEnd end() throws IOException {
+    return new ChainEnd(file(), client, admin());
+  }
+
+  /** As the administrator. */
+  void send(Contract to, RemoteFunctionCall<?> call) throws IOException {
+    client.transact(admin(), to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
+  }
+
+  void pass(Duration time) throws IOException {
+    rpc.order("evm_increaseTime", time.toSeconds());
+    rpc.order("anvil_mine", 1);
+  }
+
+  void endEpoch() throws IOException {
+    pass(Duration.ofDays(7).plusMinutes(1));
+    rpc.order("anvil_setBalance", validator.address().toHex(), "0xde0b6b3a7640000");
+    String awake = registry().awake().encodeFunctionCall();
+    client.transact(
+        Wallet.open(client, validator), file().registry().toHex(), BigInteger.ZERO, awake);
+    send(registry(), registry().endEpoch());
+  }
+
+  /** Delivers the stream's first entry, with the validator's signature. */
+  void deliverFirst(SetupChain to) throws Exception {
+    var sent =
+        Outbox.getSentEventFromLog(
+            client.logs(file().outbox().toHex(), Outbox.SENT_EVENT, 0).getFirst());
+    BigInteger one = BigInteger.ONE;
+    byte[] header = new byte[Hash32.HASH_BYTES];
+    byte[] digest = to.inbox().attestationDigest(id, one, one, one, sent.acc, header).send();
+    byte[] signature = validator.sign(Hash32.of(digest)).compact().toArray();
+    byte[] signers = {(byte) (signature[32] < 0 ? 0xc0 : 0x80)};
+    signature[32] = (byte) (signature[32] & 0x7f);
+    Inbox.Entry entry =
+        new Inbox.Entry(
+            one,
+            sent.sender,
+            sent.recipient,
+            sent.gasLimit,
+            sent.flags,
+            sent.deadline,
+            sent.fee,
+            sent.payload);
+    Inbox.Certificate certificate = new Inbox.Certificate(one, one, header, signers, signature);
+    to.send(to.inbox(), to.inbox().deliver(id, List.of(entry), certificate));
+  }
+
+  Outbox outbox() throws IOException {
+    return Outbox.load(
+        file().outbox().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
+  }
+
+  Inbox inbox() throws IOException {
+    return Inbox.load(
+        file().inbox().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
+  }
+
+  StakeRegistry registry() throws IOException {
+    return StakeRegistry.load(
+        file().registry().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
+  }
+
+  TokenBridge bridge() throws IOException {
+    return TokenBridge.load(
+        file().bridge().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
+  }
+
+  @Override
+  public void close() {
+    client.close();
+    anvil.close();
+  }
+}
