@@ -128,8 +128,7 @@ final class AcceptedHistory {
     List<Held> held = new ArrayList<>();
     for (int place = first; place < standing.size(); place++) {
       Delivery delivery = standing.get(place);
-      int size = Math.toIntExact(delivery.count() - delivery.firstIndex() + 1);
-      for (DeliveryCall.Entry entry : call(delivery).entries(stream, delivery.firstIndex(), size)) {
+      for (DeliveryCall.Entry entry : entries(delivery)) {
         if (entry.index() <= heldUpTo(place)) {
           if (entry.index() > count) {
             held.add(new Held(entry, acc, delivery));
@@ -145,6 +144,12 @@ final class AcceptedHistory {
               + " do not add up to its Inbox's accumulator: repeat the command, or use another RPC");
     }
     return held;
+  }
+
+  /** Those that were new in a delivery. */
+  List<DeliveryCall.Entry> entries(Delivery delivery) throws IOException {
+    int size = Math.toIntExact(delivery.count() - delivery.firstIndex() + 1);
+    return call(delivery).entries(stream, delivery.firstIndex(), size);
   }
 
   DeliveryCall call(Delivery delivery) throws IOException {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * A payout that still waits, and whose entry the source never sent.
+ * A payout that still waits, and rests on an entry that was never sent.
  *
  * @param amount in the token's smallest unit
  * @param readyAt when its rate limit releases it, in seconds
@@ -28,24 +28,40 @@ record ForgedPayout(
       return List.of();
     }
     DeployedChain destination = divergence.destination();
-    List<Log> logs = new ArrayList<>();
-    destination.scan(
-        destination.file().bridge(),
-        TokenBridge.TRANSFERDELAYED_EVENT,
-        divergence.source().id(),
-        since.getAsLong(),
-        destination.chain().latestBlock(),
-        logs::add);
     boolean hasCauses = destination.version().isAtLeast2();
     Set<Hash32> hashes =
         forged.stream().map(held -> held.entry().hash()).collect(Collectors.toSet());
+    return waiting(
+        destination,
+        divergence.source(),
+        since.getAsLong(),
+        event ->
+            hasCauses ? hasForgedCause(divergence, hashes, event.id) : cameWith(forged, event));
+  }
+
+  /** Tells forged payouts from others. */
+  @FunctionalInterface
+  interface Judge {
+    boolean isForged(TokenBridge.TransferDelayedEventResponse event) throws IOException;
+  }
+
+  /** Those that were delayed on a chain since a block, and still wait. */
+  static List<ForgedPayout> waiting(DeployedChain on, DeployedChain from, long since, Judge judge)
+      throws IOException {
+    List<Log> logs = new ArrayList<>();
+    on.scan(
+        on.file().bridge(),
+        TokenBridge.TRANSFERDELAYED_EVENT,
+        from.id(),
+        since,
+        on.chain().latestBlock(),
+        logs::add);
     List<ForgedPayout> found = new ArrayList<>();
     for (Log log : logs) {
       TokenBridge.TransferDelayedEventResponse event =
           TokenBridge.getTransferDelayedEventFromLog(log);
-      var payout = ChainContracts.ask(destination.contracts().bridge().delayed(event.id));
-      if (payout.component5().signum() != 0
-          && (hasCauses ? hasForgedCause(divergence, hashes, event.id) : cameWith(forged, event))) {
+      var payout = ChainContracts.ask(on.contracts().bridge().delayed(event.id));
+      if (payout.component5().signum() != 0 && judge.isForged(event)) {
         found.add(
             new ForgedPayout(
                 event.id,

@@ -1,6 +1,7 @@
 package dev.mallard.setup;
 
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.contracts.TokenBridge;
 import dev.mallard.setup.AcceptedHistory.Held;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -19,6 +20,7 @@ public final class RecoveryStatus {
   private final DeployedChain destination;
   private final List<Held> forged;
   private final List<ForgedPayout> payouts;
+  private final ProvokedRefunds refunds;
   private final FalseCertificates certificates;
   private final List<BridgeAddress> slashable;
   private final boolean hasForgedSet;
@@ -31,6 +33,7 @@ public final class RecoveryStatus {
     this.destination = divergence.destination();
     this.forged = divergence.forged();
     this.payouts = ForgedPayout.find(divergence, forged);
+    this.refunds = ProvokedRefunds.find(divergence);
     this.certificates = FalseCertificates.read(divergence);
     this.slashable = certificates.canBeJudged() ? certificates.slashable() : List.of();
     this.hasForgedSet = divergence.hasForgedSet();
@@ -39,7 +42,12 @@ public final class RecoveryStatus {
 
   /** Whether nothing is left to do. */
   public boolean isSound() {
-    return !needsAnchor() && rewind.isEmpty() && payouts.isEmpty() && slashable.isEmpty();
+    return !needsAnchor()
+        && rewind.isEmpty()
+        && payouts.isEmpty()
+        && slashable.isEmpty()
+        && refunds.underWay() == 0
+        && refunds.waiting().isEmpty();
   }
 
   private boolean needsAnchor() {
@@ -79,6 +87,18 @@ public final class RecoveryStatus {
                     + held.delivery().transaction())
             .toList());
     list(lines, payouts.stream().map(RecoveryStatus::describe).toList());
+    list(
+        lines,
+        refunds.waiting().stream()
+            .map(refund -> "on chain " + source.id() + ", as a refund: " + describe(refund))
+            .toList());
+    if (refunds.underWay() > 0) {
+      lines.add(
+          "  refunds of forged transfers under way to chain "
+              + source.id()
+              + ": "
+              + refunds.underWay());
+    }
     list(lines, slashable.stream().map(key -> "signer with a bond: " + key.toHex()).toList());
     if (!divergence.lies().isEmpty() && !certificates.canBeJudged()) {
       lines.add("  nobody can be slashed: the source's Outbox does not know this Inbox");
@@ -109,22 +129,30 @@ public final class RecoveryStatus {
   }
 
   private String next() throws IOException {
-    boolean isPaused = ChainContracts.ask(destination.contracts().bridge().isPaused(source.id()));
+    if (refunds.underWay() > 0 && canPause(source, destination)) {
+      return "the source's guardian holds payouts: " + pausing(source, destination, true);
+    }
     if (rewind.isPresent() || (!needsAnchor() && !payouts.isEmpty())) {
       return "any account runs `mallard recover unwind`";
     }
+    boolean isPaused = ChainContracts.ask(destination.contracts().bridge().isPaused(source.id()));
     boolean isAnnounced = destination.version().isAtLeast2() && readyAt().signum() != 0;
-    if (needsAnchor()
-        && !isPaused
-        && !isAnnounced
-        && (!payouts.isEmpty() || !slashable.isEmpty())) {
-      return "the guardian holds payouts: " + pausing(true);
+    boolean isUrgent = !payouts.isEmpty() || !slashable.isEmpty();
+    if (needsAnchor() && isUrgent && !isAnnounced && canPause(destination, source)) {
+      return "the guardian holds payouts: " + pausing(destination, source, true);
     }
     if (!slashable.isEmpty()) {
       return "any account runs `mallard recover report`";
     }
     if (!payouts.isEmpty() && !outwaitNotice(isAnnounced, isPaused)) {
-      return "cancel the forged payouts: " + administering(cancellation());
+      return "cancel the forged payouts: " + administering(destination, cancellation());
+    }
+    if (!refunds.waiting().isEmpty()) {
+      return "cancel the refunds: "
+          + administering(source, "TokenBridge.cancel " + refunds.waiting().getFirst().id());
+    }
+    if (refunds.underWay() > 0) {
+      return "new validators on chain " + source.id() + " deliver the refunds; then cancel them";
     }
     if (!destination.version().isAtLeast2()) {
       return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy anew";
@@ -135,16 +163,17 @@ public final class RecoveryStatus {
           + " (`mallard validator join`) and run their nodes, which start an epoch";
     }
     if (!isAnnounced) {
-      return "start the notice: " + administering("Outbox.announceReplacement " + source.id());
+      return "start the notice: "
+          + administering(destination, "Outbox.announceReplacement " + source.id());
     }
     if (isPaused) {
-      return "the notice runs once payouts resume: " + pausing(false);
+      return "the notice runs once payouts resume: " + pausing(destination, source, false);
     }
     return readyAt().compareTo(ChainTime.now(destination.chain())) > 0
         ? "wait until the notice ends at "
             + time(readyAt())
             + "; a pause or cancellation restarts it"
-        : "the notice has passed: " + administering("Inbox.reanchor " + source.id());
+        : "the notice has passed: " + administering(destination, "Inbox.reanchor " + source.id());
   }
 
   /** Such payouts become void in time, and cancelling them now would restart the notice. */
@@ -178,19 +207,28 @@ public final class RecoveryStatus {
         .component2();
   }
 
-  private String pausing(boolean isOn) {
-    return command("call", "TokenBridge.setPaused " + source.id() + " " + isOn);
+  /** Not during a pause, nor in the rest after one. */
+  private static boolean canPause(DeployedChain on, DeployedChain other) throws IOException {
+    TokenBridge bridge = on.contracts().bridge();
+    String data = bridge.setPaused(other.id(), true).encodeFunctionCall();
+    return on.chain()
+        .refusal(ChainContracts.ask(bridge.guardian()), bridge.getContractAddress(), data)
+        .isEmpty();
   }
 
-  private String administering(String call) throws IOException {
+  private static String pausing(DeployedChain on, DeployedChain other, boolean isOn) {
+    return command(on, "call", "TokenBridge.setPaused " + other.id() + " " + isOn);
+  }
+
+  private static String administering(DeployedChain on, String call) throws IOException {
     BridgeAddress admin =
-        BridgeAddress.fromHex(ChainContracts.ask(destination.contracts().outbox().admin()));
-    boolean isCouncil = CouncilDesk.isCouncil(destination.file(), destination.chain(), admin);
-    return command(isCouncil ? "propose" : "call", call);
+        BridgeAddress.fromHex(ChainContracts.ask(on.contracts().outbox().admin()));
+    return command(
+        on, CouncilDesk.isCouncil(on.file(), on.chain(), admin) ? "propose" : "call", call);
   }
 
-  private String command(String verb, String call) {
-    return "`mallard council " + verb + " " + call + " --at " + destination.id() + "`";
+  private static String command(DeployedChain on, String verb, String call) {
+    return "`mallard council " + verb + " " + call + " --at " + on.id() + "`";
   }
 
   private static Instant time(BigInteger seconds) {

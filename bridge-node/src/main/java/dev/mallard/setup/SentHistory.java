@@ -86,20 +86,23 @@ final class SentHistory {
       cut();
       uncutBlock = block;
     }
-    Outbox.SentEventResponse sent = Outbox.getSentEventFromLog(log);
-    OutboxEntry entry =
-        new OutboxEntry(
-            sent.index.longValue(),
-            Bytes.fromHexString(sent.sender),
-            Bytes.fromHexString(sent.recipient),
-            sent.gasLimit.longValue(),
-            sent.flags.intValue(),
-            sent.deadline.longValue(),
-            sent.fee,
-            Bytes.wrap(sent.payload));
+    OutboxEntry entry = entryOf(log);
     uncut.add(entry);
     hashes.add(accumulator.entryHash(stream, entry));
     accs.add(KeccakAccumulator.extend(accs.getLast(), hashes.getLast()));
+  }
+
+  static OutboxEntry entryOf(Log log) {
+    Outbox.SentEventResponse sent = Outbox.getSentEventFromLog(log);
+    return new OutboxEntry(
+        sent.index.longValue(),
+        Bytes.fromHexString(sent.sender),
+        Bytes.fromHexString(sent.recipient),
+        sent.gasLimit.longValue(),
+        sent.flags.intValue(),
+        sent.deadline.longValue(),
+        sent.fee,
+        Bytes.wrap(sent.payload));
   }
 
   private void cut() {

@@ -2,6 +2,7 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.setup.Wallet;
@@ -72,16 +73,19 @@ final class Forger {
 
   /** Names other validators for the next epoch. */
   Inbox.Entry validatorSet(long index, byte[] table) {
-    Inbox.Entry entry = entry(index, ACCOUNT, 0, table);
+    return withFlags(entry(index, ACCOUNT, 0, table), OutboxEntry.SYSTEM);
+  }
+
+  static Inbox.Entry withFlags(Inbox.Entry entry, int flags) {
     return new Inbox.Entry(
         entry.index,
         entry.sender,
         entry.recipient,
         entry.gasLimit,
-        BigInteger.valueOf(0x80),
+        BigInteger.valueOf(flags),
         entry.deadline,
         entry.fee,
-        table);
+        entry.payload);
   }
 
   private Inbox.Entry entry(long index, String recipient, long gas, byte[] payload) {

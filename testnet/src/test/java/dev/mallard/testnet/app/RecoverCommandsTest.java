@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.setup.CouncilCall;
@@ -227,6 +228,23 @@ final class RecoverCommandsTest {
     assertSays(refused("recover status"), "forged validator set: epoch 2", "forged entry 2");
     run("recover report" + holder);
     assertEquals(BigInteger.valueOf(60), source.registry.slashed().send());
+  }
+
+  @Test
+  void theRefundOfAForgedTransferThatFailedIsFoundOnTheSource() throws Exception {
+    Inbox.Entry tooMuch = forger.payout(2, coins(11));
+    forger.deliver(List.of(Forger.withFlags(tooMuch, OutboxEntry.RECEIPT)), 2);
+    String pause = "council call TokenBridge.setPaused 93 true --at 94";
+    assertSays(refused("recover status --from 94"), "under way to chain 94: 1", pause);
+
+    run(pause + admin);
+    Forger relay = new Forger(home, source, List.of(home.key(0), home.key(1)));
+    relay.deliver(relay.pending(), 3);
+    run("recover report" + holder);
+    assertSays(
+        refused("recover status --from 94"),
+        "on chain 94, as a refund: forged payout 1: " + coins(11),
+        "`mallard council propose TokenBridge.cancel 1 --at 94`");
   }
 
   @Test
