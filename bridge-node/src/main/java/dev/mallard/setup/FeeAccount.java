@@ -47,6 +47,8 @@ public final class FeeAccount {
   }
 
   /**
+   * Finds the Outbox that belongs to an Inbox.
+   *
    * @param remote the chain on which senders paid
    * @param inbox of that chain
    * @param home the chain that the key validates

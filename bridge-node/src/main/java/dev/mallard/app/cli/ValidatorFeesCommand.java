@@ -38,8 +38,8 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     footer = {
       "",
-      "Without node.toml, give --bridge-key and the remote chains with --chain or --dir.",
-      "It exits with 1 if a chain could not be read, after it has dealt with the others."
+      "Without node.toml, give --bridge-key, and the chains with --chain or --dir.",
+      "If one chain fails, it goes on with the others and exits with 1."
     })
 final class ValidatorFeesCommand implements Callable<Integer> {
   /** Epochs that one run reads on each chain. */

@@ -23,7 +23,7 @@ final class ChainChurnTest {
   void whoLeftComesBackWithAnotherStakeOnceItsBondIsFree(@TempDir Path temp)
       throws IOException, StartFailedException {
     List<String> told = new ArrayList<>();
-    try (NodelessNetwork network = new NodelessNetwork(temp, 81, 40, 30, 30)) {
+    try (NodelessNetwork network = new NodelessNetwork(temp, 81, Duration.ZERO, 40, 30, 30)) {
       Side side = network.state().sides().getFirst();
       List<Side> others = network.state().others(side);
       network.sayAwake();

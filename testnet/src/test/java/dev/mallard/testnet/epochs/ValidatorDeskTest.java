@@ -25,7 +25,7 @@ final class ValidatorDeskTest {
   @Test
   void whoIsToHaveLessLeavesAndComesBack(@TempDir Path temp)
       throws IOException, StartFailedException {
-    try (NodelessNetwork network = new NodelessNetwork(temp, 85, 30, 30, 30, 30)) {
+    try (NodelessNetwork network = new NodelessNetwork(temp, 85, Duration.ZERO, 30, 30, 30, 30)) {
       Side side = network.state().sides().getFirst();
       Node node = side.nodes().get(2);
       network.sayAwake();
@@ -50,7 +50,7 @@ final class ValidatorDeskTest {
   @Test
   void anotherKeyTakesTheBondAndThePlace(@TempDir Path temp)
       throws IOException, StartFailedException {
-    try (NodelessNetwork network = new NodelessNetwork(temp, 87, 30, 30, 30, 30)) {
+    try (NodelessNetwork network = new NodelessNetwork(temp, 87, Duration.ZERO, 30, 30, 30, 30)) {
       LocalNetwork running = LocalNetwork.view(network.folder());
       Node next = running.addNode(0, BigInteger.valueOf(30));
       Side side = running.state().sides().getFirst();

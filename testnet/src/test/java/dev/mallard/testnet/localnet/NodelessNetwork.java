@@ -5,6 +5,7 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.Safeguards;
 import dev.mallard.setup.Wallet;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
@@ -39,6 +40,12 @@ public final class NodelessNetwork implements AutoCloseable {
    */
   public NodelessNetwork(Path temp, long firstId, int... stakes)
       throws IOException, StartFailedException {
+    this(temp, firstId, Safeguards.DEFAULT.notice(), stakes);
+  }
+
+  /** The same with another notice before a validator set is replaced. */
+  public NodelessNetwork(Path temp, long firstId, Duration notice, int... stakes)
+      throws IOException, StartFailedException {
     this.folder = new NetworkFolder(temp.resolve("net"));
     folder.create();
     List<Deployment.Place> places = new ArrayList<>();
@@ -55,7 +62,7 @@ public final class NodelessNetwork implements AutoCloseable {
               validators.getLast(),
               List.of()));
     }
-    List<NetworkState.Contracts> contracts = new BridgeSetup(line -> {}).deploy(places);
+    List<NetworkState.Contracts> contracts = new BridgeSetup(line -> {}, notice).deploy(places);
     places.forEach(place -> place.chain().close());
     List<Side> sides = new ArrayList<>();
     for (int i = 0; i < chains.size(); i++) {
@@ -132,7 +139,7 @@ public final class NodelessNetwork implements AutoCloseable {
     }
   }
 
-  /** The other chain takes up the present epoch of one, which hears of it. */
+  /** The other chain takes up the present epoch of one, which hears of it. Needs a notice of 0. */
   public void takeUp(int side) throws IOException {
     int other = 1 - side;
     BigInteger id = BigInteger.valueOf(chains.get(side).id().value());
@@ -143,13 +150,14 @@ public final class NodelessNetwork implements AutoCloseable {
       StakeRegistry registry = registry(side, client);
       BigInteger epoch = registry.epoch().send();
       String inbox = state.sides().get(other).contracts().orElseThrow().inbox();
-      // Nothing has crossed, so the council may still name another table.
+      // No node delivers the set, so the council installs it.
       Inbox contract = Inbox.load(inbox, there.web3j(), there.reader(), UNUSED);
-      sendAs(
-          contract.admin().send(),
-          other,
-          inbox,
-          contract.addSource(id, registry.tableUpdate(epoch).send()).encodeFunctionCall());
+      String council = contract.admin().send();
+      String outbox = contract.outbox().send();
+      Outbox notices = Outbox.load(outbox, there.web3j(), there.reader(), UNUSED);
+      sendAs(council, other, outbox, notices.announceReplacement(id).encodeFunctionCall());
+      byte[] set = registry.tableUpdate(epoch).send();
+      sendAs(council, other, inbox, contract.renewTable(id, set).encodeFunctionCall());
       String confirmation =
           Outbox.load(here.outbox(), client.web3j(), client.reader(), UNUSED)
               .confirm(otherId, epoch, inbox)
@@ -167,7 +175,10 @@ public final class NodelessNetwork implements AutoCloseable {
     EvmNode node = new EvmNode(chains.get(side).rpcUrl());
     node.order("anvil_impersonateAccount", contract);
     node.order("anvil_setBalance", contract, "0xde0b6b3a7640000");
-    node.order("eth_sendTransaction", Map.of("from", contract, "to", to, "data", data));
+    try (ChainClient client = client(side)) {
+      client.awaitReceipt(
+          node.ask("eth_sendTransaction", Map.of("from", contract, "to", to, "data", data)));
+    }
   }
 
   /** Lets time pass on a chain. */
