@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What the follower last saw of the local chain; written by its thread, read by any. */
 final class ChainBoard {
+  /** The cursor of an idle stream stays a few blocks behind. */
+  private static final int CURRENT_BLOCKS_MAX = 16;
+
   /** With each new epoch there is more left; see {@link RegistryRules}. */
   static final Duration BELIEF_LEFT_MIN = Duration.ofDays(7);
 
@@ -150,6 +153,14 @@ final class ChainBoard {
   /** A stream was read on: what looked wrong has passed. */
   void onProgress(StreamId outgoing) {
     suspects.remove(outgoing);
+  }
+
+  /** Whether the chain is well, and a reader at this block keeps up with its finalized head. */
+  boolean isCurrent(long readBlock, long wallMillis) {
+    ChainHeads now = heads;
+    return now != null
+        && now.finalized().ref().number() - readBlock <= CURRENT_BLOCKS_MAX
+        && health(wallMillis).ok();
   }
 
   /** For the status page. */

@@ -83,25 +83,25 @@ final class LinkHealth {
   }
 
   /**
-   * The destination acknowledges bundles that this chain has not sent ([EPOCH-9]). A node that
-   * catches up sees the same, but then it keeps building bundles.
+   * The destination keeps acknowledging bundles that this chain has not sent ([EPOCH-9]).
+   *
+   * @param isCurrent whether this node has read its chain up to the head: one that is behind sees
+   *     the same
    */
-  Optional<NodeStatus.Health> forgedOutgoing(SourceStatus stream, long nowMillis) {
-    long next = Math.min(stream.quacked(), stream.built() + 1);
-    if (!unsent.isTooLong(unsent.waited(next, stream.built(), nowMillis))) {
+  Optional<NodeStatus.Health> forgedOutgoing(
+      SourceStatus stream, boolean isCurrent, long nowMillis) {
+    long known = isCurrent ? stream.built() : Long.MAX_VALUE;
+    if (!unsent.isTooLong(unsent.waited(stream.quacked(), known, nowMillis))) {
       return Optional.empty();
     }
     return Optional.of(
         bad(
             "forgery " + stream.stream(),
-            "the other chain's nodes acknowledge bundle "
+            "the other chain's Inbox has accepted entries that this chain did not send: its nodes acknowledge bundle "
                 + stream.quacked()
-                + ", and this chain has sent "
-                + stream.built()
-                + " up to block "
-                + stream.readBlock()
-                + ": that Inbox has accepted entries that this chain did not send, unless this node is behind",
-            "if this node reads the newest finalized block, " + FORGERY_REMEDY));
+                + ", and the last one sent is "
+                + stream.built(),
+            FORGERY_REMEDY));
   }
 
   /** The local Inbox contradicts a certified bundle ([EPOCH-9]). */

@@ -3,6 +3,8 @@ package dev.mallard.app;
 import dev.mallard.api.NodeStatus;
 import dev.mallard.chain.SendingProblem;
 import dev.mallard.net.PeerStatus;
+import dev.mallard.replica.DestinationStream;
+import dev.mallard.replica.SourceStatus;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.Stake;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The rows of health of a node that runs. */
 final class NodeHealth {
@@ -50,16 +53,25 @@ final class NodeHealth {
       rows.add(peers(node, link));
       board.beliefHealth(link.other(), Instant.now()).ifPresent(rows::add);
       link.pruning().row().ifPresent(rows::add);
-      link.health().forgedOutgoing(link.replica().source().status(), now).ifPresent(rows::add);
-      LinkHealth.forgedIncoming(
-              link.replica().destination().stream(),
-              link.replica().destination().inbox().divergence())
-          .ifPresent(rows::add);
+      rows.addAll(forgeries(link, now));
       rows.add(link.health().source(link.replica().source().status(), now));
       rows.add(link.health().destination(link.replica().destination().status(), now));
     }
     rows.addAll(sharing.health());
     return rows;
+  }
+
+  private List<NodeStatus.Health> forgeries(ChainLink link, long nowMillis) {
+    SourceStatus source = link.replica().source().status();
+    DestinationStream destination = link.replica().destination();
+    boolean isCurrent =
+        link.pruning().row().isEmpty()
+            && board.isCurrent(source.readBlock(), System.currentTimeMillis());
+    return Stream.of(
+            link.health().forgedOutgoing(source, isCurrent, nowMillis),
+            LinkHealth.forgedIncoming(destination.stream(), destination.inbox().divergence()))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /** Peers stay away from a node that signs for another Inbox: then that is what to mend. */

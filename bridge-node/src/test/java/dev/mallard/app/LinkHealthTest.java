@@ -11,6 +11,7 @@ import dev.mallard.replica.DestinationStatus;
 import dev.mallard.replica.SourceStatus;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A message that waits too long makes health speak, with the reason; an idle stream never does. */
@@ -39,6 +40,30 @@ class LinkHealthTest {
     assertFalse(row.ok(), row.detail());
     assertTrue(row.detail().contains(detail), row.detail());
     assertTrue(row.remedy().contains(remedy), row.remedy());
+  }
+
+  @Test
+  @Tag("EPOCH-9")
+  void acksOfBundlesThatWereNeverSentShowAForgeryUnlessTheNodeIsBehind() {
+    for (long second : new long[] {0, 100}) {
+      assertTrue(health.forgedOutgoing(source(3, 3, 9, 9), false, second * SECOND).isEmpty());
+    }
+    assertTrue(health.forgedOutgoing(source(3, 3, 9, 9), true, 101 * SECOND).isEmpty());
+    requireBad(
+        health.forgedOutgoing(source(5, 5, 9, 9), true, 162 * SECOND).orElseThrow(),
+        "acknowledge bundle 9, and the last one sent is 5",
+        "keep its data folder");
+    assertTrue(health.forgedOutgoing(source(9, 9, 9, 9), true, 163 * SECOND).isEmpty());
+  }
+
+  @Test
+  @Tag("EPOCH-9")
+  void anInboxThatContradictsTheStreamShowsAForgery() {
+    assertTrue(LinkHealth.forgedIncoming(Blocks.STREAM, "").isEmpty());
+    requireBad(
+        LinkHealth.forgedIncoming(Blocks.STREAM, "why").orElseThrow(),
+        "entries that the source did not send",
+        "runbook");
   }
 
   @Test

@@ -28,10 +28,10 @@ final class ConnectionReader {
   /** [CERT-1] at a finalized block; unavailable until the stream is connected, which fixes it. */
   Optional<NamedOutboxes> namedOutboxes(StreamId outgoing, BlockRef finalized)
       throws ChainUnavailableException {
-    BundleLimits _ = BundleLimitsReader.read(pool, outbox, outgoing, finalized); // or it throws
     if (!version().isAtLeast2()) {
       return Optional.empty();
     }
+    BundleLimits _ = BundleLimitsReader.read(pool, outbox, outgoing, finalized); // or it throws
     RpcCall call = view(outbox, "outboxAt", outgoing.destination(), finalized);
     BridgeAddress remote =
         pool.read("the signing domain of stream " + outgoing, rpc -> words(rpc, call).address(0));

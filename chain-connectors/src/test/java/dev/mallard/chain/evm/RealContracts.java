@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.DynamicArray;
 import org.web3j.abi.datatypes.DynamicBytes;
 import org.web3j.abi.datatypes.Function;
 import org.web3j.abi.datatypes.Type;
@@ -84,12 +85,7 @@ final class RealContracts {
     this.inbox = deploy(Inbox.BINARY, List.of(address(outbox), address(deployer)));
     this.registry = deploy(StakeRegistry.BINARY, registryRules(epochSecondsMin, epochSecondsMax));
     call(outbox, "setWriters", List.of(address(inbox), address(registry)));
-    call(
-        inbox,
-        "addSource",
-        List.of(
-            new Uint64(source.value()),
-            new DynamicBytes(TableUpdate.write(table(), Long.MAX_VALUE).toArrayUnsafe())));
+    call(inbox, "addSource", List.of(new Uint64(source.value()), tableUpdate()));
     call(
         outbox,
         "setPrice",
@@ -133,6 +129,42 @@ final class RealContracts {
             new Utf8String("127.0.0.1:7000"),
             new DynamicBytes(new CredentialsSigner(validator).sign(proof).toArray())),
         stakeModule.equals(BridgeAddress.ZERO) ? "0x64" : "0x0");
+  }
+
+  /** Connects a further chain, whose attestations name its Outbox. */
+  void open(RsmId chain, BridgeAddress outboxThere) {
+    call(
+        outbox,
+        "open",
+        List.of(
+            new Uint64(chain.value()), address(outboxThere), address(TestBridge.OTHER_ADDRESS)));
+    call(inbox, "addSource", List.of(new Uint64(chain.value()), tableUpdate()));
+  }
+
+  /** Waits out the notice, then installs the same validators and starts a rewind to entry 0. */
+  void reanchorAtStart() {
+    call(outbox, "announceReplacement", List.of(new Uint64(source.value())));
+    anvil.rpc("evm_increaseTime", Duration.ofDays(31).toSeconds());
+    anvil.mine(1);
+    call(
+        inbox,
+        "reanchor",
+        List.of(new Uint64(source.value()), tableUpdate(), new Uint64(0), new Uint64(0)));
+  }
+
+  /** Takes back the Inbox's only entry. */
+  void unwindFirst(Hash32 entryHash) {
+    call(
+        inbox,
+        "unwind",
+        List.of(
+            new Uint64(source.value()),
+            new Bytes32(Hash32.ZERO.toBytes()),
+            new DynamicArray<>(Bytes32.class, List.of(new Bytes32(entryHash.toBytes())))));
+  }
+
+  private DynamicBytes tableUpdate() {
+    return new DynamicBytes(TableUpdate.write(table(), Long.MAX_VALUE).toArrayUnsafe());
   }
 
   /** A validator leaves with the end of the epoch. */
@@ -248,7 +280,7 @@ final class RealContracts {
     for (OutboxEntry entry : entries) {
       acc = new KeccakAccumulator().extend(stream, acc, entry);
     }
-    byte[] digest = digest(sequence, entries.getLast().index(), acc);
+    byte[] digest = digest(source, sequence, entries.getLast().index(), acc);
     byte[] signatures = new byte[0];
     for (Credentials validator : validators.subList(0, SIGNERS)) {
       Bytes one = new CredentialsSigner(validator).sign(Hash32.of(digest));
@@ -266,12 +298,13 @@ final class RealContracts {
         Bytes.wrap(signatures));
   }
 
-  private byte[] digest(long sequence, long count, Hash32 acc) {
+  /** As the Inbox computes it, for the first epoch and a header of zero. */
+  byte[] digest(RsmId chain, long sequence, long count, Hash32 acc) {
     String data =
         encode(
             "attestationDigest",
             List.of(
-                new Uint64(source.value()),
+                new Uint64(chain.value()),
                 new Uint64(1),
                 new Uint64(sequence),
                 new Uint64(count),

@@ -101,6 +101,22 @@ final class ReceiptsTest {
   }
 
   @Test
+  @Tag("DLV-6")
+  void disturbancesCancellationsAndReceiptsThatNameASubmitterAreAcceptedAndUnanswered()
+      throws IOException {
+    Bytes dapp = Bytes.wrap(DAPP.toBytes());
+    Bytes report = Receipts.report(List.of(message(1, 0, 0)), List.of(Outcome.EXECUTED));
+    deliver(
+        NextBlock.systemEntry(CHAIN, Bytes.of(5)).at(1, 0),
+        NextBlock.systemEntry(CHAIN, Bytes.concatenate(Bytes.of(6), Bytes.repeat((byte) 1, 32)))
+            .at(2, 0),
+        new OutboxEntry(3, dapp, dapp, 0, OutboxEntry.SYSTEM, 0, BigInteger.ZERO, report));
+    LinkState link = desk.blocks().newest().links().get(CHAIN);
+    assertEquals(3, link.accepted().count());
+    assertEquals(0, link.sent().count());
+  }
+
+  @Test
   @Tag("EPOCH-5")
   void theFirstValidatorsAreNotBelievedForEver() throws IOException {
     now = Instant.ofEpochSecond(2_001);
