@@ -2,6 +2,7 @@ package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.certify.SigningDomain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
@@ -121,7 +122,7 @@ final class ValidatorFeesCommand implements Callable<Integer> {
     List<ChainFile> configured = ChainFiles.read(node);
     List<FeeChain> chains = new ArrayList<>();
     for (NodeConfig.Remote remote : node.remotes()) {
-      if (remote.inbox().equals(BridgeAddress.ZERO)) {
+      if (remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox())) {
         out().println("Chain " + remote.id() + " has no contracts, and pays no fees.");
       } else {
         chains.add(FeeChain.of(remote, chosen, configured));

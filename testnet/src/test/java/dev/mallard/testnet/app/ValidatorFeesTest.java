@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.chain.TableUpdate;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.NodeFolder;
 import dev.mallard.setup.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -17,6 +18,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
+import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.BareDeployment.Home;
 import dev.mallard.testnet.localnet.AnvilChain;
 import dev.mallard.testnet.localnet.FreePorts;
@@ -25,6 +27,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -239,6 +242,10 @@ final class ValidatorFeesTest {
     assertSays(
         Typed.refused("validator", "fees", "--bridge-key", node.key(), "--dir", empty),
         "give its file with --chain");
+
+    String ledger = NodeFolder.remoteOf(new RsmId(9), List.of(new Endpoint("127.0.0.1", 701)));
+    Files.writeString(Path.of(node.config()), ledger, StandardOpenOption.APPEND);
+    assertSays(Typed.run(fees()), "Chain 9 has no contracts", "add --claim");
 
     ChainFile other = remote.file(new RsmId(31423), chain.rpcUrl());
     node.serving(remote.file(HOME, closedPort()), other);
