@@ -20,12 +20,9 @@ contract BundleLimitsTest is World {
         a.outbox.setBundleLimits(C, 8_000_000, 64, 65_536);
         a.outbox.setBundleLimits(C, 6_000_000, 32, 20_000);
         assertLimits(C, abi.encode(6_000_000, 32, 20_000, false));
-        // Replacing the first validator set does not reopen them.
-        for (uint256 i = 0; i < 2; i++) {
-            a.inbox.addSource(C, b.registry.tableUpdate(EPOCH));
-            vm.expectRevert(abi.encodeWithSelector(Outbox.BundleLimitsFixed.selector, C));
-            a.outbox.setBundleLimits(C, 5_000_000, 32, 20_000);
-        }
+        a.inbox.addSource(C, b.registry.tableUpdate(EPOCH));
+        vm.expectRevert(abi.encodeWithSelector(Outbox.BundleLimitsFixed.selector, C));
+        a.outbox.setBundleLimits(C, 5_000_000, 32, 20_000);
         assertLimits(C, abi.encode(6_000_000, 32, 20_000, true));
         assertLimits(B, abi.encode(8_000_000, 64, 65_536, true));
     }

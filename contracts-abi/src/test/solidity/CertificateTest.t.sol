@@ -37,7 +37,20 @@ contract CertificateTest is World {
     }
 
     /// The digest is EIP-712, so that wallets and hardware can show it: recomputed here from its words.
-    function test_digestIsTypedData() public view {
+    function test_digestIsTypedData() public {
+        bytes32 named = keccak256(
+            abi.encode(
+                keccak256("EIP712Domain(string name,string version,uint256 chainId,address verifyingContract,bytes32 salt)"),
+                keccak256("Mallard"),
+                keccak256("2"),
+                uint256(B),
+                address(b.inbox),
+                address(a.outbox)
+            )
+        );
+        assertDigest(A, named);
+        // A source that `open` has not named keeps the digests of version 1.
+        b.inbox.addSource(7, a.registry.tableUpdate(EPOCH));
         bytes32 domain = keccak256(
             abi.encode(
                 keccak256("EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)"),
@@ -47,16 +60,20 @@ contract CertificateTest is World {
                 address(b.inbox)
             )
         );
+        assertDigest(7, domain);
+    }
+
+    function assertDigest(uint64 source, bytes32 domain) private view {
         bytes32 attestation = keccak256(
             abi.encode(
                 keccak256(
                     "Attestation(uint64 source,uint64 destination,uint64 epoch,uint64 sequence,uint64 count,bytes32 acc,bytes32 header)"
                 ),
-                A, B, uint64(2), uint64(3), uint64(4), bytes32(uint256(5)), bytes32(uint256(6))
+                source, B, uint64(2), uint64(3), uint64(4), bytes32(uint256(5)), bytes32(uint256(6))
             )
         );
         assertEq(
-            b.inbox.attestationDigest(A, 2, 3, 4, bytes32(uint256(5)), bytes32(uint256(6))),
+            b.inbox.attestationDigest(source, 2, 3, 4, bytes32(uint256(5)), bytes32(uint256(6))),
             keccak256(abi.encodePacked(hex"1901", domain, attestation))
         );
     }

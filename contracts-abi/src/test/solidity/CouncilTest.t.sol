@@ -16,6 +16,7 @@ contract CouncilTest is World {
         council = Council(deployShipped("Council", abi.encode(a.registry)));
         a.inbox.setAdmin(address(council));
         a.outbox.setAdmin(address(council));
+        a.bridge.setAdmin(address(council));
         needed = 100 ether - faulty;
     }
 
@@ -145,12 +146,12 @@ contract CouncilTest is World {
     /// What a contract refuses stays open, and its reason is told.
     function test_refusedCallsChangeNothing() public {
         vm.prank(validators[0]);
-        uint256 id = council.propose(address(a.inbox), abi.encodeCall(Guarded.prolongPause, (B)));
+        uint256 id = council.propose(address(a.bridge), abi.encodeCall(Guarded.prolongPause, (B)));
         for (uint256 i = 1; i < 4; i++) approve(id, i, true);
         pass(1 days);
         refuse(id, abi.encodeWithSelector(Guarded.NotPaused.selector, B));
         vm.prank(guardian);
-        a.inbox.setPaused(B, true);
+        a.bridge.setPaused(B, true);
         council.make(id);
         for (uint256 bad = 0; bad < 4; bad += 3) {
             vm.expectRevert(abi.encodeWithSelector(Council.UnknownProposal.selector, bad));

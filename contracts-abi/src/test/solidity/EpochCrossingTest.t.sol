@@ -152,20 +152,17 @@ contract EpochCrossingTest is World {
         assertEq(confirmations, ok ? 1 : 0);
     }
 
-    /// The other chain's epoch may end before it begins to send here. Once something was delivered, nobody replaces a table.
-    function test_firstTableIsReplacedOnlyBeforeAnythingIsDelivered() public {
+    function test_aSourceIsAddedOnce() public {
         join(b, newcomer, 400 ether);
         endEpoch(b);
         bytes memory second = b.registry.tableUpdate(2);
+        vm.expectRevert(abi.encodeWithSelector(Inbox.SourceExists.selector, B));
+        a.inbox.addSource(B, second);
         vm.expectEmit(address(a.inbox));
         emit Inbox.TableTakenUp(B, 2, vm.computeCreateAddress(address(a.inbox), vm.getNonce(address(a.inbox))));
-        a.inbox.addSource(B, second);
-        (,, uint64 epoch,) = a.inbox.stream(B);
-        assertEq(epoch, 2);
+        relay(B);
         vm.expectRevert();
         a.outbox.destinations(1);
-        a.inbox.addSource(B, b.registry.tableUpdate(1));
-        relay(B);
         vm.expectRevert(abi.encodeWithSelector(Inbox.SourceExists.selector, B));
         a.inbox.addSource(B, second);
     }
@@ -180,7 +177,7 @@ contract EpochCrossingTest is World {
     /// Fees belong to those who validated when they were earned: who comes later takes nothing of them, and who left still
     /// gets its share.
     function test_feesBelongToTheirEpoch() public {
-        a.outbox.setPrice(B, 1 gwei, 1_000_000);
+        a.outbox.setPrice(B, 1 gwei, 550_000);
         uint256 fee = a.outbox.quote(B, GAS, 0, 0);
         vm.deal(address(this), 2 * fee);
         a.outbox.send{value: fee}(B, address(recorder), GAS, 0, 0, "");

@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {Evidence} from "mallard/Evidence.sol";
+import {StakeLimits} from "mallard/StakeLimits.sol";
 import {StakeRegistry} from "mallard/StakeRegistry.sol";
 import {Certificate, Entry} from "mallard/Types.sol";
 import {TokenWorld} from "./TokenWorld.sol";
@@ -111,15 +112,21 @@ contract EpochInvariant is TokenWorld {
             bytes4 why = bytes4(reason);
             assertTrue(
                 why == StakeRegistry.NotEnoughAwake.selector || why == StakeRegistry.NothingChanged.selector
-                    || why == StakeRegistry.NoStake.selector
+                    || why == StakeRegistry.NoStake.selector || why == StakeLimits.BelowStakeFloor.selector
             );
         }
+    }
+
+    /// A month's notice for one stream would let the other one's validators expire.
+    function noticeSeconds() internal pure override returns (uint64) {
+        return 0;
     }
 
     function sendSome(bool fromA, uint256 amount) external {
         address from = fromA ? alice : bob;
         address token = fromA ? address(a.token) : address(b.otherToken);
         uint256 owned = fromA ? a.token.balanceOf(alice) : b.otherToken.balanceOf(bob);
+        if (fromA && time() > a.inbox.tableEnd(B)) return;
         if (owned != 0) transfer(side(fromA), from, token, fromA ? bob : alice, bound(amount, 1, owned));
     }
 

@@ -123,6 +123,7 @@ contract EpochTest is RegistryWorld {
         for (uint256 day = 1; day < 100; day++) {
             pass(1 days);
             wake(first);
+            if (day == 31) needed = 55 ether + 1; // all others are silent
             refuseEnd(abi.encodeWithSelector(StakeRegistry.NotEnoughAwake.selector, 30 ether, needed));
         }
         wake(second);
@@ -200,6 +201,7 @@ contract EpochTest is RegistryWorld {
         for (uint256 i = 0; i < 20; i++) {
             pass(2 days);
             wake(first);
+            if (i == 15) needed = 50 ether + 1; // all others are silent
             refuseEnd(abi.encodeWithSelector(StakeRegistry.NotEnoughAwake.selector, 20 ether, needed));
         }
         vm.revertToState(one);
@@ -245,7 +247,7 @@ contract EpochTest is RegistryWorld {
         leave(fourth);
         pass(EPOCH_SECONDS_MAX);
         refuseEnd(abi.encodeWithSelector(StakeRegistry.NoStake.selector));
-        register(5, 1 ether);
+        register(5, 25 ether);
         endEpoch();
         assertEq(registry.candidates().length, 1, "a whole set may change at once");
     }

@@ -50,6 +50,10 @@ contract FeeTest is World {
     uint256 private weiThere;
     uint256 private weiHere;
 
+    function bindsBridges() internal pure override returns (bool) {
+        return false;
+    }
+
     function stakesOfAll() internal pure override returns (uint96[] memory all) {
         all = new uint96[](100);
         for (uint256 i = 0; i < all.length; i++) all[i] = 1 ether;

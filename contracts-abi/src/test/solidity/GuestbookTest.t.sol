@@ -25,6 +25,10 @@ contract GuestbookTest is World {
     Guestbook private there;
     address private guest = makeAddr("guest");
 
+    function bindsBridges() internal pure override returns (bool) {
+        return false;
+    }
+
     function setUp() public override {
         super.setUp();
         here = new Guestbook(IOutbox(address(a.outbox)));

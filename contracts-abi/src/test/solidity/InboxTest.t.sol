@@ -15,6 +15,10 @@ import {World} from "./World.sol";
 contract InboxTest is World {
     Recorder private recorder;
 
+    function bindsBridges() internal pure override returns (bool) {
+        return false;
+    }
+
     function setUp() public override {
         super.setUp();
         recorder = new Recorder();

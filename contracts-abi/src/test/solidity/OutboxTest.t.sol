@@ -8,6 +8,10 @@ import {Entry} from "mallard/Types.sol";
 import {World} from "./World.sol";
 
 contract OutboxTest is World {
+    function bindsBridges() internal pure override returns (bool) {
+        return false;
+    }
+
     /// [OUT-1] acc_i = keccak256(acc_{i-1} ‖ entryHash_i), over all fields, whatever they are.
     function testFuzz_accumulatorIsTheHashChainOfAllFields(
         address recipient,
@@ -296,27 +300,27 @@ contract OutboxTest is World {
         a.outbox.send(B, address(1), GAS, 0, 0, "");
         vm.prank(guardian);
         a.outbox.setPaused(B, false);
-        assertEq(a.outbox.send(B, address(1), GAS, 0, 0, ""), 1);
+        assertEq(a.outbox.send(B, address(1), GAS, 0, 0, ""), 2, "behind the entry that reports the pause");
     }
 
     /// Whoever has the administrator's rights lets a pause last, a week more each time.
     function test_onlyTheAdministratorProlongsAPause() public {
         vm.expectRevert(abi.encodeWithSelector(Guarded.NotPaused.selector, B));
-        a.outbox.prolongPause(B);
+        a.bridge.prolongPause(B);
         vm.startPrank(guardian);
-        a.outbox.setPaused(B, true);
+        a.bridge.setPaused(B, true);
         vm.expectRevert(abi.encodeWithSelector(Guarded.OnlyAdmin.selector, guardian));
-        a.outbox.prolongPause(B);
+        a.bridge.prolongPause(B);
         vm.stopPrank();
         pass(6 days);
-        a.outbox.prolongPause(B);
+        a.bridge.prolongPause(B);
         pass(7 days - 1);
-        assertTrue(a.outbox.isPaused(B));
+        assertTrue(a.bridge.isPaused(B));
         pass(1);
-        assertFalse(a.outbox.isPaused(B));
+        assertFalse(a.bridge.isPaused(B));
         pass(63 days);
         vm.prank(guardian);
-        a.outbox.setPaused(B, true); // it rests no longer for what others have decided
+        a.bridge.setPaused(B, true); // it rests no longer for what others have decided
     }
 
     function test_onlyTheAdministratorHandsOver() public {

@@ -15,10 +15,11 @@ contract TableEndTest is World {
     uint256 private newcomer = uint256(keccak256("newcomer"));
 
     /// @dev Two messages of the first epoch wait for B, then the second epoch's table, a message, the third one's, and a last
-    /// message. B was halted for a month.
+    /// message. B's Inbox got nothing for a month, under notice of a replacement.
     function setUp() public override {
         super.setUp();
         recorder = new Recorder();
+        b.outbox.announceReplacement(A);
         send();
         send();
         for (uint256 i = 0; i < 2; i++) {
@@ -29,6 +30,10 @@ contract TableEndTest is World {
         }
         vm.warp(b.inbox.tableEnd(A) + 1);
         collect();
+    }
+
+    function noticeSeconds() internal pure override returns (uint64) {
+        return 1 hours;
     }
 
     function send() private {
@@ -52,8 +57,8 @@ contract TableEndTest is World {
         submit(A, entries, c);
     }
 
-    /// Nobody replaces validators who count, nor names others than later ones.
-    function test_onlyATableThatEndedIsRenewed() public {
+    /// Nobody replaces validators before the notice has passed, nor names others than later ones.
+    function test_onlyALaterTableIsNamedAndAfterTheNotice() public {
         bytes memory table = a.registry.tableUpdate(3);
         bytes memory same = a.registry.tableUpdate(1);
         vm.prank(guardian);
@@ -61,17 +66,21 @@ contract TableEndTest is World {
         b.inbox.renewTable(A, table);
         vm.expectRevert(abi.encodeWithSelector(Inbox.UnknownSource.selector, 7));
         b.inbox.renewTable(7, table);
-        vm.expectRevert(Inbox.UnsoundTable.selector);
+        vm.expectPartialRevert(Certificates.TableEnded.selector);
         b.inbox.renewTable(A, same);
-        uint256 end = b.inbox.tableEnd(A);
-        vm.warp(end);
-        vm.expectRevert(abi.encodeWithSelector(Inbox.TableStillCounts.selector, end));
+        b.outbox.withdrawReplacement(A);
+        b.outbox.announceReplacement(A);
+        pass(1 hours - 1);
+        vm.expectRevert(abi.encodeWithSignature("NoticeRuns(uint256)", time() + 1));
         b.inbox.renewTable(A, table);
         pass(1);
         b.inbox.renewTable(A, table);
         assertEq(epochAtB(), 3);
         relay(B);
         assertEq(a.outbox.confirmedEpoch(B), 3);
+        outwaitNotice(A);
+        vm.expectRevert(Inbox.UnsoundTable.selector);
+        b.inbox.renewTable(A, table);
     }
 
     /// The present validators certify all that waited, in as many deliveries as it takes. Stake tables in between are passed over.

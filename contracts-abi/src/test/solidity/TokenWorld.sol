@@ -60,6 +60,7 @@ abstract contract TokenWorld is World {
     function bindThird(Side storage here, address bridge) internal {
         vm.mockCall(address(here.outbox), abi.encodeWithSelector(Outbox.quote.selector, 7), abi.encode(0));
         vm.mockCall(address(here.outbox), abi.encodeWithSelector(Outbox.send.selector, 7), abi.encode(1));
+        vm.mockCall(address(here.inbox), abi.encodeWithSignature("tableEnd(uint64)", 7), abi.encode(type(uint64).max));
         here.bridge.bindPeer(7, bridge);
     }
 

@@ -82,7 +82,9 @@ abstract contract World is SortedKeys {
         bytes memory args = abi.encode(c.outbox, c.inbox, guardian);
         c.bridge = TokenBridge(deployShipped("TokenBridge", args));
         c.token = TestToken(deployShipped("TestToken", abi.encode("Token", "T")));
-        if (isVersion2()) c.outbox.setBridge(address(c.bridge));
+        if (!isVersion2()) return;
+        c.outbox.setBridge(address(c.bridge));
+        c.outbox.setNoticeSeconds(noticeSeconds());
     }
 
     function beginFirstEpoch(Side storage c) private {
@@ -102,6 +104,15 @@ abstract contract World is SortedKeys {
     /// @dev No cap on new stake, and the lowest floor.
     function setRules(StakeRegistry registry) internal virtual {
         registry.setRules(1, 0, false);
+    }
+
+    /// @dev Without that, the first price can be set freely.
+    function bindsBridges() internal pure virtual returns (bool) {
+        return true;
+    }
+
+    function noticeSeconds() internal pure virtual returns (uint64) {
+        return 30 days;
     }
 
     function join(Side storage c, uint256 key, uint256 stake) internal {
@@ -129,7 +140,7 @@ abstract contract World is SortedKeys {
         if (isVersion2()) here.outbox.open(there.id, address(there.outbox), address(there.inbox));
         here.inbox.addSource(there.id, there.registry.tableUpdate(EPOCH));
         here.outbox.setPrice(there.id, 0, 550_000);
-        here.bridge.bindPeer(there.id, address(there.bridge));
+        if (bindsBridges()) here.bridge.bindPeer(there.id, address(there.bridge));
         here.bridge.registerHome(address(here.token));
         here.bridge.registerHome(address(0));
         here.otherToken =
@@ -291,7 +302,7 @@ abstract contract World is SortedKeys {
         if (!isVersion2()) return;
         outbox.announceReplacement(source);
         (, uint256 readyAt) = outbox.replacementOf(source);
-        vm.warp(readyAt);
+        if (readyAt > time()) vm.warp(readyAt);
     }
 
     function isTable(Entry storage e) internal view returns (bool) {
