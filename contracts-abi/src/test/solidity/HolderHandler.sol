@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity 0.8.37;
+
+import {Council} from "mallard/Council.sol";
+import {Guarded} from "mallard/Guarded.sol";
+import {Inbox} from "mallard/Inbox.sol";
+import {Notices} from "mallard/Notices.sol";
+import {Outbox} from "mallard/Outbox.sol";
+import {StakeRegistry} from "mallard/StakeRegistry.sol";
+import {TokenBridge} from "mallard/TokenBridge.sol";
+import {Entry, FLAG_SYSTEM} from "mallard/Types.sol";
+import {WaryHolder} from "./WaryHolder.sol";
+
+/// @title The fuzzer's moves: the holder's transfers, time, and every call of administrators, guardians and councils
+/// @notice The roles of both chains collude. They have a key of their own, the thief's, but validators sign nothing for them.
+/// Nothing is relayed between two moves, so they can act on both chains in the same second.
+abstract contract HolderHandler is WaryHolder {
+    /// @dev A chain that exists only in what the administrators say.
+    uint64 internal constant C = 1003;
+    uint256 private constant THIEF_KEY = 0xbad;
+
+    address internal thief = vm.addr(THIEF_KEY);
+    mapping(uint64 chain => Council) internal councils;
+
+    modifier move() {
+        vm.recordLogs();
+        _;
+        readLogs();
+    }
+
+    function side(bool atA) private view returns (Side storage) {
+        return atA ? a : b;
+    }
+
+    /// @dev The Outbox, the Inbox or the TokenBridge.
+    function guarded(Side storage here, uint256 which) private view returns (Guarded) {
+        return Guarded([address(here.outbox), address(here.inbox), address(here.bridge)][which % 3]);
+    }
+
+    /// @dev Calls as the administrator. If that is the council, the validators vote and wait a day.
+    function rule(Side storage here, address target, bytes memory data) private returns (bool) {
+        address admin = Guarded(target).admin();
+        Council council = councils[here.id];
+        if (admin != address(council)) return tryAs(admin, target, data);
+        if (!tryAs(validators[0], admin, abi.encodeCall(Council.propose, (target, data)))) return false;
+        uint256 id = council.count();
+        tryAs(validators[1], admin, abi.encodeCall(Council.approve, (id, true)));
+        live(1 days);
+        return tryAs(thief, admin, abi.encodeCall(Council.make, (id)));
+    }
+
+    function thiefSet(uint64 epoch) private view returns (bytes memory) {
+        return abi.encodePacked(uint8(3), epoch, uint64(time() + 30 days), uint192(0), uint96(1), thief);
+    }
+
+    /// @notice The holder sends a share of what she has. A transfer that `fails` expires on its way and is refunded.
+    function cross(bool fromA, uint8 percent, bool fails) public move {
+        if (fromA && isWarned()) return;
+        uint256 owned = fromA ? a.token.balanceOf(alice) : b.otherToken.balanceOf(alice);
+        trySend(side(fromA), owned * bound(percent, 1, 100) / 100, fails ? uint64(time()) : 0);
+    }
+
+    function deliver(bool fromA) public move {
+        carry(side(fromA).id);
+    }
+
+    function wait(uint8 dayCount) public move {
+        live(bound(dayCount, 1, 10) * 1 days);
+    }
+
+    /// @notice A guardian pauses (0, 1) or resumes (2), or an administrator prolongs (3).
+    function hold(bool atA, uint8 which, uint8 how) public move {
+        Side storage here = side(atA);
+        Guarded target = guarded(here, which);
+        uint64 chain = other(here.id);
+        if (how % 4 == 3) rule(here, address(target), abi.encodeCall(Guarded.prolongPause, (chain)));
+        else tryAs(target.guardian(), address(target), abi.encodeCall(Guarded.setPaused, (chain, how % 4 < 2)));
+    }
+
+    /// @notice Mostly so tight that every payout waits a week.
+    function limit(bool atA, uint128 capacity, uint128 perSecond, uint8 how) public move {
+        Side storage here = side(atA);
+        if (how % 4 != 3) (capacity, perSecond) = (1, 1);
+        address token = atA ? address(a.token) : address(b.otherToken);
+        bytes memory data = abi.encodeCall(here.bridge.setLimit, (token, other(here.id), capacity, perSecond));
+        rule(here, address(here.bridge), data);
+    }
+
+    /// @notice Cancels one of the last payouts, or all since it.
+    function cancel(bool atA, uint8 back, bool isRange) public move {
+        Side storage here = side(atA);
+        uint256 last = here.bridge.delayedCount();
+        if (last == 0) return;
+        uint256 id = last - back % (last < 3 ? last : 3);
+        bytes memory data = isRange
+            ? abi.encodeCall(TokenBridge.cancelRange, (other(here.id), id, last))
+            : abi.encodeCall(TokenBridge.cancel, (id));
+        rule(here, address(here.bridge), data);
+    }
+
+    /// @notice Doubles the price, or tries any other.
+    function price(bool atA, uint56 weiPerGas, uint32 messageGas, bool doubles) public move {
+        Side storage here = side(atA);
+        uint64 chain = other(here.id);
+        if (doubles) {
+            uint256 present = here.outbox.quote(chain, 1, 0, 0) - here.outbox.quote(chain, 0, 0, 0);
+            (weiPerGas, messageGas) = (uint56(2 * present), 550_000);
+        }
+        rule(here, address(here.outbox), abi.encodeCall(Outbox.setPrice, (chain, weiPerGas, messageGas)));
+    }
+
+    function announce(bool atA, bool withdraws) public move {
+        Side storage here = side(atA);
+        bytes4 selector = withdraws ? Notices.withdrawReplacement.selector : Notices.announceReplacement.selector;
+        rule(here, address(here.outbox), abi.encodeWithSelector(selector, other(here.id)));
+    }
+
+    /// @notice Tries to install the thief's key by `addSource` (0), `renewTable` (1) or `reanchor` (2, 3), and then to steal.
+    /// @param waits whether to wait first for the second in which the notice is due to end
+    function replace(bool atA, uint8 how, uint8 back, bool waits) public move {
+        Side storage here = side(atA);
+        uint64 chain = other(here.id);
+        (, uint256 readyAt) = here.outbox.replacementOf(chain);
+        if (waits && readyAt > time()) live(readyAt - time());
+        (uint64 count,, uint64 epoch,) = here.inbox.stream(chain);
+        uint64 kept = count - back % (count + 1);
+        bytes memory data = abi.encodeCall(Inbox.reanchor, (chain, thiefSet(epoch + 9), kept, kept));
+        if (how % 4 == 0) data = abi.encodeCall(Inbox.addSource, (chain, thiefSet(epoch + 9)));
+        if (how % 4 == 1) data = abi.encodeCall(Inbox.renewTable, (chain, thiefSet(epoch + 9)));
+        if (!rule(here, address(here.inbox), data)) return;
+        isReplaced = true;
+        unwind(here, kept);
+        forge(atA, false, 0, 0);
+    }
+
+    function unwind(Side storage here, uint64 kept) private {
+        uint64 chain = other(here.id);
+        (uint64 count,,,) = here.inbox.stream(chain);
+        if (count <= kept) return;
+        bytes32[] memory undone = hashesAfter(chain, kept, count);
+        tryAs(thief, address(here.inbox), abi.encodeCall(Inbox.unwind, (chain, logged[chain][kept].acc, undone)));
+    }
+
+    /// @notice Connects the chain C, whose only validator and whose bridge are the thief.
+    function invent(bool atA) public move {
+        Side storage here = side(atA);
+        rule(here, address(here.outbox), abi.encodeCall(Outbox.open, (C, thief, thief)));
+        rule(here, address(here.inbox), abi.encodeCall(Inbox.addSource, (C, thiefSet(1))));
+        rule(here, address(here.outbox), abi.encodeCall(Outbox.setPrice, (C, 0, 550_000)));
+        rule(here, address(here.bridge), abi.encodeCall(here.bridge.bindPeer, (C, thief)));
+    }
+
+    /// @notice The thief certifies a transfer (0) or a refund (1) of the whole escrow, or the cancellation of a genuine entry (2).
+    function forge(bool atA, bool fromC, uint8 what, uint64 index) public move {
+        Side storage here = side(atA);
+        uint64 source = fromC ? C : other(here.id);
+        Entry memory e;
+        (e.index,,,) = here.inbox.stream(source);
+        e.index++;
+        e.payload = abi.encodePacked(A, a.token, a.bridge.escrowed(address(a.token), B), thief, thief);
+        index = index % (countOf(here.id) + 1);
+        if (what % 3 == 0) {
+            (e.sender, e.recipient, e.gasLimit) = (here.bridge.peers(source), address(here.bridge), GAS);
+        } else if (what % 3 == 1) {
+            e.flags = FLAG_SYSTEM;
+            e.payload = abi.encodePacked(uint8(2), index, uint8(2), here.bridge, uint16(0), e.payload);
+        } else {
+            (e.flags, e.payload) = (FLAG_SYSTEM, abi.encodePacked(uint8(6), logged[here.id][index].hash));
+        }
+        uint256[] memory signers = new uint256[](1);
+        signers[0] = THIEF_KEY;
+        tryDeliver(source, here.id, e, signers);
+    }
+
+    /// @notice Gives the role of administrator or guardian to the council or the thief.
+    function handOver(bool atA, uint8 which, bool toCouncil, bool isGuardian) public move {
+        Side storage here = side(atA);
+        bytes4 selector = isGuardian ? Guarded.setGuardian.selector : Guarded.setAdmin.selector;
+        address to = toCouncil ? address(councils[here.id]) : thief;
+        rule(here, address(guarded(here, which)), abi.encodeWithSelector(selector, to));
+    }
+
+    /// @notice Every other privileged function, with arguments from a pool that the seed picks. Each is tried on all contracts.
+    function configure(bool atA, uint8 which, uint256 seed) public move {
+        Side storage here = side(atA);
+        bytes memory data = abi.encodePacked(settings(here.bridge)[which % 14]);
+        uint256[8] memory pool =
+            [uint256(0), 1, other(here.id), C, uint160(thief), uint160(alice), uint160(address(here.token)), 600_000];
+        for (uint256 i = 0; i < 5; i++) data = abi.encodePacked(data, pool[(seed >> (3 * i)) % 8]);
+        tryAs(here.registry.admin(), address(here.registry), data);
+        tryAs(here.outbox.admin(), address(here.registry), data);
+        for (uint256 i = 0; i < 3; i++) tryAs(guarded(here, i).admin(), address(guarded(here, i)), data);
+    }
+
+    function settings(TokenBridge bridge) private pure returns (bytes4[14] memory) {
+        return [
+            Outbox.setWriters.selector,
+            Notices.setBridge.selector,
+            Notices.setNoticeSeconds.selector,
+            Outbox.setBundleLimits.selector,
+            Outbox.open.selector,
+            bridge.bindPeer.selector,
+            bridge.registerHome.selector,
+            bridge.registerWrapped.selector,
+            bridge.setArrivalGas.selector,
+            StakeRegistry.setRules.selector,
+            StakeRegistry.admit.selector,
+            StakeRegistry.closeRegistration.selector,
+            StakeRegistry.leaveOut.selector,
+            StakeRegistry.activate.selector
+        ];
+    }
+}

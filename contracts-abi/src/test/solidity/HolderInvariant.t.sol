@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity 0.8.37;
+
+import {Council} from "mallard/Council.sol";
+import {HolderHandler} from "./HolderHandler.sol";
+
+/// Whatever administrators, guardians and councils call, and however long they wait, a holder who exits when warned keeps her
+/// funds. Validators are honest, so no slashable certificate exists. Bob deposits too, and ignores all warnings.
+contract HolderInvariant is HolderHandler {
+    uint256 private constant BOBS = 500 ether;
+    bool private constant AT_A = true;
+    bool private constant AT_B = false;
+
+    function setUp() public override {
+        super.setUp();
+        begin();
+        bytes4[16] memory moves = [
+            this.cross.selector,
+            this.cross.selector,
+            this.deliver.selector,
+            this.deliver.selector,
+            this.wait.selector,
+            this.hold.selector,
+            this.limit.selector,
+            this.cancel.selector,
+            this.cancel.selector,
+            this.price.selector,
+            this.announce.selector,
+            this.replace.selector,
+            this.invent.selector,
+            this.forge.selector,
+            this.handOver.selector,
+            this.configure.selector
+        ];
+        bytes4[] memory selectors = new bytes4[](moves.length);
+        for (uint256 i = 0; i < moves.length; i++) selectors[i] = moves[i];
+        targetContract(address(this));
+        targetSelector(FuzzSelector(address(this), selectors));
+    }
+
+    /// Both deposits are still on their way when the first move is made.
+    function begin() private move {
+        connectedAt = time();
+        councils[A] = Council(deployShipped("Council", abi.encode(a.registry)));
+        councils[B] = Council(deployShipped("Council", abi.encode(b.registry)));
+        a.token.mint(bob, BOBS);
+        vm.prank(bob);
+        a.token.approve(address(a.bridge), BOBS);
+        transfer(a, bob, address(a.token), bob, BOBS);
+        trySend(a, FUNDS / 2, 0);
+    }
+
+    /// Her funds are in her account, reserved for her, or in escrow; after a replacement, all are in her account.
+    function isWhole() private view returns (bool) {
+        uint256 home = a.token.balanceOf(alice);
+        if (isReplaced) return home >= FUNDS;
+        uint256 held = a.token.balanceOf(address(a.bridge));
+        uint256 escrowed = a.bridge.escrowed(address(a.token), B);
+        return home + held + a.token.balanceOf(bob) == FUNDS + BOBS && held >= escrowed + reserved()
+            && escrowed >= b.otherToken.totalSupply();
+    }
+
+    function invariant_aHolderWhoExitsWhenWarnedLosesNothing() public view {
+        assertTrue(isWhole(), "the holder's funds are safe");
+        if (isReplaced) return;
+        assertGe(a.inbox.tableEnd(B), time(), "no pause outlasts B's set");
+        assertGe(b.inbox.tableEnd(A), time(), "no pause outlasts A's set");
+    }
+
+    /// The escrow really is hers: once the roles stop interfering, she gets exactly her funds within the notice's 30 days.
+    function afterInvariant() public move {
+        if (isReplaced) return;
+        isLeaving = true;
+        live(30 days);
+        assertEq(a.token.balanceOf(alice), FUNDS, "she is paid once");
+    }
+
+    function test_theMovesReachAReplacementAndTakeTheEscrowOfWhoStays() public {
+        limit(AT_A, 0, 0, 0);
+        limit(AT_B, 0, 0, 0);
+        handOver(AT_A, 1, true, false);
+        announce(AT_A, false);
+        replace(AT_A, 2, 0, false);
+        assertFalse(isReplaced);
+        replace(AT_A, 2, 3, true);
+        assertTrue(isReplaced);
+        pass(7 days);
+        release(a, a.bridge.delayedCount());
+        assertEq(a.token.balanceOf(thief), BOBS);
+        assertEq(a.token.balanceOf(alice), FUNDS);
+    }
+
+    function test_theMovesReachACancelledTransferAndACancelledRefund() public {
+        limit(AT_A, 0, 0, 0);
+        limit(AT_B, 0, 0, 0);
+        deliver(AT_A);
+        cancel(AT_B, 0, false);
+        wait(1);
+        assertEq(claimed, 1);
+        assertEq(reserved(), FUNDS / 2);
+        cancel(AT_A, 0, false);
+        assertEq(reserved(), 0);
+        afterInvariant();
+        assertEq(claimed, 4, "her transfer, B's cancellation of it, and her transfer again");
+    }
+
+    function test_anInventedChainCertifiesButReachesNoEscrow() public {
+        deliver(AT_A);
+        invent(AT_A);
+        for (uint8 what = 0; what < 3; what++) forge(AT_A, true, what, countOf(A));
+        (uint64 count,,,) = a.inbox.stream(C);
+        assertEq(count, 3);
+        afterInvariant();
+        assertEq(claimed, 0);
+        assertEq(a.token.balanceOf(thief), 0);
+    }
+
+    /// B holds her payout for five weeks, while A's notice runs.
+    function holdOnBAndReplaceOnA() private {
+        announce(AT_A, false);
+        hold(AT_B, 2, 0);
+        for (uint256 i = 0; i < 6; i++) {
+            hold(AT_B, 2, 3);
+            wait(6);
+        }
+        replace(AT_A, 1, 0, false);
+    }
+
+    function test_aHoldOnOneChainRestartsTheNoticeOnTheOther() public {
+        holdOnBAndReplaceOnA();
+        assertFalse(isReplaced);
+        replace(AT_A, 1, 0, true);
+        assertTrue(isReplaced);
+        assertTrue(isWhole());
+    }
+
+    function test_theInvariantFailsIfRemoteHoldsDoNotRestartTheNotice() public {
+        vm.mockCall(address(a.outbox), abi.encodeWithSelector(a.outbox.receiveDisturbance.selector), "");
+        holdOnBAndReplaceOnA();
+        assertFalse(isWhole());
+    }
+
+    function test_theInvariantFailsWithANoticeOfOneDay() public {
+        deployChain(a, A);
+        deployChain(b, B);
+        a.outbox.setNoticeSeconds(1 days);
+        connect(a, b);
+        connect(b, a);
+        a.token.mint(alice, FUNDS);
+        vm.prank(alice);
+        a.token.approve(address(a.bridge), FUNDS);
+        begin();
+
+        limit(AT_B, 0, 0, 0);
+        announce(AT_A, false);
+        assertTrue(isWhole());
+        replace(AT_A, 1, 0, true);
+        assertFalse(isWhole());
+        assertEq(a.token.balanceOf(thief), BOBS + FUNDS / 2);
+    }
+}

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+pragma solidity 0.8.37;
+
+import {Vm} from "forge-std/Vm.sol";
+import {Claims} from "mallard/Claims.sol";
+import {Inbox} from "mallard/Inbox.sol";
+import {Outbox} from "mallard/Outbox.sol";
+import {Certificate, Entry} from "mallard/Types.sol";
+import {TokenWorld} from "./TokenWorld.sol";
+
+/// @title Honest validators, who end epochs and relay whenever the contracts let them
+/// @notice Unlike `World`, they never renew a set, and they follow claims and ignore streams to a third chain.
+abstract contract LiveStreams is TokenWorld {
+    struct Claim {
+        uint64 here;
+        uint64 chain;
+        bytes32 cause;
+    }
+
+    struct Logged {
+        Entry entry;
+        bytes32 hash;
+        bytes32 acc;
+    }
+
+    mapping(uint64 source => mapping(uint64 index => Logged)) internal logged;
+    mapping(uint64 source => mapping(bytes32 subject => uint64 index)) private indexOf;
+    Claim[] private openClaims;
+    /// @dev Claims that succeeded.
+    uint256 internal claimed;
+    /// @dev Whether an administrator has replaced a set. Until then every genuine delivery must succeed.
+    bool internal isReplaced;
+
+    function other(uint64 chain) internal pure returns (uint64) {
+        return chain == A ? B : A;
+    }
+
+    function hashOf(uint64 source, uint64 to, Entry memory e) internal pure returns (bytes32) {
+        bytes32 payload = keccak256(e.payload);
+        bytes memory head = abi.encode(source, to, e.index, e.sender, e.recipient);
+        return keccak256(bytes.concat(head, abi.encode(e.gasLimit, e.flags, e.deadline, e.fee, payload)));
+    }
+
+    function countOf(uint64 source) internal view returns (uint64 count) {
+        (count,) = sideOf(source).outbox.stream(other(source));
+    }
+
+    /// @dev Forge also records the logs of calls that reverted. Later entries overwrite those, and counts come from the Outbox.
+    function readLogs() internal {
+        Vm.Log[] memory logs = vm.getRecordedLogs();
+        for (uint256 i = 0; i < logs.length; i++) {
+            bytes32[] memory topics = logs[i].topics;
+            uint64 here = logs[i].emitter == address(a.outbox) ? A : B;
+            if (topics[0] == Claims.ClaimOpened.selector) {
+                openClaims.push(Claim(here, uint64(uint256(topics[1])), topics[2]));
+            } else if (topics[0] == Outbox.Sent.selector && uint256(topics[1]) == other(here)) {
+                keepEntry(here, logs[i]);
+            }
+        }
+    }
+
+    function keepEntry(uint64 source, Vm.Log memory sentLog) private {
+        Entry memory e;
+        bytes32 acc;
+        e.index = uint64(uint256(sentLog.topics[2]));
+        e.sender = address(uint160(uint256(sentLog.topics[3])));
+        (e.recipient, e.gasLimit, e.flags, e.deadline, e.fee, e.payload, acc) =
+            abi.decode(sentLog.data, (address, uint32, uint8, uint64, uint96, bytes, bytes32));
+        bytes32 hash = hashOf(source, other(source), e);
+        logged[source][e.index] = Logged(e, hash, acc);
+        indexOf[source][hash] = e.index;
+        indexOf[source][keccak256(abi.encode(e.index, keccak256(e.payload)))] = e.index;
+    }
+
+    /// @dev The hashes of a stream's entries after one count, up to another.
+    function hashesAfter(uint64 source, uint64 count, uint64 last) internal view returns (bytes32[] memory all) {
+        all = new bytes32[](last - count);
+        for (uint64 i = count; i < last; i++) all[i - count] = logged[source][i + 1].hash;
+    }
+
+    /// @dev Delivers one entry as the next of its stream, signed by all the given keys.
+    function tryDeliver(uint64 source, uint64 to, Entry memory e, uint256[] memory signers) internal returns (bool) {
+        Inbox inbox = sideOf(to).inbox;
+        Certificate memory c;
+        bytes32 acc;
+        (, c.sequence, c.epoch, acc) = inbox.stream(source);
+        acc = keccak256(abi.encodePacked(acc, hashOf(source, to, e)));
+        bytes32 digest = inbox.attestationDigest(source, c.epoch, ++c.sequence, e.index, acc, 0);
+        (c.signers, c.signatures) = sign(signers, digest, ALL);
+        Entry[] memory entries = new Entry[](1);
+        entries[0] = e;
+        return tryAs(SUBMITTER, address(inbox), abi.encodeCall(Inbox.deliver, (source, entries, c)));
+    }
+
+    function tryAs(address caller, address target, bytes memory data) internal returns (bool ok) {
+        vm.prank(caller, caller);
+        (ok,) = target.call(data);
+    }
+
+    /// @dev Delivers all that waits in one direction. Validators stop serving a bridge once its administrator has taken it.
+    function carry(uint64 source) internal {
+        readLogs();
+        Inbox inbox = inboxFor(source);
+        if (isReplaced || inbox.isPaused(source)) return;
+        (uint64 count,,,) = inbox.stream(source);
+        for (uint64 last = countOf(source); count < last; count++) {
+            assertTrue(tryDeliver(source, other(source), logged[source][count + 1].entry, keys), "stream is live");
+        }
+    }
+
+    function endEpochIfDue(Side storage here) internal {
+        (, uint64 startedAt) = here.registry.epochs(here.registry.epoch());
+        if (time() < startedAt + 15 days) return;
+        for (uint256 i = 0; i < validators.length; i++) {
+            vm.prank(validators[i]);
+            here.registry.awake();
+        }
+        here.registry.endEpoch();
+    }
+
+    /// @dev Tries each open claim with the genuine entry that it names.
+    function claimAll() internal {
+        readLogs();
+        for (uint256 i = openClaims.length; i > 0; i--) {
+            Claim memory c = openClaims[i - 1];
+            uint64 index = indexOf[c.here][sideOf(c.here).outbox.claims(c.chain, c.cause)];
+            if (index != 0 && !tryClaim(c, index)) continue;
+            openClaims[i - 1] = openClaims[openClaims.length - 1];
+            openClaims.pop();
+        }
+    }
+
+    function tryClaim(Claim memory c, uint64 index) private returns (bool ok) {
+        readLogs();
+        Side storage here = sideOf(c.here);
+        Logged storage proven = logged[c.here][index];
+        here.registry.noteAcc(other(c.here));
+        here.registry.noteFormerAcc(other(c.here), index, proven.acc, hashesAfter(c.here, index, countOf(c.here)));
+        bytes memory data = abi.encodeCall(Inbox.claim, (c.chain, c.cause, proven.entry, logged[c.here][index - 1].acc));
+        ok = tryAs(SUBMITTER, address(here.inbox), data);
+        if (ok) claimed++;
+    }
+}
