@@ -83,6 +83,7 @@ public final class ApiServer implements AutoCloseable {
             new GovernanceHandler(view),
             new QuoteHandler(view, questions, new CrossingTimes(view, System::nanoTime)),
             new TransfersHandler(view, reads),
+            new BundlesHandler(view, reads),
             new PeersHandler(view),
             new LiveHandler(),
             new ReadyHandler(view),

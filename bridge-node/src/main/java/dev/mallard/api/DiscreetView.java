@@ -1,9 +1,14 @@
 package dev.mallard.api;
 
+import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.replica.DestinationStatus;
+import dev.mallard.stake.StreamId;
 import dev.mallard.store.MessageIndex;
 import dev.mallard.store.MessageRecord;
+import dev.mallard.store.StoreException;
+import java.net.URL;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -47,6 +52,11 @@ final class DiscreetView implements NodeView {
   @Override
   public MessageIndex messages() {
     return view.messages();
+  }
+
+  @Override
+  public Optional<CertifiedBundle> bundle(StreamId stream, long sequence) throws StoreException {
+    return view.bundle(stream, sequence);
   }
 
   @Override

@@ -1,19 +1,22 @@
 package dev.mallard.api;
 
+import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.net.PeerStatus;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.MessageIndex;
 import dev.mallard.store.MessageRecord;
+import dev.mallard.store.StoreException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
  * What the running node shows of itself. Every method answers from published snapshots, but for
- * those of the index.
+ * those of the store.
  */
 public interface NodeView {
   /** Everything at a glance. */
@@ -30,6 +33,11 @@ public interface NodeView {
 
   /** The life of messages; its reads block. */
   MessageIndex messages();
+
+  /** A certified bundle of a stream in either direction, if the store has it. Blocks. */
+  default Optional<CertifiedBundle> bundle(StreamId stream, long sequence) throws StoreException {
+    return Optional.empty();
+  }
 
   /**
    * For a message that has not reached its last stage: on whom it waits and why, one sentence;

@@ -3,6 +3,7 @@ package dev.mallard.app;
 import dev.mallard.api.GovernanceStatus;
 import dev.mallard.api.NodeStatus;
 import dev.mallard.api.NodeView;
+import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.net.PeerStatus;
@@ -11,11 +12,13 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.MessageFate;
 import dev.mallard.store.MessageIndex;
 import dev.mallard.store.MessageRecord;
 import dev.mallard.store.MessageStage;
+import dev.mallard.store.StoreException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -205,6 +208,13 @@ final class LiveView implements NodeView {
   @Override
   public MessageIndex messages() {
     return store.messages();
+  }
+
+  @Override
+  public Optional<CertifiedBundle> bundle(StreamId stream, long sequence) throws StoreException {
+    return stream.source().equals(rsm)
+        ? store.readOutbound(stream, sequence)
+        : store.readInbound(stream, sequence);
   }
 
   @Override

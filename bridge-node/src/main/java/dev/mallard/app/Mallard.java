@@ -2,8 +2,10 @@ package dev.mallard.app;
 
 import dev.mallard.app.cli.AuditCommand;
 import dev.mallard.app.cli.CheckCommand;
+import dev.mallard.app.cli.ClaimCommand;
 import dev.mallard.app.cli.ConnectCommand;
 import dev.mallard.app.cli.CouncilCommand;
+import dev.mallard.app.cli.DeliverCommand;
 import dev.mallard.app.cli.DeployCommand;
 import dev.mallard.app.cli.DoctorCommand;
 import dev.mallard.app.cli.ExitCode;
@@ -11,6 +13,7 @@ import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.InitCommand;
 import dev.mallard.app.cli.LedgerCommand;
 import dev.mallard.app.cli.MessageCommand;
+import dev.mallard.app.cli.MigrateCommand;
 import dev.mallard.app.cli.MirrorCommand;
 import dev.mallard.app.cli.NodeCommand;
 import dev.mallard.app.cli.ProbeCommand;
@@ -88,6 +91,9 @@ public final class Mallard implements Runnable {
         .addSubcommand(new TransferCommand(terminal))
         .addSubcommand(new MessageCommand(environment))
         .addSubcommand(new AuditCommand())
+        .addSubcommand(new DeliverCommand(terminal, environment))
+        .addSubcommand(new ClaimCommand(terminal))
+        .addSubcommand(new MigrateCommand(terminal))
         .addSubcommand(new ProbeCommand())
         .addSubcommand(new DeployCommand(terminal))
         .addSubcommand(new ConnectCommand(terminal))

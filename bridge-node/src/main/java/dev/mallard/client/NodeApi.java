@@ -1,7 +1,12 @@
 package dev.mallard.client;
 
+import dev.mallard.bundle.BundlePage;
+import dev.mallard.bundle.BundleSource;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,6 +17,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,9 +29,14 @@ import tools.jackson.databind.json.JsonMapper;
  * The REST interface of one node, as its document {@code /openapi.yaml} says; empty while the node
  * is away.
  */
-public final class NodeApi {
+public final class NodeApi implements BundleSource {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int OK = 200;
+  private static final int UNAUTHORIZED = 401;
+  private static final int NOT_FOUND = 404;
+  private static final int TOO_FAST = 429;
+  private static final Duration BUNDLES_TIMEOUT = Duration.ofSeconds(30);
+  private static final int BUNDLES_BYTES_MAX = 4 << 20;
   private static final int PAGE = 200;
   private static final int PAGES_MAX = 20;
   private static final String ANY_JSON = "application/json";
@@ -62,7 +76,7 @@ public final class NodeApi {
         "http://" + (isAnywhere ? "127.0.0.1" : host) + ":" + api.port(), token, http);
   }
 
-  /** Where it is asked. */
+  @Override
   public String url() {
     return url;
   }
@@ -166,6 +180,50 @@ public final class NodeApi {
     return all;
   }
 
+  /**
+   * {@code /v1/bundles}, of a node that is not trusted: its response's time and size are bounded.
+   */
+  @Override
+  public BundlePage bundles(StreamId stream, long from) throws IOException {
+    HttpResponse<String> answer = getBounded("/v1/bundles?stream=" + stream + "&from=" + from);
+    return switch (answer.statusCode()) {
+      case OK ->
+          parse(answer.body())
+              .flatMap(json -> BundleJson.page(stream, json))
+              .orElseThrow(() -> new IOException("sends a malformed response"));
+      case UNAUTHORIZED -> throw new IOException("needs a token: it does not set api.public");
+      case NOT_FOUND ->
+          throw new IOException(
+              "serves no bundles of stream "
+                  + stream
+                  + ": another bridge's node, or an old version");
+      case TOO_FAST -> throw new IOException("limits the rate of requests: repeat this command");
+      default -> throw new IOException("responds with status " + answer.statusCode());
+    };
+  }
+
+  private HttpResponse<String> getBounded(String path) throws IOException {
+    CompletableFuture<HttpResponse<String>> answer =
+        http.sendAsync(
+            request(path, ANY_JSON),
+            HttpResponse.BodyHandlers.limiting(
+                HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8), BUNDLES_BYTES_MAX));
+    try {
+      return answer.get(BUNDLES_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException failed) {
+      throw new IOException(
+          failed.getCause() instanceof ConnectException
+              ? "does not answer"
+              : "sends no complete response within the limits of time and size",
+          failed);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("was interrupted");
+    } finally {
+      answer.cancel(true);
+    }
+  }
+
   private Optional<JsonNode> json(String path) {
     return get(path)
         .filter(answer -> answer.statusCode() == OK)
@@ -184,14 +242,18 @@ public final class NodeApi {
     return get(path, ANY_JSON);
   }
 
-  private Optional<HttpResponse<String>> get(String path, String accept) {
+  private HttpRequest request(String path, String accept) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(url + path)).timeout(TIMEOUT).header("accept", accept);
     if (!token.isEmpty()) {
       request.header("authorization", "Bearer " + token);
     }
+    return request.build();
+  }
+
+  private Optional<HttpResponse<String>> get(String path, String accept) {
     try {
-      return Optional.of(http.send(request.build(), HttpResponse.BodyHandlers.ofString()));
+      return Optional.of(http.send(request(path, accept), HttpResponse.BodyHandlers.ofString()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();

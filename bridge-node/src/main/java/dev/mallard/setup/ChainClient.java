@@ -237,6 +237,11 @@ public final class ChainClient implements AutoCloseable {
     return transactions.feePerGas();
   }
 
+  /** The most gas that a transaction may have. */
+  long gasMax() throws IOException {
+    return transactions.gasMax();
+  }
+
   /** For generated wrappers, which then encode and read but don't send. */
   public TransactionManager reader() {
     return new ReadonlyTransactionManager(web3j, "0x0000000000000000000000000000000000000001") {
@@ -381,7 +386,13 @@ public final class ChainClient implements AutoCloseable {
     return code.length() > 2 && !code.startsWith(DELEGATION);
   }
 
-  private String code(String address) throws IOException {
+  /** The code that a deployment would leave; nothing is sent. */
+  String simulateCreation(String creationCode) throws IOException {
+    Transaction creation = new Transaction(NOBODY, null, null, null, null, null, creationCode);
+    return view(creation, DefaultBlockParameterName.LATEST);
+  }
+
+  String code(String address) throws IOException {
     return ok(web3j.ethGetCode(address, DefaultBlockParameterName.LATEST).send()).getCode();
   }
 

@@ -5,6 +5,7 @@ import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Migrator;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.RevertingReceiver;
 import dev.mallard.contracts.SharedKeys;
@@ -22,17 +23,18 @@ import java.util.Map;
  */
 public final class ContractBuild {
   private static final Map<String, String> NAMES_BY_BINARY =
-      Map.of(
-          BridgedToken.BINARY, "BridgedToken",
-          CosmosStaking.BINARY, "CosmosStaking",
-          Council.BINARY, "Council",
-          Inbox.BINARY, "Inbox",
-          Outbox.BINARY, "Outbox",
-          RevertingReceiver.BINARY, "RevertingReceiver",
-          SharedKeys.BINARY, "SharedKeys",
-          StakeRegistry.BINARY, "StakeRegistry",
-          TestToken.BINARY, "TestToken",
-          TokenBridge.BINARY, "TokenBridge");
+      Map.ofEntries(
+          Map.entry(BridgedToken.BINARY, "BridgedToken"),
+          Map.entry(CosmosStaking.BINARY, "CosmosStaking"),
+          Map.entry(Council.BINARY, "Council"),
+          Map.entry(Inbox.BINARY, "Inbox"),
+          Map.entry(Migrator.BINARY, "Migrator"),
+          Map.entry(Outbox.BINARY, "Outbox"),
+          Map.entry(RevertingReceiver.BINARY, "RevertingReceiver"),
+          Map.entry(SharedKeys.BINARY, "SharedKeys"),
+          Map.entry(StakeRegistry.BINARY, "StakeRegistry"),
+          Map.entry(TestToken.BINARY, "TestToken"),
+          Map.entry(TokenBridge.BINARY, "TokenBridge"));
 
   private ContractBuild() {}
 

@@ -31,11 +31,11 @@ import org.web3j.utils.Numeric;
  */
 final class SentEntries {
   // The layouts of SystemPayload.sol.
-  private static final int ANSWER = 2;
+  static final int ANSWER = 2;
   private static final int ANSWER_SENDER_AT = 10;
   private static final int ANSWER_LENGTH_AT = 30;
   private static final int ANSWER_HEAD_BYTES = 32;
-  private static final int CANCELLATION = 6;
+  static final int CANCELLATION = 6;
 
   /** An entry that moves tokens. */
   sealed interface Entry {
@@ -218,20 +218,11 @@ final class SentEntries {
   }
 
   private Hash32 hashOf(Outbox.SentEventResponse event) {
-    OutboxEntry entry =
-        new OutboxEntry(
-            event.index.longValueExact(),
-            Bytes.fromHexString(event.sender),
-            Bytes.fromHexString(event.recipient),
-            event.gasLimit.longValueExact(),
-            event.flags.intValueExact(),
-            event.deadline.longValue(),
-            event.fee,
-            Bytes.wrap(event.payload));
+    OutboxEntry entry = SentSearch.entry(event);
     return new KeccakAccumulator().entryHash(new StreamId(source.id(), destination.id()), entry);
   }
 
-  private static Hash32 refundOf(long index, Bytes payload) {
+  static Hash32 refundOf(long index, Bytes payload) {
     byte[] words = new byte[2 * Hash32.HASH_BYTES];
     ByteBuffer.wrap(words).putLong(Hash32.HASH_BYTES - Long.BYTES, index);
     KeccakAccumulator.keccak(payload.toArray()).copyTo(words, Hash32.HASH_BYTES);

@@ -4,6 +4,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param isHeldThere whether what arrives there waits
  * @param arrivalGas that the bridge there gets for each transfer
  * @param limit of what is released there at once; empty if there is none
+ * @param trust warnings about the contracts' versions and the validator sets
  */
 record TokenWay(
     BigInteger homeChain,
@@ -24,7 +26,8 @@ record TokenWay(
     boolean isHeldHere,
     boolean isHeldThere,
     BigInteger arrivalGas,
-    Optional<Limit> limit) {
+    Optional<Limit> limit,
+    List<Quote.Warning> trust) {
   /** Which one. */
   record Key(RsmId from, RsmId to, BridgeAddress token) {}
 
@@ -54,6 +57,9 @@ record TokenWay(
     Later<Boolean> isBridgeHeldThere = Later.ask(theirs.bridge().isPaused(here.id()));
     Later<BigInteger> arrivalGas = Later.ask(ours.bridge().arrivalGas(there.id()));
     Later<Boolean> isInboxHeld = Later.ask(theirs.inbox().isPaused(here.id()));
+    Later<SetStanding> setHere = Later.ask(() -> SetStanding.read(here.chain(), ours, there.id()));
+    Later<SetStanding> setThere =
+        Later.ask(() -> SetStanding.read(there.chain(), theirs, here.id()));
     var home = ChainContracts.ask(ours.bridge().homeOf(token.toHex()));
     BigInteger homeChain = home.component1();
     BridgeAddress homeToken = BridgeAddress.fromHex(home.component2());
@@ -70,7 +76,8 @@ record TokenWay(
         isBridgeHeldHere.get() || isOutboxHeld.get(),
         isBridgeHeldThere.get() || isInboxHeld.get(),
         arrivalGas.get(),
-        arrives.isEmpty() ? Optional.empty() : limit(here, there, arrives.get()));
+        arrives.isEmpty() ? Optional.empty() : limit(here, there, arrives.get()),
+        TrustWarnings.of(setHere.get(), Optional.of(setThere.get()), homeChain.equals(here.id())));
   }
 
   /** What stands on a chain for a token of another one. */

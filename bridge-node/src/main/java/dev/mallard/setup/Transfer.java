@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
@@ -41,6 +42,19 @@ public final class Transfer {
     return ChainContracts.ask(quote(contracts, there, request.callGas(), request.data().size()));
   }
 
+  /** The warnings that the sending chain alone can give, for when the other is unreachable. */
+  public List<Quote.Warning> localWarnings() throws IOException {
+    SetStanding set = SetStanding.read(here.chain(), contracts, destination());
+    return TrustWarnings.of(set, Optional.empty(), isDeposit());
+  }
+
+  /** Whether the tokens are locked; wrapped tokens are burnt. */
+  private boolean isDeposit() throws IOException {
+    BigInteger origin =
+        ChainContracts.ask(contracts.bridge().homeOf(request.token().toHex())).component1();
+    return origin.longValue() == here.file().id().value();
+  }
+
   /** Asks a bridge for its fee. */
   static RemoteFunctionCall<BigInteger> quote(
       ChainContracts here, ChainFile there, long callGas, long dataBytes) {
@@ -56,11 +70,11 @@ public final class Transfer {
     return fee.multiply(FEES).add(coins);
   }
 
-  /** The steps: for a token the bridge must be allowed to take it first. */
+  /** The steps: a deposit of an ERC-20 token needs an approval first. */
   public Work work() throws IOException {
     BigInteger value = value(fee(), request.isCoin() ? request.amount() : BigInteger.ZERO);
     List<Step> steps = new ArrayList<>();
-    if (!request.isCoin()) {
+    if (!request.isCoin() && isDeposit()) {
       steps.add(allow());
     }
     steps.add(

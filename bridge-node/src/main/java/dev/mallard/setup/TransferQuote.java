@@ -74,6 +74,7 @@ final class TransferQuote {
     Optional<Funds> funds = request.account().map(this::funds);
     Optional<Arrival> arrival =
         request.recipient().or(request::account).map(who -> arrival(who, way.arrives().get()));
+    warnings.found().addAll(way.trust());
     warnOfWaiting();
     Optional<Price> price = price(fee);
     Optional<BigInteger> balance = Optional.empty();

@@ -302,6 +302,31 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/TransferPage" }
         default: { $ref: "#/components/responses/Problem" }
+  /v1/bundles:
+    get:
+      operationId: bundles
+      tags: [messages]
+      summary: Consecutive certified bundles of a stream, with which any account can call `Inbox.deliver`.
+      description: |
+        Nodes of both chains serve them from their stores; `mallard deliver` is the client. A page ends at 64 bundles, or with
+        the bundle that takes its entries and signatures to 64 KiB.
+      parameters:
+        - name: stream
+          in: query
+          required: true
+          schema: { $ref: "#/components/schemas/StreamId" }
+        - name: from
+          in: query
+          required: true
+          description: The first bundle's sequence number; for a delivery, that of `Inbox.stream` plus one.
+          schema: { type: integer, format: int64, minimum: 1 }
+      responses:
+        "200":
+          description: A page, which may be empty.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/BundlePage" }
+        default: { $ref: "#/components/responses/Problem" }
   /v1/peers:
     get:
       operationId: peers
@@ -544,6 +569,9 @@ components:
             - backlog
             - node-unwell
             - unknown-token
+            - old-contracts
+            - set-expired
+            - set-replacement
         text: { type: string, description: A sentence for people. }
         remedy: { type: string, description: What to do about it. }
         isFatal: { type: boolean, description: "Whether it would fail, and what is sent come back." }
@@ -685,6 +713,49 @@ components:
           type: array
           items: { $ref: "#/components/schemas/Message" }
         next: { type: string, description: "Pass it as `before` for the next page; absent on the last." }
+    BundlePage:
+      type: object
+      required: [bundles, next]
+      properties:
+        bundles:
+          type: array
+          items: { $ref: "#/components/schemas/Bundle" }
+        next:
+          type: string
+          enum: [more, uncertified, pruned]
+          description: |
+            Why the page ends. `more`: it is full. `uncertified`: this node has no certificate of the next bundle yet. `pruned`:
+            the stream is past that bundle, and this node does not keep it.
+    Bundle:
+      type: object
+      required: [sequence, epoch, blockNumber, blockHash, firstIndex, lastIndex, accBefore, accAfter, entries, certificate]
+      properties:
+        sequence: { type: integer, format: int64 }
+        epoch: { type: integer, format: int64, description: In which the source sent it. }
+        blockNumber: { type: integer, format: int64, description: The source block that holds the entries. }
+        blockHash: { type: string }
+        firstIndex: { type: integer, format: int64 }
+        lastIndex: { type: integer, format: int64 }
+        accBefore: { type: string, description: The accumulator before its first entry. }
+        accAfter: { type: string, description: The accumulator after its last entry. }
+        entries:
+          type: string
+          description: "Hex of an RLP list of [index, sender, recipient, gasLimit, flags, deadline, fee, payload]."
+        certificate: { $ref: "#/components/schemas/Certificate" }
+    Certificate:
+      type: object
+      required: [epoch, header, signers, signatures]
+      properties:
+        epoch: { type: integer, format: int64, description: Of the validator set that signed. }
+        header: { type: string, description: The hash of the bundle's header. }
+        signers:
+          type: array
+          description: Indices in that validator set, ascending.
+          items: { type: integer }
+        signatures:
+          type: array
+          description: One for each signer; 64 bytes (EIP-2098) in hex.
+          items: { type: string }
     MessagePage:
       type: object
       required: [messages]

@@ -1,6 +1,8 @@
 package dev.mallard.api;
 
 import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.fixture.FakeStream;
+import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHealth;
@@ -33,6 +35,7 @@ public final class FakeNodeView implements NodeView {
   static final RsmId REMOTE = new RsmId(2);
   static final StreamId OUT = new StreamId(LOCAL, REMOTE);
   static final StreamId IN = new StreamId(REMOTE, LOCAL);
+  static final FakeStream BUNDLES = new FakeStream(100);
   static final NodeStatus.Health SICK =
       new NodeStatus.Health(
           "chain", false, "the newest block is 90 s old", "look at the chain's RPC");
@@ -53,6 +56,22 @@ public final class FakeNodeView implements NodeView {
 
   FakeMessageIndex index() {
     return index;
+  }
+
+  /**
+   * The outgoing stream's bundles 3 to 100 are kept, and the incoming one's 6 to 9, which are
+   * large.
+   */
+  @Override
+  public Optional<CertifiedBundle> bundle(StreamId stream, long sequence) {
+    if (stream.equals(OUT)) {
+      return sequence < 3 || sequence > 100 ? Optional.empty() : Optional.of(BUNDLES.get(sequence));
+    }
+    return Optional.of(sequence)
+        .filter(k -> k >= 6 && k <= 9)
+        .map(BUNDLES::get)
+        .map(small ->
+            new CertifiedBundle(small.header(), FakeStream.body(40_000, 0), small.proof()));
   }
 
   @Override

@@ -119,7 +119,13 @@ final class ForeignPageTest {
   void aPublicNodeShowsItsPageAndMessagesAndNothingOfItself() throws Exception {
     Path token = Files.writeString(folder.resolve("token"), "0123456789abcdef0123456789abcdef");
     try (RestFixture rest = start(Optional.of(token), true)) {
-      for (String path : List.of("/", "/assets/app.js", "/v1/messages", "/openapi.yaml")) {
+      for (String path :
+          List.of(
+              "/",
+              "/assets/app.js",
+              "/v1/messages",
+              "/v1/bundles?stream=1-2&from=3",
+              "/openapi.yaml")) {
         assertEquals(200, rest.get(path).statusCode(), path);
       }
       assertEquals(404, rest.get("/v1/messages/1-2-3").statusCode());

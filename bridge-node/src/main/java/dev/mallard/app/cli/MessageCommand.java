@@ -53,7 +53,7 @@ public final class MessageCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    MessageId id = id();
+    MessageId id = id(text, spec);
     PrintWriter out = spec.commandLine().getOut();
     boolean isKnown = askNodes(id, out) || askChains(id, out);
     if (!isKnown) {
@@ -66,7 +66,8 @@ public final class MessageCommand implements Callable<Integer> {
     return isKnown ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private MessageId id() {
+  /** The ID that a user typed. */
+  static MessageId id(String text, CommandSpec spec) {
     Optional<MessageId> id;
     try {
       id = MessageId.parse(text);
@@ -115,7 +116,7 @@ public final class MessageCommand implements Callable<Integer> {
     }
   }
 
-  private static Optional<ChainFile> chain(List<ChainFile> chains, RsmId id) {
+  static Optional<ChainFile> chain(List<ChainFile> chains, RsmId id) {
     return chains.stream().filter(chain -> chain.id().equals(id)).findFirst();
   }
 

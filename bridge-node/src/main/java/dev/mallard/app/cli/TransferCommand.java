@@ -1,30 +1,20 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
-import dev.mallard.chain.MessageId;
-import dev.mallard.chain.Outcome;
-import dev.mallard.chain.TimedWait;
-import dev.mallard.config.Eip55;
-import dev.mallard.setup.BridgeRecords;
-import dev.mallard.setup.BridgeRecords.Arrival;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainEnd;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.ChainGuide;
 import dev.mallard.setup.Quote;
+import dev.mallard.setup.QuoteRequest;
 import dev.mallard.setup.Transfer;
 import dev.mallard.setup.TransferRequest;
 import dev.mallard.setup.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +116,7 @@ public final class TransferCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
-    require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " is not above 0");
+    typed().require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " is not above 0");
     List<ChainFile> chains = ordered(bridge.chains());
     BridgeKey key = options.open(terminal, bridge.user());
     try (ChainClient source = ChainClient.connect(chains.getFirst())) {
@@ -135,7 +125,9 @@ public final class TransferCommand implements Callable<Integer> {
       Transfer transfer = new Transfer(here, chains.getLast(), request);
       out.println(
           "The fee is " + WorkOptions.coins(transfer.fee()) + " native tokens; gas comes on top.");
-      if (!mayBeSent(request, chains, key.address(), out)) {
+      QuoteRequest asked =
+          request.asked(key.address(), chains.getFirst().id(), chains.getLast().id());
+      if (!mayBeSent(transfer, asked, chains, out)) {
         return ExitCode.FAILED;
       }
       WorkOptions.End end = options.carryOut(List.of(transfer.work()), terminal, out);
@@ -144,26 +136,31 @@ public final class TransferCommand implements Callable<Integer> {
       }
       out.println("sent " + transfer.id());
       out.flush();
-      return wait ? awaitOutcome(chains, transfer.id(), out) : ExitCode.OK;
+      boolean isWell =
+          !wait || new ArrivalWait(timeoutSeconds, out).executed(chains, transfer.id()).isPresent();
+      return isWell ? ExitCode.OK : ExitCode.FAILED;
     }
   }
 
-  /** Shows what it would meet. What would fail is not sent; a chain that is away says nothing. */
+  /** Shows what it would meet. What would fail is not sent. */
   private static boolean mayBeSent(
-      TransferRequest request, List<ChainFile> chains, BridgeAddress sender, PrintWriter out) {
+      Transfer transfer, QuoteRequest asked, List<ChainFile> chains, PrintWriter out)
+      throws IOException {
+    List<Quote.Warning> warnings;
     try (ChainGuide guide = ChainGuide.open(chains)) {
-      List<Quote.Warning> warnings =
-          guide
-              .quote(request.asked(sender, chains.getFirst().id(), chains.getLast().id()))
-              .warnings();
-      warnings.forEach(warning -> out.println("  " + warning.text() + " " + warning.remedy()));
-      out.flush();
-      return warnings.stream().noneMatch(Quote.Warning::isFatal);
+      warnings = guide.quote(asked).warnings();
     } catch (IOException away) {
       out.println("  " + away.getMessage() + ": what waits for it there is not known.");
-      out.flush();
-      return true;
+      warnings = transfer.localWarnings();
     }
+    return show(warnings, out);
+  }
+
+  /** Prints warnings; whether none of them is fatal. */
+  static boolean show(List<Quote.Warning> warnings, PrintWriter out) {
+    warnings.forEach(warning -> out.println("  " + warning.text() + " " + warning.remedy()));
+    out.flush();
+    return warnings.stream().noneMatch(Quote.Warning::isFatal);
   }
 
   /** Source and destination, as {@code --from} and {@code --to} say. */
@@ -176,7 +173,7 @@ public final class TransferCommand implements Callable<Integer> {
         to != null
             ? chain("--to", to, chains)
             : chains.stream().filter(chain -> !chain.equals(source)).findFirst().orElseThrow();
-    require(!source.equals(destination), "--from and --to name the same chain: name two");
+    typed().require(!source.equals(destination), "--from and --to name the same chain: name two");
     return List.of(source, destination);
   }
 
@@ -200,35 +197,22 @@ public final class TransferCommand implements Callable<Integer> {
 
   private TransferRequest request(ChainEnd here, BridgeKey key) throws IOException {
     Bytes call = bytes();
-    BridgeAddress sent = COIN.equals(token) ? BridgeAddress.ZERO : address("--token", token);
-    BigInteger units = amount().movePointRight(here.decimals(sent)).toBigInteger();
-    require(units.signum() > 0, "--amount " + amount + " is not above 0");
-    require(deadline >= 0, "--deadline " + deadline + " is in the past");
+    BridgeAddress sent =
+        COIN.equals(token) ? BridgeAddress.ZERO : typed().address("--token", token);
+    BigInteger units = typed().units(amount, here.decimals(sent));
+    typed().require(deadline >= 0, "--deadline " + deadline + " is in the past");
     return new TransferRequest(
         sent,
         units,
-        recipient == null ? key.address() : address("--recipient", recipient),
+        recipient == null ? key.address() : typed().address("--recipient", recipient),
         deadline == 0 ? 0 : System.currentTimeMillis() / MILLIS + deadline,
         gas != null ? gas : call.isEmpty() ? 0 : CALL_GAS,
         call);
   }
 
-  private BigDecimal amount() {
-    require(
-        amount.matches("[0-9]{1,40}(\\.[0-9]{1,40})?"),
-        "--amount '" + amount + "' is no number; write it as in 1.5");
-    return new BigDecimal(amount);
-  }
-
-  private BridgeAddress address(String option, String text) {
-    return Eip55.read(text)
-        .orElseThrow(() ->
-            new ParameterException(spec.commandLine(), option + " '" + text + "' is no address"));
-  }
-
   private Bytes bytes() {
     try {
-      require(data.startsWith("0x"), "--data '" + data + "' doesn't begin with 0x");
+      typed().require(data.startsWith("0x"), "--data '" + data + "' doesn't begin with 0x");
       return Bytes.fromHexString(data);
     } catch (IllegalArgumentException notHex) {
       throw new ParameterException(
@@ -236,55 +220,7 @@ public final class TransferCommand implements Callable<Integer> {
     }
   }
 
-  private void require(boolean holds, String mistake) {
-    if (!holds) {
-      throw new ParameterException(spec.commandLine(), mistake);
-    }
-  }
-
-  /** A chain that does not answer delays the answer; the transfer goes on without it. */
-  private int awaitOutcome(List<ChainFile> chains, MessageId id, PrintWriter out) {
-    TimedWait waiting =
-        new TimedWait(
-            Duration.ofSeconds(timeoutSeconds), WorkOptions.progress(out), InstantSource.system());
-    String inFlight = "waiting for chain " + chains.getLast().id() + " to execute it";
-    String status = inFlight;
-    boolean isTold = false;
-    while (waiting.pause(status)) {
-      try (BridgeRecords records = BridgeRecords.open(chains.getFirst(), chains.getLast())) {
-        Optional<Arrival> arrival = records.arrival(id);
-        while (arrival.isEmpty() && waiting.pause(inFlight)) {
-          arrival = records.arrival(id);
-        }
-        if (arrival.isPresent()) {
-          return end(arrival.get(), out);
-        }
-      } catch (IOException away) {
-        if (!isTold) {
-          isTold = true;
-          out.println("  " + away.getMessage());
-          out.println(
-              "  It is sent and not lost: don't send it again. Waiting until the chain answers …");
-          out.flush();
-        }
-        status = String.valueOf(away.getMessage());
-      }
-    }
-    out.println("not there after " + timeoutSeconds + " s; it is not lost");
-    out.println("Where it is:  mallard message " + id);
-    out.flush();
-    return ExitCode.FAILED;
-  }
-
-  private static int end(Arrival arrival, PrintWriter out) {
-    boolean isExecuted = arrival.outcome() == Outcome.EXECUTED;
-    out.println("  " + arrival.outcome().name().toLowerCase(Locale.ROOT));
-    if (!isExecuted) {
-      out.println(
-          "  it comes back by itself"
-              + (arrival.reason().isEmpty() ? "" : ": " + arrival.reason()));
-    }
-    out.flush();
-    return isExecuted ? ExitCode.OK : ExitCode.FAILED;
+  private Arguments typed() {
+    return new Arguments(spec);
   }
 }

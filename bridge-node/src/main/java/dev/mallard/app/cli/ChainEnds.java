@@ -1,0 +1,36 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainEnd;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.Wallet;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** One account's connections to several chains, closed together. */
+final class ChainEnds implements AutoCloseable {
+  private final BridgeKey key;
+  private final List<ChainClient> clients = new ArrayList<>();
+
+  ChainEnds(BridgeKey key) {
+    this.key = key;
+  }
+
+  /** The ends, in the order of the files. */
+  List<ChainEnd> open(List<ChainFile> files) throws IOException {
+    List<ChainEnd> ends = new ArrayList<>();
+    for (ChainFile file : files) {
+      ChainClient chain = ChainClient.connect(file);
+      clients.add(chain);
+      ends.add(new ChainEnd(file, chain, Wallet.open(chain, key)));
+    }
+    return ends;
+  }
+
+  @Override
+  public void close() {
+    clients.forEach(ChainClient::close);
+  }
+}

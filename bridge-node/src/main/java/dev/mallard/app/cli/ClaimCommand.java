@@ -1,0 +1,111 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.setup.ChainEnd;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.HolderDues;
+import dev.mallard.setup.Owed;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code mallard claim}: collects what cancelled and delayed payouts owe to holders. */
+@Command(
+    name = "claim",
+    description = {
+      "Claim refunds for cancelled payouts, and release delayed payouts that are ready.",
+      "Any account may pay the gas; tokens go only to the transfer's own accounts."
+    },
+    mixinStandardHelpOptions = true,
+    sortOptions = false)
+public final class ClaimCommand implements Callable<Integer> {
+  private final Terminal terminal;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(
+      paramLabel = "ID",
+      arity = "0..1",
+      description =
+          "One transfer, as in 31337-31338-7 (default: all open claims, and the account's delayed payouts).")
+  private @Nullable String text;
+
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private WorkOptions options = new WorkOptions();
+
+  /**
+   * @param terminal who is asked
+   */
+  public ClaimCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Optional<MessageId> id = Optional.ofNullable(text).map(typed -> MessageCommand.id(typed, spec));
+    PrintWriter out = spec.commandLine().getOut();
+    List<ChainFile> files = bridge.chains();
+    if (id.isPresent()) {
+      StreamId stream = id.get().stream();
+      files = List.of(file(files, stream.source()), file(files, stream.destination()));
+    }
+    try (ChainEnds chains = new ChainEnds(options.open(terminal, bridge.user()))) {
+      List<ChainEnd> ends = chains.open(files);
+      List<Owed> found =
+          id.isPresent()
+              ? HolderDues.of(id.get(), ends.getFirst(), ends.getLast())
+              : HolderDues.all(ends);
+      if (found.isEmpty()) {
+        out.println("There is no open claim and no delayed payout.");
+        for (MessageId last : HolderDues.inFlight(ends)) {
+          out.println("Entries in flight may still bring one:  mallard deliver " + last);
+        }
+      }
+      return collect(found, out);
+    } finally {
+      out.flush();
+    }
+  }
+
+  private static ChainFile file(List<ChainFile> files, RsmId id) throws IOException {
+    return MessageCommand.chain(files, id)
+        .orElseThrow(() -> new IOException("give the file of chain " + id + " with --chain"));
+  }
+
+  /** One that fails does not keep the others from their holders. */
+  private int collect(List<Owed> found, PrintWriter out) throws IOException {
+    int code = ExitCode.OK;
+    for (Owed owed : found) {
+      switch (owed) {
+        case Owed.Left left -> out.println(left.why());
+        case Owed.Due due -> {
+          try {
+            if (options.carryOut(List.of(due.work()), terminal, out) == WorkOptions.End.REFUSED) {
+              code = ExitCode.FAILED;
+            }
+            due.next().get().forEach(out::println);
+          } catch (UnconfirmedException pending) {
+            throw pending;
+          } catch (IOException failure) {
+            out.flush();
+            spec.commandLine().getErr().println("mallard: " + failure.getMessage());
+            spec.commandLine().getErr().flush();
+            code = ExitCode.FAILED;
+          }
+        }
+      }
+    }
+    return code;
+  }
+}

@@ -1,0 +1,146 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.client.NodeApi;
+import dev.mallard.setup.BridgeRecords;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainEnd;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.SelfDelivery;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code mallard deliver}: a holder does what the destination's validators leave undone. */
+@Command(
+    name = "deliver",
+    description = {
+      "Deliver a message, and all before it, from your own account, without the destination's validators.",
+      "Any node of either chain supplies the certified bundles; the Inbox verifies them."
+    },
+    mixinStandardHelpOptions = true,
+    sortOptions = false)
+public final class DeliverCommand implements Callable<Integer> {
+  private final Terminal terminal;
+  private final Map<String, String> environment;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(paramLabel = "ID", description = "SOURCE-DESTINATION-INDEX, as in 31337-31338-7.")
+  private String text = "";
+
+  @Option(
+      names = "--node",
+      paramLabel = "URL",
+      description = "REST address of a node of either chain; repeat it for several.")
+  private List<URI> urls = List.of();
+
+  @Mixin private NodeOptions configured = new NodeOptions();
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private WorkOptions options = new WorkOptions();
+
+  /**
+   * @param terminal who is asked
+   * @param environment of the process
+   */
+  public DeliverCommand(Terminal terminal, Map<String, String> environment) {
+    this.terminal = terminal;
+    this.environment = Map.copyOf(environment);
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    MessageId id = MessageCommand.id(text, spec);
+    PrintWriter out = spec.commandLine().getOut();
+    List<ChainFile> chains = bridge.found();
+    RsmId to = id.stream().destination();
+    ChainFile destination =
+        MessageCommand.chain(chains, to)
+            .orElseThrow(() -> new IOException("give the file of chain " + to + " with --chain"));
+    Optional<ChainFile> source = MessageCommand.chain(chains, id.stream().source());
+    try (HttpClient http = NodeApi.newHttpClient();
+        ChainClient chain = ChainClient.connect(destination)) {
+      List<NodeApi> nodes = nodes(http);
+      Wallet payer = Wallet.open(chain, options.open(terminal, bridge.user()));
+      SelfDelivery delivery = new SelfDelivery(new ChainEnd(destination, chain, payer), id, nodes);
+      boolean wasDone = delivery.isDone();
+      if (!wasDone) {
+        if (source.isPresent() && isUnsent(id, source.get(), destination)) {
+          throw new IOException("message " + id + " has not been sent: check the ID");
+        }
+        if (nodes.isEmpty()) {
+          throw new IOException("name a node of either chain with --node URL");
+        }
+        WorkOptions.End end = options.carryOut(List.of(delivery.work()), terminal, out);
+        if (end != WorkOptions.End.DONE) {
+          return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+        }
+      }
+      String outcome = source.map(file -> outcome(id, file, destination)).orElse("");
+      out.println(
+          "message " + id + (wasDone ? " was already delivered" : " is delivered") + outcome);
+      delivery
+          .reply()
+          .ifPresent(reply ->
+              out.println(
+                  "Receipts and refunds travel back by themselves, or with:  mallard deliver "
+                      + reply));
+      out.flush();
+      return ExitCode.OK;
+    }
+  }
+
+  private List<NodeApi> nodes(HttpClient http) throws IOException {
+    if (urls.isEmpty()) {
+      return List.copyOf(configured.nodes(bridge.folder(), environment, http).values());
+    }
+    List<NodeApi> nodes = new ArrayList<>();
+    for (URI url : urls) {
+      if (url.getHost() == null || !url.toString().matches("https?://[^?#]+")) {
+        throw new ParameterException(
+            spec.commandLine(), "--node '" + url + "' is no URL; write http://HOST:PORT");
+      }
+      nodes.add(new NodeApi(url.toString().replaceAll("/+$", ""), http));
+    }
+    return nodes;
+  }
+
+  /** A delivery does not need the source chain: if that is unreachable, the nodes decide. */
+  private static boolean isUnsent(MessageId id, ChainFile source, ChainFile destination) {
+    try (BridgeRecords records = BridgeRecords.open(source, destination)) {
+      return records.count().sent() < id.index();
+    } catch (IOException unreachable) {
+      return false;
+    }
+  }
+
+  private static String outcome(MessageId id, ChainFile source, ChainFile destination) {
+    try (BridgeRecords records = BridgeRecords.open(source, destination)) {
+      return records
+          .arrival(id)
+          .map(arrival ->
+              ": "
+                  + arrival.outcome().name().toLowerCase(Locale.ROOT)
+                  + (arrival.reason().isEmpty() ? "" : " (" + arrival.reason() + ")"))
+          .orElse("");
+    } catch (IOException unreachable) {
+      return "; its outcome is unknown, because " + unreachable.getMessage();
+    }
+  }
+}

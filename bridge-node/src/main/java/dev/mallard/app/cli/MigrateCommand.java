@@ -1,0 +1,282 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.chain.MessageId;
+import dev.mallard.setup.BridgeRecords.Arrival;
+import dev.mallard.setup.BridgeSuccession;
+import dev.mallard.setup.ChainEnd;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.Migration;
+import dev.mallard.setup.MigratorContract;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code mallard migrate}: moves a holder's wrapped tokens from a bridge to its successor. */
+@Command(
+    name = "migrate",
+    description = {
+      "Exchange a bridge's wrapped tokens for those of its successor between the same two chains.",
+      "--chain or --dir names the old bridge. With --wait, exit with 0 only if the new tokens arrived."
+    },
+    mixinStandardHelpOptions = true,
+    sortOptions = false)
+public final class MigrateCommand implements Callable<Integer> {
+  private static final String NATIVE = "native";
+
+  private final Terminal terminal;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Option(
+      names = "--successor",
+      paramLabel = "FILE",
+      required = true,
+      description = "A chain file of the new bridge; once for each of the two chains.")
+  private List<Path> successors = List.of();
+
+  @Option(
+      names = "--token",
+      paramLabel = NATIVE + "|ADDRESS",
+      description =
+          "The wrapped token or its original; native is the other chain's native token (default: ${DEFAULT-VALUE}).")
+  private String token = NATIVE;
+
+  @Option(
+      names = "--amount",
+      paramLabel = "N",
+      description = "In whole tokens, as in 1.5 (default: the account's balance).")
+  private @Nullable String amount;
+
+  @Option(
+      names = "--from",
+      paramLabel = "CHAIN",
+      description =
+          "Chain id of the wrapped token (default: the first where the account holds it).")
+  private @Nullable Long from;
+
+  @Option(
+      names = "--recipient",
+      paramLabel = "ADDRESS",
+      description =
+          "Gets the new tokens, or the originals if the successor refunds (default: the sender).")
+  private @Nullable String recipient;
+
+  @Option(
+      names = "--migrator",
+      paramLabel = "ADDRESS",
+      description = "A Migrator on the origin chain; its code is verified (default: deploy one).")
+  private @Nullable String migrator;
+
+  @Option(
+      names = "--withdraw",
+      description = "Only takes unused prepaid fees back; needs --migrator and --from.")
+  private boolean withdraw;
+
+  @Option(names = "--wait", description = "Waits until the new tokens have arrived.")
+  private boolean wait;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description = "How long --wait waits (default: ${DEFAULT-VALUE}).")
+  private int timeoutSeconds = 3_600;
+
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private WorkOptions options = new WorkOptions();
+
+  /**
+   * @param terminal who is asked
+   */
+  public MigrateCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Arguments typed = new Arguments(spec);
+    typed.require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " is not above 0");
+    typed.require(
+        !withdraw || (migrator != null && from != null), "--withdraw needs --migrator and --from");
+    List<ChainFile> next = successorFiles(typed);
+    List<ChainFile> old = oldFiles(next);
+    BridgeKey key = options.open(terminal, bridge.user());
+    PrintWriter out = spec.commandLine().getOut();
+    try (ChainEnds chains = new ChainEnds(key)) {
+      List<ChainEnd> ends = chains.open(old);
+      BridgeSuccession bridges =
+          new BridgeSuccession(ends.getFirst(), ends.getLast(), next.getFirst(), next.getLast());
+      bridges.verify();
+      if (withdraw) {
+        return withdrawFees(migrator(bridges, typed), out);
+      }
+      BridgeAddress named =
+          NATIVE.equals(token) ? BridgeAddress.ZERO : typed.address("--token", token);
+      for (BridgeSuccession way :
+          from == null ? List.of(bridges, bridges.reversed()) : List.of(bridges)) {
+        Optional<BridgeAddress> wrapped = way.wrapped(named);
+        if (wrapped.isPresent() && way.balance(wrapped.get()).signum() > 0) {
+          BridgeAddress to =
+              recipient == null ? key.address() : typed.address("--recipient", recipient);
+          return migrate(way, wrapped.get(), to, typed, out);
+        }
+      }
+      throw new IOException(
+          "account "
+              + key.address().toHex()
+              + " holds none of the old bridge's wrapped tokens for --token "
+              + token
+              + (from == null ? "" : " on chain " + from));
+    } finally {
+      out.flush();
+    }
+  }
+
+  /** The chain of {@code --from} first. */
+  private List<ChainFile> successorFiles(Arguments typed) throws IOException {
+    typed.require(successors.size() == 2, "give --successor twice: once for each chain");
+    ChainFile one = ChainFile.read(successors.getFirst());
+    ChainFile other = ChainFile.read(successors.getLast());
+    typed.require(
+        !one.id().equals(other.id()), "both --successor files describe chain " + one.id());
+    if (from == null || from == one.id().value()) {
+      return List.of(one, other);
+    }
+    typed.require(
+        from == other.id().value(), "--from " + from + " is none of the successor's chains");
+    return List.of(other, one);
+  }
+
+  private List<ChainFile> oldFiles(List<ChainFile> next) throws IOException {
+    List<ChainFile> all = bridge.chains();
+    List<ChainFile> old = new ArrayList<>();
+    for (ChainFile file : next) {
+      List<ChainFile> same = all.stream().filter(one -> one.id().equals(file.id())).toList();
+      if (same.size() != 1) {
+        throw new IOException(
+            "the old bridge needs one file of chain "
+                + file.id()
+                + ", and has "
+                + same.size()
+                + ": name it with --chain");
+      }
+      old.add(same.getFirst());
+    }
+    return old;
+  }
+
+  private MigratorContract migrator(BridgeSuccession bridges, Arguments typed) throws IOException {
+    return new MigratorContract(
+        bridges.origin(),
+        bridges.newOrigin(),
+        Optional.ofNullable(migrator).map(text -> typed.address("--migrator", text)));
+  }
+
+  private int withdrawFees(MigratorContract contract, PrintWriter out) throws IOException {
+    if (contract.prepaid().signum() == 0) {
+      out.println("The account has no prepaid fees in this Migrator.");
+    }
+    WorkOptions.End end = options.carryOut(List.of(contract.withdrawal()), terminal, out);
+    return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+  }
+
+  private int migrate(
+      BridgeSuccession bridges,
+      BridgeAddress wrapped,
+      BridgeAddress to,
+      Arguments typed,
+      PrintWriter out)
+      throws IOException {
+    int decimals = bridges.holder().decimals(wrapped);
+    BigInteger balance = bridges.balance(wrapped);
+    BigInteger units = amount == null ? balance : typed.units(amount, decimals);
+    if (units.compareTo(balance) > 0) {
+      throw new IOException(
+          "the account holds only " + tokens(balance, decimals) + " of token " + wrapped.toHex());
+    }
+    MigratorContract contract = migrator(bridges, typed);
+    Migration migration = new Migration(bridges, contract, wrapped, units, to);
+    RsmId here = bridges.newHolder().id();
+    out.println(
+        "On chain "
+            + here
+            + ", "
+            + tokens(units, decimals)
+            + " of token "
+            + wrapped.toHex()
+            + " become token "
+            + migration.newToken().toHex()
+            + " for "
+            + to.toHex()
+            + ".");
+    if (!TransferCommand.show(migration.warnings(), out)) {
+      return ExitCode.FAILED;
+    }
+    out.println(
+        "The fees are "
+            + WorkOptions.coins(migration.firstFee())
+            + " native tokens of chain "
+            + here
+            + " and "
+            + WorkOptions.coins(migration.secondFee())
+            + " of chain "
+            + bridges.newOrigin().id()
+            + (migration.isNative()
+                ? ", which come out of the amount."
+                : ", which are prepaid twice over."));
+    WorkOptions.End end = options.carryOut(migration.works(), terminal, out);
+    if (end != WorkOptions.End.DONE) {
+      return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+    }
+    out.println("sent " + migration.firstLeg() + " through the old bridge");
+    if (!migration.isNative()) {
+      out.println(
+          "Once it has arrived, take the unused fee back: repeat with  --withdraw --from "
+              + here
+              + " --migrator "
+              + contract.address().toHex());
+    }
+    out.flush();
+    return !wait || hasArrived(migration, bridges, out) ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private boolean hasArrived(Migration migration, BridgeSuccession bridges, PrintWriter out)
+      throws IOException {
+    ArrivalWait waiting = new ArrivalWait(timeoutSeconds, out);
+    Optional<Arrival> first =
+        waiting.executed(
+            List.of(bridges.holder().file(), bridges.origin().file()), migration.firstLeg());
+    if (first.isEmpty()) {
+      return false;
+    }
+    MessageId id = migration.secondLeg(first.get().mark().transaction());
+    out.println("sent " + id + " through the successor");
+    out.flush();
+    Optional<Arrival> second =
+        waiting.executed(List.of(bridges.newOrigin(), bridges.newHolder()), id);
+    if (second.isPresent() && migration.isDelayed(id, second.get().mark().transaction())) {
+      out.println(
+          "The payout is delayed. Release it with the successor's files:  mallard claim " + id);
+      return false;
+    }
+    return second.isPresent();
+  }
+
+  private static String tokens(BigInteger units, int decimals) {
+    return new BigDecimal(units, decimals).stripTrailingZeros().toPlainString();
+  }
+}

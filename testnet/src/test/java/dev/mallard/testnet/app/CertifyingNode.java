@@ -1,0 +1,198 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.api.ApiServer;
+import dev.mallard.api.GovernanceStatus;
+import dev.mallard.api.NodeStatus;
+import dev.mallard.api.NodeView;
+import dev.mallard.bundle.BuiltBundle;
+import dev.mallard.bundle.BundleBuilder;
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.c3b.stream.Certificate;
+import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.c3b.stream.Signature;
+import dev.mallard.certify.Attestations;
+import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.replica.SourceStatus;
+import dev.mallard.setup.ChainGuide;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.Stake;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.MessageIndex;
+import dev.mallard.store.MessageRecord;
+import dev.mallard.testnet.app.HolderBridge.Side;
+import dev.mallard.testnet.sim.SilentIndex;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.apache.tuweni.bytes.Bytes;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * The real REST server before a stand-in for a node's store: each block's entries are cut into
+ * bundles, and signed by the validator of a {@link HolderBridge} when they are asked for.
+ */
+final class CertifyingNode implements NodeView, AutoCloseable {
+  private final Map<StreamId, List<Side>> streams = new LinkedHashMap<>();
+  private final Map<StreamId, List<BuiltBundle>> built = new ConcurrentHashMap<>();
+  private final ApiServer server;
+  private final int port;
+
+  /** What the node makes of each bundle: a test may drop or change it. */
+  volatile Function<CertifiedBundle, Optional<CertifiedBundle>> serving = Optional::of;
+
+  /** Its quack frontier. */
+  volatile long quacked;
+
+  CertifyingNode(Side a, Side b) throws IOException {
+    streams.put(StreamId.parse(a.chain().id + "-" + b.chain().id), List.of(a, b));
+    streams.put(StreamId.parse(b.chain().id + "-" + a.chain().id), List.of(b, a));
+    NodeConfig.Api api = new NodeConfig.Api("127.0.0.1", 0, Optional.empty());
+    this.server = new ApiServer(api, this, () -> "", ChainGuide.open(List.of()));
+    this.port = server.start();
+  }
+
+  String url() {
+    return "http://127.0.0.1:" + port;
+  }
+
+  /** Every request begins with it, so it ends what was remembered for the one before. */
+  @Override
+  public NodeStatus status() {
+    built.clear();
+    return new NodeStatus(
+        new NodeStatus.Identity(
+            new RsmId(1), 0, BridgeAddress.ZERO, Stake.ZERO, Stake.ZERO, Epoch.FIRST),
+        "",
+        0,
+        new NodeStatus.Chain(
+            Optional.empty(), Optional.empty(), 0, new ChainHealth(List.of(), 1), Optional.empty()),
+        streams.keySet().stream()
+            .map(stream -> new SourceStatus(stream, 0, 0, 0, 0, quacked, 0, true, 0, 0, "", ""))
+            .toList(),
+        List.of(),
+        List.of());
+  }
+
+  @Override
+  public Optional<CertifiedBundle> bundle(StreamId stream, long sequence) {
+    List<Side> sides = Objects.requireNonNull(streams.get(stream));
+    return built.computeIfAbsent(stream, unread -> build(stream, sides.getFirst())).stream()
+        .skip(sequence - 1)
+        .findFirst()
+        .map(bundle -> certify(bundle, sides.getLast()))
+        .flatMap(serving);
+  }
+
+  private static List<BuiltBundle> build(StreamId stream, Side source) {
+    Map<Long, List<OutboxEntry>> entries = new TreeMap<>();
+    try {
+      for (Log log :
+          source.chain().client.logs(source.outbox().getContractAddress(), Outbox.SENT_EVENT, 0)) {
+        Outbox.SentEventResponse sent = Outbox.getSentEventFromLog(log);
+        entries
+            .computeIfAbsent(log.getBlockNumber().longValueExact(), block -> new ArrayList<>())
+            .add(
+                new OutboxEntry(
+                    sent.index.longValueExact(),
+                    Bytes.fromHexString(sent.sender),
+                    Bytes.fromHexString(sent.recipient),
+                    sent.gasLimit.longValueExact(),
+                    sent.flags.intValueExact(),
+                    sent.deadline.longValue(),
+                    sent.fee,
+                    Bytes.wrap(sent.payload)));
+      }
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+    List<BlockEntries> blocks = new ArrayList<>();
+    entries.forEach((number, some) ->
+        blocks.add(
+            new BlockEntries(
+                new BlockHead(new BlockRef(number, Hash32.ZERO), Hash32.ZERO, 0),
+                some,
+                Collections.nCopies(some.size(), Hash32.ZERO))));
+    return new BundleBuilder(stream, Epoch.FIRST, BundleLimits.V1, new KeccakAccumulator())
+        .build(0, Hash32.ZERO, blocks);
+  }
+
+  private static CertifiedBundle certify(BuiltBundle bundle, Side destination) {
+    return new CertifiedBundle(
+        bundle.header(), bundle.body(), certificate(bundle.header(), destination));
+  }
+
+  /** The validator's signature under any header. */
+  static Certificate certificate(BundleHeader header, Side destination) {
+    Attestation said = Attestations.of(header);
+    try {
+      byte[] digest =
+          destination
+              .inbox()
+              .attestationDigest(
+                  BigInteger.valueOf(said.stream().source().value()),
+                  BigInteger.valueOf(said.epoch().number()),
+                  BigInteger.valueOf(said.sequence()),
+                  BigInteger.valueOf(said.count()),
+                  said.acc().toBytes(),
+                  said.header().toBytes())
+              .send();
+      Signature signature = HolderBridge.VALIDATOR.sign(Hash32.of(digest));
+      return new Certificate(said, BitSet.valueOf(new long[] {1}), List.of(signature));
+    } catch (Exception failure) { // web3j declares no less
+      throw new IllegalStateException(failure);
+    }
+  }
+
+  @Override
+  public List<GovernanceStatus> governance() {
+    return List.of();
+  }
+
+  @Override
+  public List<Peer> peers() {
+    return List.of();
+  }
+
+  @Override
+  public List<StreamWait> waits() {
+    return List.of();
+  }
+
+  @Override
+  public MessageIndex messages() {
+    return new SilentIndex();
+  }
+
+  @Override
+  public String waitsOn(MessageRecord message) {
+    return "";
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}

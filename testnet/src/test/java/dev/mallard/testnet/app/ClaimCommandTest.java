@@ -1,0 +1,208 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.HolderChains.HOLDER;
+import static dev.mallard.testnet.app.HolderChains.OTHER;
+import static dev.mallard.testnet.app.HolderChains.address;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.bundle.EntriesCodec;
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.stake.Hash32;
+import dev.mallard.testnet.app.HolderBridge.Side;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code mallard claim}: a holder gets back what the administrator cancelled ([DLV-6]). */
+final class ClaimCommandTest extends HolderScene {
+  private static final String NEXT = "mallard deliver (\\S+)";
+
+  private void pause(Side side, Side other, boolean isPaused) throws IOException {
+    side.chain().asAdmin(side.bridge(), side.bridge().setPaused(other.chain().id, isPaused));
+  }
+
+  private static void cancelLast(Side side) throws Exception {
+    side.chain().asAdmin(side.bridge(), side.bridge().cancel(side.bridge().delayedCount().send()));
+  }
+
+  private BigInteger escrow() throws Exception {
+    return v2.a.bridge().escrowed(NATIVE, chains.b.id).send();
+  }
+
+  /** A transfer whose payout chain B cancels; the cancellation is in flight. */
+  private String cancelledTransfer(int amount) throws Exception {
+    String id = v2.transfer("--amount " + amount);
+    v2.deliver(id).is(0);
+    cancelLast(v2.b);
+    return id;
+  }
+
+  @Test
+  void refundsCancelledTransfersOneByItsIdAndThenTheRest() throws Exception {
+    pause(v2.b, v2.a, true);
+    String first = cancelledTransfer(1);
+    String second = cancelledTransfer(2);
+    v2.deliver(v2.run("claim " + first).is(0, "no open claim").find(NEXT)).is(0);
+
+    v2.run("claim --dry-run").is(0, "refund " + first, "refund " + second);
+    assertEquals(tokens(3), escrow());
+    v2.run("claim " + second).is(0, second + " is refunded to " + address(HOLDER));
+    assertEquals(tokens(1), escrow());
+    v2.run("claim").is(0, first + " is refunded");
+    assertEquals(BigInteger.ZERO, escrow());
+    v2.run("claim").is(0, "no open claim");
+  }
+
+  @Test
+  void provesAnOldEntryInSteps() throws Exception {
+    pause(v2.b, v2.a, true);
+    String id = cancelledTransfer(1);
+    v2.deliver(v2.b.last(v2.a)).is(0);
+    sendMany(1_030);
+    BigInteger nonce = chains.a.nonce(HOLDER);
+
+    v2.run("claim " + id).is(0, "in up to 3 transactions", "is refunded");
+
+    assertEquals(nonce.add(BigInteger.valueOf(4)), chains.a.nonce(HOLDER));
+    assertEquals(BigInteger.ZERO, escrow());
+  }
+
+  /** Empty messages from A, without waiting for each. */
+  private void sendMany(int messages) throws Exception {
+    Outbox outbox = v2.a.outbox();
+    BigInteger count = outbox.stream(chains.b.id).send().component1();
+    String data =
+        outbox
+            .send(
+                chains.b.id,
+                address(OTHER),
+                BigInteger.valueOf(10_000),
+                BigInteger.ZERO,
+                BigInteger.ZERO,
+                new byte[0],
+                BigInteger.ZERO)
+            .encodeFunctionCall();
+    Map<String, String> call =
+        Map.of(
+            "from",
+            address(OTHER),
+            "to",
+            outbox.getContractAddress(),
+            "data",
+            data,
+            "value",
+            "0x10000000000000",
+            "gas",
+            "0x30000");
+    chains.a.rpc.order("evm_setAutomine", false);
+    for (int i = 1; i <= messages; i++) {
+      chains.a.rpc.order("eth_sendTransaction", call);
+      if (i % 50 == 0 || i == messages) {
+        chains.a.rpc.order("anvil_mine", 1);
+      }
+    }
+    chains.a.rpc.order("evm_setAutomine", true);
+    assertEquals(
+        count.add(BigInteger.valueOf(messages)), outbox.stream(chains.b.id).send().component1());
+  }
+
+  @Test
+  void recoversACancelledRefundInTwoSteps() throws Exception {
+    String id = v2.transfer("--amount 1 --deadline 3600");
+    chains.b.pass(Duration.ofHours(3));
+    String answer = v2.deliver(id).is(0, "expired").find(NEXT);
+    pause(v2.a, v2.b, true);
+    v2.deliver(answer).is(0);
+    cancelLast(v2.a);
+    pause(v2.a, v2.b, false);
+
+    v2.deliver(
+            v2.run("claim " + id)
+                .is(0, "confirm the cancelled refund", "opens on chain 72")
+                .find(NEXT))
+        .is(0);
+    String again = v2.run("claim " + id).is(0, "confirm a refund to chain 71").find(NEXT);
+    assertEquals(tokens(1), escrow());
+    BigInteger before = chains.a.client.balance(v2.a.bridge().getContractAddress());
+    v2.deliver(again).is(0);
+
+    assertEquals(BigInteger.ZERO, escrow());
+    assertEquals(
+        before.subtract(tokens(1)), chains.a.client.balance(v2.a.bridge().getContractAddress()));
+    v2.run("claim " + id).is(0, "no open claim");
+  }
+
+  @Test
+  void reportsAndLeavesTheClaimOfAForgedTransfer() throws Exception {
+    String id = v2.transfer("--amount 1");
+    pause(v2.b, v2.a, true);
+    v2.node.serving = bundle -> Optional.of(forged(bundle));
+    v2.deliver(id).is(0);
+    v2.node.serving = Optional::of;
+    cancelLast(v2.b);
+    v2.deliver(v2.b.last(v2.a)).is(0);
+    BigInteger nonce = chains.a.nonce(HOLDER);
+
+    v2.run("claim").is(0, "its payout was forged");
+
+    assertEquals(nonce, chains.a.nonce(HOLDER));
+    assertEquals(tokens(1), escrow());
+  }
+
+  /** The validator certifies the first entry with a flag that its sender did not set. */
+  private CertifiedBundle forged(CertifiedBundle bundle) {
+    BundleHeader real = bundle.header();
+    OutboxEntry entry =
+        EntriesCodec.decode(bundle.body().encoded(), 1, 1)
+            .orElseThrow()
+            .getFirst()
+            .at(1, OutboxEntry.KEEP);
+    Hash32 acc = new KeccakAccumulator().extend(real.stream(), Hash32.ZERO, entry);
+    BundleHeader header =
+        new BundleHeader(real.stream(), 1, real.epoch(), 1, Hash32.ZERO, 1, 1, Hash32.ZERO, acc);
+    return new CertifiedBundle(
+        header, EntriesCodec.encode(List.of(entry)), CertifyingNode.certificate(header, v2.b));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void releasesADelayedPayoutOnceItIsReady(int major) throws Exception {
+    HolderBridge bridge = version(major);
+    String token = bridge.b.wrapped(bridge.a, NATIVE);
+    TokenBridge limited = bridge.b.bridge();
+    chains.b.asAdmin(
+        limited, limited.setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
+    bridge.transfer("--amount 2");
+    String others = bridge.transfer("--amount 1 --recipient " + address(OTHER));
+    bridge.deliver(others).is(0);
+    bridge.run("claim").is(0, "Payout 1 on chain 72 cannot be released yet");
+
+    chains.b.pass(Duration.ofDays(7));
+    bridge.run("claim").is(0, "release payout 1");
+    assertEquals(tokens(2), wrapped(bridge));
+    assertEquals(BigInteger.ZERO, chains.b.balance(token, OTHER));
+    bridge.run("claim " + others).is(0, "release payout 2");
+    assertEquals(tokens(1), chains.b.balance(token, OTHER));
+  }
+
+  @Test
+  void aWrongIdGetsASentence() throws Exception {
+    v2.run("claim 71-72-9").is(1, "has not been sent");
+    v2.run("claim 71-73-1").is(1, "give the file of chain 73");
+    pause(v2.a, v2.b, true);
+    v2.run("claim " + v2.a.last(v2.b)).is(1, "is no token transfer");
+  }
+}

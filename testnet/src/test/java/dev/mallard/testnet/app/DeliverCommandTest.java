@@ -1,0 +1,212 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.HolderChains.HOLDER;
+import static dev.mallard.testnet.app.HolderChains.OTHER;
+import static dev.mallard.testnet.app.HolderChains.address;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bundle.BundlePage;
+import dev.mallard.bundle.BundleSource;
+import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.c3b.stream.EncodedEntries;
+import dev.mallard.chain.MessageId;
+import dev.mallard.client.NodeApi;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainEnd;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.SelfDelivery;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.localnet.FreePorts;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code mallard deliver}, and what {@code mallard transfer} says before a holder sends. */
+final class DeliverCommandTest extends HolderScene {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void deliversUpToTheMessageAcrossAChangeOfTheValidatorSet(int major) throws Exception {
+    HolderBridge bridge = version(major);
+    bridge.transfer("--amount 1");
+    chains.a.pass(Duration.ofDays(2));
+    StakeRegistry registry = bridge.a.registry();
+    chains.a.send(5, registry, BigInteger.ZERO, registry.awake());
+    chains.a.asAdmin(registry, registry.endEpoch());
+    String id = bridge.transfer("--amount 2");
+    bridge.transfer("--amount 4");
+
+    bridge.deliver(id + " --dry-run").is(0, "messages 1 to 3 from chain 71 in 2 transactions");
+    assertEquals(0, bridge.b.delivered(bridge.a));
+    Result done = bridge.deliver(id).is(0, "message 71-72-3 is delivered: executed");
+
+    assertEquals(tokens(3), wrapped(bridge));
+    assertEquals(bridge.b.last(bridge.a), done.find("mallard deliver (\\S+)"));
+    bridge.run("deliver " + id).is(0, "was already delivered");
+    assertEquals(BigInteger.TWO, chains.b.nonce(HOLDER));
+  }
+
+  @Test
+  void splitsWhatExceedsTheGasOfATransactionAndNeedsNoSourceChain() throws Exception {
+    Outbox outbox = v2.a.outbox();
+    for (int i = 0; i < 20; i++) {
+      chains.a.send(
+          OTHER,
+          outbox,
+          tokens(1),
+          outbox.send(
+              chains.b.id,
+              address(OTHER),
+              BigInteger.valueOf(2_000_000),
+              BigInteger.ZERO,
+              BigInteger.ZERO,
+              new byte[0],
+              BigInteger.ZERO));
+    }
+
+    chains
+        .run("deliver 71-72-20 --node " + v2.node.url(), List.of("--chain", v2.b.file().toString()))
+        .is(0);
+
+    assertEquals(20, v2.b.delivered(v2.a));
+    assertTrue(chains.b.nonce(HOLDER).intValue() > 1);
+  }
+
+  @Test
+  void passesOverNodesThatAreOfflineOrServeOtherEntries() throws Exception {
+    String id = v2.transfer("--amount 1");
+    v1.transfer("--amount 5");
+    String offline = " --node http://127.0.0.1:" + FreePorts.pick(1).getFirst();
+    String useless = "deliver " + id + offline + " --node " + v1.node.url();
+
+    v2.run(useless).is(1, "does not answer", "serves bundles that the Inbox refuses");
+    assertEquals(BigInteger.ZERO, chains.b.nonce(HOLDER));
+
+    v2.run(useless + " --node " + v2.node.url()).is(0);
+    assertEquals(tokens(1), wrapped(v2));
+  }
+
+  @Test
+  void refusesEntriesThatDoNotMatchTheirHeader() throws Exception {
+    String id = v2.transfer("--amount 1");
+    v2.node.serving =
+        bundle ->
+            Optional.of(
+                new CertifiedBundle(
+                    bundle.header(), new EncodedEntries(Bytes.of(1, 2)), bundle.proof()));
+    v2.deliver(id).is(1, "does not begin with message " + id);
+  }
+
+  @Test
+  void aLostRaceIsNoError() throws Exception {
+    String id = v2.transfer("--amount 1");
+    try (HttpClient http = NodeApi.newHttpClient()) {
+      ChainClient chain = chains.b.client;
+      ChainEnd end = new ChainEnd(ChainFile.read(v2.b.file()), chain, Wallet.open(chain, OTHER));
+      NodeApi node = new NodeApi(v2.node.url(), http);
+      AtomicInteger requests = new AtomicInteger();
+      BundleSource overtaken =
+          new BundleSource() {
+            @Override
+            public String url() {
+              return node.url();
+            }
+
+            @Override
+            public BundlePage bundles(StreamId stream, long from) throws IOException {
+              if (requests.incrementAndGet() == 2) { // the first was for the plan
+                v2.deliver(id).is(0);
+              }
+              return node.bundles(stream, from);
+            }
+          };
+
+      new SelfDelivery(end, MessageId.parse(id).orElseThrow(), List.of(overtaken))
+          .work()
+          .carryOut(step -> {});
+    }
+    assertEquals(tokens(1), wrapped(v2));
+    assertEquals(BigInteger.ONE, chains.b.nonce(HOLDER));
+    assertEquals(BigInteger.ZERO, chains.b.nonce(OTHER));
+  }
+
+  @Test
+  void saysWhyItCannotDeliverAndSendsNothing() throws Exception {
+    v2.transfer("--amount 1");
+    String id = v2.transfer("--amount 1");
+    v2.deliver("71-72-3").is(1, "has not been sent");
+    v2.deliver("71-73-1").is(1, "give the file of chain 73");
+    v2.deliver("seven").is(2, "is no message id");
+    v2.run("deliver " + id).is(1, "--node URL");
+    v2.run("deliver " + id + " --node localhost").is(2, "is no URL");
+
+    v2.node.serving = bundle -> Optional.of(bundle).filter(one -> one.sequence() == 1);
+    v2.deliver(id).is(1, "has no certificate for message " + id + " yet");
+    v2.node.quacked = 2;
+    v2.deliver(id).is(1, "has pruned message " + id);
+
+    chains.b.asAdmin(v2.b.inbox(), v2.b.inbox().setPaused(chains.a.id, true));
+    v2.deliver(id).is(1, "is paused for chain 71");
+    chains.b.pass(Duration.ofDays(31));
+    v2.deliver(id).is(1, "the validator set of chain 71 expired on chain 72");
+    assertEquals(BigInteger.ZERO, chains.b.nonce(HOLDER));
+  }
+
+  @Test
+  void aTransferWarnsOnceOfVersion1() {
+    String old = v1.run("transfer --dry-run").is(0).text();
+    assertEquals(1, old.lines().filter(line -> line.contains("version 1 contracts")).count(), old);
+    assertFalse(v2.run("transfer --dry-run").is(0).text().contains("version 1"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aDepositTowardsAnExpiredSetIsRefusedEvenIfTheOtherChainIsOffline(int major)
+      throws Exception {
+    HolderBridge bridge = version(major);
+    chains.a.pass(Duration.ofDays(31));
+    String refusal = "The validator set of chain 72 expired on chain 71";
+    bridge.run("transfer").is(1, refusal, "Deposit nothing");
+
+    String offline =
+        Files.readString(bridge.b.file())
+            .replace(
+                chains.b.anvil.rpcUrl().toString(),
+                "http://127.0.0.1:" + FreePorts.pick(1).getFirst());
+    Path file = Files.writeString(chains.folder.resolve("offline.toml"), offline);
+    chains
+        .run("transfer", List.of("--chain", bridge.a.file().toString(), "--chain", file.toString()))
+        .is(1, refusal);
+    assertEquals(BigInteger.ZERO, chains.a.nonce(HOLDER));
+  }
+
+  @Test
+  void anAnnouncedReplacementStopsDepositsButNotTheExit() throws Exception {
+    chains.b.asAdmin(v2.b.outbox(), v2.b.outbox().announceReplacement(chains.a.id));
+    Result warned = v2.run("transfer --amount 1").is(0, "administrator of chain 72 has announced");
+    v2.deliver(warned.find("sent (\\S+)")).is(0);
+
+    chains.a.asAdmin(v2.a.outbox(), v2.a.outbox().announceReplacement(chains.b.id));
+    v2.run("transfer").is(1, "administrator of chain 71 has announced", "takes no deposits");
+    v2.run("transfer --from 72 --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE))
+        .is(0, "administrator of chain 71 has announced", "sent 72-71-");
+    assertEquals(BigInteger.ZERO, wrapped(v2));
+  }
+}

@@ -1,0 +1,57 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.client.NodeApi;
+import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.demo.BridgeDesk;
+import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code mallard deliver} against real nodes, with all those of the destination stopped. */
+@Tag("system")
+final class DeliverWithoutValidatorsTest {
+  @Test
+  void aSourceNodeSuppliesWhatTheHolderDelivers(@TempDir Path temp) throws IOException {
+    String dir = temp.resolve("net").toString();
+    try {
+      Typed.run("testnet", "up", "--stakes", "1/1", "--dir", dir);
+      Typed.run("transfer", "--amount", "1", "--wait", "--dir", dir);
+      LocalNetwork network = LocalNetwork.view(new NetworkFolder(Path.of(dir)));
+      StreamId stream = StreamId.parse("31337-31338");
+      NodeApi source = network.api(network.state().sides().getFirst().nodes().getFirst());
+      NodeApi destination = network.api(network.state().sides().getLast().nodes().getFirst());
+      assertEquals(
+          source.bundles(stream, 1).bundles().getFirst(),
+          destination.bundles(stream, 1).bundles().getFirst());
+
+      network.killNode(1, 0);
+      assertFalse(destination.isLive());
+      String sent = Typed.run("transfer", "--amount", "2", "--dir", dir);
+      String id = sent.substring(sent.lastIndexOf(' ') + 1).strip();
+      assertTrue(
+          Await.until(
+              Duration.ofMinutes(2),
+              () ->
+                  Typed.execute("deliver", id, "--node", source.url(), "--dry-run", "--dir", dir)
+                      == 0));
+      String delivered = Typed.run("deliver", id, "--dir", dir);
+
+      assertTrue(delivered.contains("message " + id + " is delivered: executed"), delivered);
+      try (BridgeDesk desk = BridgeDesk.open(network.state())) {
+        assertEquals(HolderChains.tokens(3), desk.supplies().getFirst().wrapped());
+      }
+    } finally {
+      Typed.run("testnet", "down", "--dir", dir);
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.app.Mallard;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.contracts.TestToken;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.AnvilChain;
+import dev.mallard.testnet.localnet.FreePorts;
+import dev.mallard.testnet.localnet.StartFailedException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+import org.web3j.tx.Contract;
+import org.web3j.tx.gas.DefaultGasProvider;
+import picocli.CommandLine;
+
+/** Two anvils for the tests of a class. Each test starts from the state at {@link #save}. */
+final class HolderChains implements AutoCloseable {
+  static final int ADMIN = 0;
+  static final int HOLDER = 1;
+  static final int OTHER = 2;
+
+  final Path folder;
+  final Chain a;
+  final Chain b;
+  private final String key;
+
+  /** One of them. */
+  static final class Chain {
+    final AnvilChain anvil;
+    final ChainClient client;
+    final EvmNode rpc;
+    final BigInteger id;
+    private String snapshot = "";
+
+    private Chain(long id, int port, Path folder) throws StartFailedException {
+      this.anvil =
+          AnvilChain.start(new RsmId(id), port, 1, 6, folder, folder.resolve(id + ".log"), p -> {});
+      this.client = ChainClient.open(id, anvil.rpcUrl().toString());
+      this.rpc = new EvmNode(anvil.rpcUrl());
+      this.id = BigInteger.valueOf(id);
+    }
+
+    TransactionReceipt send(int account, Contract to, BigInteger wei, RemoteFunctionCall<?> call)
+        throws IOException {
+      return client.transact(
+          Wallet.open(client, account), to.getContractAddress(), wei, call.encodeFunctionCall());
+    }
+
+    TransactionReceipt asAdmin(Contract to, RemoteFunctionCall<?> call) throws IOException {
+      return send(ADMIN, to, BigInteger.ZERO, call);
+    }
+
+    /** Any ERC-20 token's balance. */
+    BigInteger balance(String token, int account) throws Exception {
+      return token(token).balanceOf(address(account)).send();
+    }
+
+    TestToken token(String address) {
+      return TestToken.load(address, client.web3j(), client.reader(), new DefaultGasProvider());
+    }
+
+    BigInteger nonce(int account) throws IOException {
+      return client.nonce(address(account));
+    }
+
+    void pass(Duration time) throws IOException {
+      rpc.order("evm_increaseTime", time.toSeconds());
+      rpc.order("anvil_mine", 1);
+    }
+  }
+
+  /** What a command printed, and its exit code. */
+  record Result(int code, String text) {
+    /** Asserts both. */
+    Result is(int expected, String... parts) {
+      assertEquals(expected, code, text);
+      for (String part : parts) {
+        assertTrue(text.contains(part), () -> "no '" + part + "' in:\n" + text);
+      }
+      return this;
+    }
+
+    /** The first group of a pattern that must occur. */
+    String find(String regex) {
+      Matcher found = Pattern.compile(regex).matcher(text);
+      assertTrue(found.find(), () -> "no '" + regex + "' in:\n" + text);
+      return found.group(1);
+    }
+  }
+
+  HolderChains(Path folder) throws IOException, StartFailedException {
+    this.folder = folder;
+    this.key = Typed.account(folder, "holder", HOLDER);
+    List<Integer> ports = FreePorts.pick(2);
+    this.a = new Chain(71, ports.getFirst(), folder);
+    try {
+      this.b = new Chain(72, ports.getLast(), folder);
+    } catch (StartFailedException failure) {
+      a.anvil.close();
+      throw failure;
+    }
+  }
+
+  static String address(int account) {
+    return Wallet.testCredentials(account).getAddress();
+  }
+
+  static BigInteger tokens(long whole) {
+    return BigInteger.TEN.pow(18).multiply(BigInteger.valueOf(whole));
+  }
+
+  /** Runs a command line, split at spaces, with the holder's key and further arguments. */
+  Result run(String line, List<String> more) {
+    List<String> arguments = new ArrayList<>(List.of(line.split(" ", -1)));
+    arguments.addAll(more);
+    arguments.addAll(List.of("--key", key, "--yes"));
+    StringWriter out = new StringWriter();
+    CommandLine command = Mallard.commandLine();
+    command.setOut(new PrintWriter(out)).setErr(new PrintWriter(out));
+    return new Result(command.execute(arguments.toArray(String[]::new)), out.toString());
+  }
+
+  void save() throws IOException {
+    for (Chain chain : List.of(a, b)) {
+      chain.snapshot = chain.rpc.ask("evm_snapshot");
+    }
+  }
+
+  void restore() throws IOException {
+    for (Chain chain : List.of(a, b)) {
+      chain.rpc.order("evm_revert", chain.snapshot);
+    }
+    save();
+  }
+
+  @Override
+  public void close() {
+    for (Chain chain : List.of(a, b)) {
+      chain.client.close();
+      chain.anvil.close();
+    }
+  }
+}

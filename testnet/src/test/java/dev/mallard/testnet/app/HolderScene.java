@@ -1,0 +1,54 @@
+package dev.mallard.testnet.app;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two chains with a version 1 bridge and its version 2 successor; both carry A's native token. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+abstract class HolderScene {
+  HolderChains chains;
+  HolderBridge v1;
+  HolderBridge v2;
+
+  @BeforeAll
+  void deploy(@TempDir Path temp) throws Exception {
+    chains = new HolderChains(temp);
+    v1 = new HolderBridge(chains, /* isReleased= */ true);
+    v2 = new HolderBridge(chains, /* isReleased= */ false);
+    chains.save();
+  }
+
+  @AfterEach
+  void restore() throws IOException {
+    chains.restore();
+    for (HolderBridge bridge : List.of(v1, v2)) {
+      bridge.node.serving = Optional::of;
+      bridge.node.quacked = 0;
+    }
+  }
+
+  @AfterAll
+  void stop() {
+    chains.close(); // first: it is there even if a deployment has failed
+    v1.close();
+    v2.close();
+  }
+
+  HolderBridge version(int major) {
+    return major == 1 ? v1 : v2;
+  }
+
+  /** The holder's balance of a bridge's wrapped native token on chain B. */
+  BigInteger wrapped(HolderBridge bridge) throws Exception {
+    return chains.b.balance(bridge.b.wrapped(bridge.a, HolderBridge.NATIVE), HolderChains.HOLDER);
+  }
+}

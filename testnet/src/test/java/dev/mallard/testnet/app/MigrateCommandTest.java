@@ -1,0 +1,162 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.HolderChains.HOLDER;
+import static dev.mallard.testnet.app.HolderChains.OTHER;
+import static dev.mallard.testnet.app.HolderChains.address;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.contracts.Migrator;
+import dev.mallard.contracts.TestToken;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.Wallet;
+import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.localnet.Await;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.Utf8String;
+
+/** {@code mallard migrate}, from the contracts of release 1b2c32ae to the current ones. */
+final class MigrateCommandTest extends HolderScene {
+  private static final String MIGRATOR = "deploy a Migrator at (\\S+)";
+
+  private Result migrate(String options) {
+    List<String> files = new ArrayList<>(v1.files("--chain"));
+    files.addAll(v2.files("--successor"));
+    return chains.run(("migrate " + options).strip(), files);
+  }
+
+  private void deliverBothLegs() throws Exception {
+    v1.deliver(v1.b.last(v1.a)).is(0, "executed");
+    v2.deliver(v2.a.last(v2.b)).is(0, "executed");
+  }
+
+  /** An ERC-20 token of chain A, of which the holder has moved 10 over the old bridge. */
+  private String erc20() throws Exception {
+    ChainClient chain = chains.a.client;
+    String token =
+        chain.deploy(
+            Wallet.open(chain, OTHER),
+            TestToken.BINARY,
+            List.of(new Utf8String("Test"), new Utf8String("T")));
+    TestToken contract = chains.a.token(token);
+    chains.a.send(OTHER, contract, BigInteger.ZERO, contract.mint(address(HOLDER), tokens(10)));
+    v1.carry(token);
+    v1.deliver(v1.transfer("--amount 10 --token " + token)).is(0);
+    return token;
+  }
+
+  @Test
+  void movesTheNativeTokenAndWaitsForIt() throws Exception {
+    v1.deliver(v1.transfer("--amount 10")).is(0);
+    migrate("--dry-run").is(0, "On chain 72, 10 of token", "deploy a Migrator");
+    assertEquals(tokens(10), wrapped(v1));
+
+    Result waited;
+    try (ExecutorService holder = Executors.newSingleThreadExecutor()) {
+      Future<Result> running = holder.submit(() -> migrate("--wait --timeout 120"));
+      assertTrue(Await.until(Duration.ofMinutes(2), () -> running.isDone() || isBurnt()));
+      deliverBothLegs();
+      waited = running.get();
+    }
+
+    waited.is(0, "sent 71-72-1 through the successor");
+    BigInteger fee = chains.a.client.balance(v2.a.outbox().getContractAddress());
+    assertEquals(tokens(10).subtract(fee), wrapped(v2));
+    assertEquals(wrapped(v2), v2.a.bridge().escrowed(NATIVE, chains.b.id).send());
+    assertEquals(BigInteger.ZERO, v1.a.bridge().escrowed(NATIVE, chains.b.id).send());
+  }
+
+  private boolean isBurnt() {
+    try {
+      return wrapped(v1).signum() == 0;
+    } catch (Exception failure) { // web3j declares no less
+      throw new IllegalStateException(failure);
+    }
+  }
+
+  @Test
+  void movesAnErc20TokenThroughOneMigratorAndReturnsTheUnusedFee() throws Exception {
+    String token = erc20();
+    migrate("--token " + token).is(1, "the successor does not carry token " + token);
+    v2.carry(token);
+    String old = v1.b.wrapped(v1.a, token);
+    String next = v2.b.wrapped(v2.a, token);
+
+    String migrator = migrate("--amount 4 --token " + token).is(0, "--withdraw").find(MIGRATOR);
+    deliverBothLegs();
+    migrate("--token " + old + " --migrator " + migrator + " --recipient " + address(OTHER)).is(0);
+    deliverBothLegs();
+
+    assertEquals(BigInteger.ZERO, chains.b.balance(old, HOLDER));
+    assertEquals(tokens(4), chains.b.balance(next, HOLDER));
+    assertEquals(tokens(6), chains.b.balance(next, OTHER));
+    assertEquals(1, chains.a.client.balance(migrator).signum());
+    migrate("--withdraw --from 72 --migrator " + migrator).is(0, "withdraw");
+    assertEquals(BigInteger.ZERO, chains.a.client.balance(migrator));
+  }
+
+  @Test
+  void theOldBridgeRefundsIfTheSuccessorStopsTakingDeposits() throws Exception {
+    v1.deliver(v1.transfer("--amount 10")).is(0);
+    String id = migrate("").is(0).find("sent (\\S+)");
+    chains.a.asAdmin(v2.a.outbox(), v2.a.outbox().announceReplacement(chains.b.id));
+
+    v1.deliver(v1.deliver(id).is(0, "failed").find("mallard deliver (\\S+)")).is(0);
+
+    assertEquals(tokens(10), wrapped(v1));
+    migrate("").is(1, "Successor: The administrator of chain 71 has announced");
+    assertEquals(tokens(10), wrapped(v1));
+  }
+
+  @Test
+  void verifiesBeforeItSends() throws Exception {
+    migrate("").is(1, "holds none");
+    v1.deliver(v1.transfer("--amount 1")).is(0);
+    ChainClient chain = chains.a.client;
+    Address old = new Address(v1.a.bridge().getContractAddress());
+    String misdirected =
+        chain.deploy(
+            Wallet.open(chain, OTHER), Migrator.BINARY, List.of(old, new Address(address(OTHER))));
+    List<BigInteger> nonces = List.of(chains.a.nonce(HOLDER), chains.b.nonce(HOLDER));
+
+    migrate("--migrator " + misdirected).is(1, "is not this release's Migrator");
+    migrate("--migrator " + address(OTHER)).is(1, "is not this release's Migrator");
+    migrate("--amount 2").is(1, "holds only 1 of");
+    migrate("--amount 0.000000001").is(1, "does not cover the successor's fee");
+    migrate("--from 73").is(2, "none of the successor's chains");
+    migrate("--withdraw").is(2, "needs --migrator and --from");
+    v1.run("migrate " + String.join(" ", v1.files("--successor"))).is(1, "names the old bridge");
+    v2.run("migrate " + String.join(" ", v1.files("--successor"))).is(1, "no version 2 contracts");
+    String stray =
+        Files.readString(v2.b.file())
+            .replaceAll("(?i)" + v2.b.bridge().getContractAddress(), address(OTHER));
+    Path file = Files.writeString(chains.folder.resolve("stray.toml"), stray);
+    chains
+        .run(
+            "migrate",
+            List.of(
+                "--chain",
+                v1.a.file().toString(),
+                "--chain",
+                v1.b.file().toString(),
+                "--successor",
+                v2.a.file().toString(),
+                "--successor",
+                file.toString()))
+        .is(1, "is not connected to");
+
+    assertEquals(nonces, List.of(chains.a.nonce(HOLDER), chains.b.nonce(HOLDER)));
+  }
+}
