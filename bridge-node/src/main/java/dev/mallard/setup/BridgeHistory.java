@@ -49,6 +49,9 @@ final class BridgeHistory {
     if (at.block() < next) {
       return;
     }
+    if (next == at.file().deploymentBlock()) {
+      requireOldestLogs(at);
+    }
     BridgeAddress bridge = at.file().bridge();
     for (Log log : logs(at, bridge, TokenBridge.HOMEREGISTERED_EVENT)) {
       originTokens.add(BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token));
@@ -74,6 +77,17 @@ final class BridgeHistory {
       }
     }
     next = at.block() + 1;
+  }
+
+  /** Without old logs no token would be listed, and the audit would pass for having seen none. */
+  private void requireOldestLogs(PinnedChain at) throws IOException {
+    if (logs(at, at.file().outbox(), Outbox.WRITERSSET_EVENT).isEmpty()) {
+      throw new IOException(
+          "the RPC of chain "
+              + at.id()
+              + " did not return the logs of the deployment: use one that keeps all logs, and check"
+              + " deployment-block");
+    }
   }
 
   private List<Log> logs(PinnedChain at, BridgeAddress contract, Event event) throws IOException {

@@ -4,20 +4,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.client.NodeApi;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.Wallet;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.BridgeDesk;
 import dev.mallard.testnet.demo.StreamEvidence;
 import dev.mallard.testnet.demo.SupplyEvidence;
+import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.http.HttpClient;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,8 +44,21 @@ final class FirstTransferTest {
         assertEquals(BigInteger.TEN.pow(18), nativeToken.locked());
         assertEquals(BigInteger.TEN.pow(18), nativeToken.wrapped());
       }
+      NetworkFolder folder = new NetworkFolder(Path.of(dir));
+      Typed.run("audit", folder.chainFile(31337).toString(), folder.chainFile(31338).toString());
+      assertTheNodeReadsBothChainsGovernance(state.sides().getFirst().nodes().getFirst());
     } finally {
       Typed.run("testnet", "down", "--dir", dir);
+    }
+  }
+
+  private static void assertTheNodeReadsBothChainsGovernance(NetworkState.Node node) {
+    try (HttpClient http = NodeApi.newHttpClient()) {
+      NodeApi api = new NodeApi(node.restUrl(), http);
+      Supplier<String> status = () -> api.statusText().orElse("");
+      Pattern both = Pattern.compile("(?s)(governance 3133[78] +nothing is pending.*){2}");
+      assertTrue(
+          Await.until(Duration.ofMinutes(2), () -> both.matcher(status.get()).find()), status);
     }
   }
 

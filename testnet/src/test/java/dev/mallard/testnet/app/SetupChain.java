@@ -46,8 +46,7 @@ final class SetupChain implements AutoCloseable {
 
   private final AnvilChain anvil;
   private final int account;
-  private final BridgeKey validator =
-      BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom());
+  final BridgeKey validator = BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom());
   final BigInteger id;
   final ChainClient client;
   final EvmNode rpc;

@@ -1,0 +1,324 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
+import static dev.mallard.testnet.app.AuditedBridge.REFUND_TO;
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.TWO;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.contracts.Council;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.setup.CouncilDesk;
+import dev.mallard.setup.Governance;
+import dev.mallard.setup.Governance.Kind;
+import dev.mallard.setup.GovernanceSource;
+import dev.mallard.setup.Wallet;
+import dev.mallard.testnet.localnet.FreePorts;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.abi.EventEncoder;
+import org.web3j.abi.datatypes.Event;
+import org.web3j.tx.gas.DefaultGasProvider;
+import org.web3j.utils.Numeric;
+
+/** {@code mallard audit}, and the governance that nodes read, on real contracts. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class AuditCommandTest {
+  private AuditedBridge bridge;
+  private SetupChain a;
+  private SetupChain b;
+
+  @BeforeAll
+  void start(@TempDir Path temp) throws Exception {
+    bridge = new AuditedBridge(temp, 2, "--notice-days=1");
+    a = bridge.a;
+    b = bridge.b;
+  }
+
+  @BeforeEach
+  void reset() throws IOException {
+    bridge.reset();
+  }
+
+  @AfterAll
+  void stop() {
+    bridge.close();
+  }
+
+  @Test
+  void everyKindInFlightBalancesInBothDirections() throws Exception {
+    bridge.transfer(a, 100_000, HOLDER);
+    bridge.transferInVain(a, 300);
+    assertBalanced(Map.of("transfers", "100300"));
+
+    bridge.relay(a);
+    a.rpc.order("anvil_setCode", REFUND_TO, "0xfe"); // burns the gas of the refund
+    bridge.relay(b);
+    a.rpc.order("anvil_setCode", REFUND_TO, "0x");
+    bridge.limit(a);
+    bridge.limit(b);
+    bridge.transfer(b, 7_000, HOLDER);
+    bridge.relay(b);
+    bridge.transfer(a, 5_000, HOLDER);
+    bridge.transferInVain(a, 40);
+    bridge.relay(a);
+    bridge.transfer(b, 2, HOLDER);
+    JsonObject token =
+        assertBalanced(
+            Map.of("transfers", "2", "refunds", "40", "retries", "300", "delayed", "5000"));
+    assertEquals("92998", token.getJsonObject("wrapped").getString("supply"));
+    JsonObject origin = token.getJsonObject("origin");
+    assertEquals("98340", origin.getString("escrow"));
+    assertEquals("7000", origin.getString("delayed"));
+    assertEquals("105340", origin.getString("balance"));
+    assertEquals("1", origin.getJsonObject("limit").getString("capacity"));
+    assertSays(0, "failed refunds, kept for a retry", "every token is fully backed");
+
+    bridge.sendWithGas(a, a.inbox(), a.inbox().retry(b.id, bridge.sent(b).getFirst()));
+    assertBalanced(Map.of("transfers", "2", "refunds", "40", "delayed", "5000"));
+  }
+
+  @Test
+  void aCancelledTransferAndItsCancelledRefundStayBackedUntilTheyAreClaimed() throws Exception {
+    Map<String, String> claimable = Map.of("claims", "5000");
+    bridge.limit(b);
+    bridge.transfer(a, 5_000, HOLDER);
+    bridge.relay(a);
+    b.send(b.bridge(), b.bridge().cancel(ONE));
+    assertBalanced(claimable);
+    bridge.relay(b);
+    assertBalanced(claimable);
+
+    bridge.limit(a);
+    bridge.claim(a, 1);
+    assertEquals("5000", assertBalanced(Map.of()).getJsonObject("origin").getString("delayed"));
+    a.send(a.bridge(), a.bridge().cancel(ONE));
+    assertBalanced(claimable);
+    bridge.claim(a, 1);
+    assertBalanced(claimable);
+    bridge.relay(a);
+    assertBalanced(claimable);
+  }
+
+  @Test
+  void aForgedPayoutIsAMismatchUntilARewindVoidsIt() throws Exception {
+    bridge.limit(b);
+    bridge.transfer(a, 5_000, HOLDER);
+    bridge.transfer(a, 600, HOLDER);
+    List<Inbox.Entry> entries = List.of(bridge.sent(a).getFirst(), bridge.forged(a, 2, 9_000));
+    bridge.deliver(a, entries);
+    assertEquals("-8400", token(bridge.audit()).getString("difference"));
+    assertSays(1, "as after a forged payout", "are not those that chain 31451 sent", "DIFFERS");
+
+    b.send(b.outbox(), b.outbox().announceReplacement(a.id));
+    b.pass(Duration.ofHours(25));
+    b.send(b.inbox(), b.inbox().reanchor(a.id, a.registry().tableUpdate(ONE).send(), ZERO, ZERO));
+    assertEquals(1, governance(b).of(Kind.REWIND).size());
+    b.send(b.inbox(), b.inbox().unwind(a.id, new byte[32], bridge.hashes(a, entries)));
+    assertBalanced(Map.of("transfers", "600", "delayed", "5000"));
+
+    b.send(b.bridge(), b.bridge().cancel(TWO));
+    bridge.relay(a);
+    bridge.relay(b); // opens a claim that no entry can prove
+    assertBalanced(Map.of("delayed", "5600"));
+  }
+
+  @Test
+  void anEntryBeyondTheOutboxIsAForgeryAndMissingFundsAreAMismatch() throws Exception {
+    bridge.transfer(a, 5_000, HOLDER);
+    bridge.relay(a);
+    bridge.deliver(a, List.of(bridge.forged(a, 2, 1)));
+    a.rpc.order("anvil_setBalance", a.file().bridge().toHex(), "0x0");
+    assertSays(1, "a forgery, unless the source's RPC", "the TokenBridge holds 0, and owes");
+  }
+
+  @Test
+  void aLaggingRpcWithShortLogRangesRaisesNoAlarm(@TempDir Path temp) throws Exception {
+    String stale = "0x" + Long.toHexString(a.client.latestBlock());
+    bridge.transfer(a, 5_000, HOLDER);
+    bridge.relay(a);
+    bridge.transfer(a, 600, HOLDER);
+    a.rpc.order("anvil_mine", 30);
+    AtomicInteger lag = new AtomicInteger(4);
+    try (DialectProxy proxy = new DialectProxy(a.file().rpc())) {
+      proxy.speak(
+          List.of(
+              call ->
+                  call.is("eth_getBlockByNumber")
+                          && call.params().contains("latest")
+                          && lag.getAndDecrement() > 0
+                      ? call.ask("eth_getBlockByNumber", stale, false)
+                      : null,
+              call ->
+                  call.logBlock("toBlock") - call.logBlock("fromBlock") >= 10
+                      ? DialectProxy.error(-32005, "block range is too wide")
+                      : null));
+      Path file = temp.resolve("a.toml");
+      Files.writeString(file, a.file().at(URI.create(proxy.url())).toToml());
+      String json = Typed.run("audit", file.toString(), b.path.toString(), "--json");
+      assertEquals(Map.of("transfers", "600"), inFlight(token(new JsonObject(json))));
+      assertTrue(lag.get() < 0, "the audit waited for the lagging RPC");
+
+      for (Event lost : List.of(Outbox.SENT_EVENT, Outbox.WRITERSSET_EVENT)) {
+        String topic = EventEncoder.encode(lost);
+        JsonObject none = JsonObject.of("result", List.of());
+        proxy.speak(List.of(call -> call.json().encode().contains(topic) ? none : null));
+        assertEquals(69, Typed.execute("audit", file.toString(), b.path.toString()));
+      }
+    }
+  }
+
+  @Test
+  void pendingGovernanceShowsInTheAuditAndToNodes() throws Exception {
+    assertEquals(List.of(), governance(a).notices());
+    a.send(a.outbox(), a.outbox().announceReplacement(b.id));
+    a.send(a.bridge(), a.bridge().setPaused(b.id, true));
+    CouncilDesk.handOver(a.end()).open().carryOut(step -> {});
+    propose(1);
+    Instant ready =
+        Instant.ofEpochSecond(a.outbox().replacementOf(b.id).send().component2().longValueExact());
+
+    Governance read = governance(a);
+    assertEquals(
+        List.of(Kind.REPLACEMENT, Kind.PAUSE, Kind.PROPOSAL),
+        read.notices().stream().map(Governance.Notice::kind).toList());
+    assertEquals(Optional.of(ready), read.notices().getFirst().time());
+    assertSays(
+        0,
+        "can replace the validator set of chain 31452 from " + ready,
+        "the TokenBridge is paused for chain 31452 until",
+        "council proposal 1 is approved",
+        "Inbox.setGuardian " + REFUND_TO,
+        "(council)",
+        "bonded stake 1, floor 0.5",
+        "a notice of 1 day");
+
+    propose(33);
+    List<Governance.Notice> bounded = governance(a).of(Kind.PROPOSAL);
+    assertEquals(33, bounded.size());
+    assertTrue(bounded.getLast().text().contains("proposal 2 and older ones are not read"));
+    a.pass(Duration.ofDays(40));
+    assertEquals(
+        List.of(Kind.REPLACEMENT, Kind.EXPIRY),
+        governance(a).notices().stream().map(Governance.Notice::kind).toList());
+  }
+
+  @Test
+  void version1IsAuditedWithWarningsAndItsCancelDestroysATransfer(@TempDir Path temp)
+      throws Exception {
+    try (AuditedBridge old = new AuditedBridge(temp, 1)) {
+      old.limit(old.b);
+      old.transfer(old.a, 5_000, HOLDER);
+      old.relay(old.a);
+      String said = Typed.run(old.command());
+      assertTrue(said.contains("in version 1.0, the administrator can take locked tokens"), said);
+      old.a.send(old.a.inbox(), old.a.inbox().setPaused(old.b.id, true));
+      assertEquals(
+          List.of(Kind.PAUSE, Kind.WEAKNESS),
+          governance(old.a).notices().stream().map(Governance.Notice::kind).toList());
+
+      old.b.send(old.b.bridge(), old.b.bridge().cancel(ONE));
+      JsonObject report = old.audit();
+      assertFalse(report.getBoolean("ok"));
+      assertEquals("5000", token(report).getString("difference"));
+      assertTrue(report.getJsonArray("mismatches").getString(0).contains("destroyed transfer"));
+    }
+  }
+
+  @Test
+  void whatCannotBeReadHasNoVerdict(@TempDir Path temp) throws IOException {
+    String first = a.path.toString();
+    Path file = temp.resolve("b.toml");
+    assertEquals(69, Typed.execute("audit", first, file.toString()));
+    Files.writeString(file, b.file().at(a.file().rpc()).toToml());
+    assertEquals(69, Typed.execute("audit", first, file.toString()));
+    assertEquals(2, Typed.execute("audit", first, first));
+  }
+
+  private void propose(int count) throws Exception {
+    a.rpc.order("anvil_setBalance", a.validator.address().toHex(), "0xde0b6b3a7640000");
+    String address = a.inbox().admin().send();
+    byte[] call =
+        Numeric.hexStringToByteArray(a.inbox().setGuardian(REFUND_TO).encodeFunctionCall());
+    String data =
+        Council.load(address, a.client.web3j(), a.client.reader(), new DefaultGasProvider())
+            .propose(a.file().inbox().toHex(), call)
+            .encodeFunctionCall();
+    Wallet validator = Wallet.open(a.client, a.validator);
+    String last = "";
+    for (int i = 0; i < count; i++) {
+      last = a.client.send(validator, address, ZERO, data, 600_000);
+    }
+    a.client.awaitReceipt(last);
+  }
+
+  /** As a node reads it that knows only the Inbox, and whose first RPC is down. */
+  private Governance governance(SetupChain on) throws IOException {
+    URI down = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
+    SetupChain remote = on.id.equals(a.id) ? b : a;
+    try (GovernanceSource source =
+        new GovernanceSource(
+            on.file().id(),
+            List.of(down, on.file().rpc()),
+            on.file().inbox(),
+            Optional.empty(),
+            List.of(remote.file().id()))) {
+      return source.read();
+    }
+  }
+
+  private JsonObject assertBalanced(Map<String, String> inFlight) {
+    JsonObject report = bridge.audit();
+    assertTrue(report.getBoolean("ok"), report::encodePrettily);
+    assertEquals(inFlight, inFlight(token(report)));
+    return token(report);
+  }
+
+  private void assertSays(int exitCode, String... parts) {
+    StringWriter out = new StringWriter();
+    int code = MallardTestnet.commandLine().setOut(new PrintWriter(out)).execute(bridge.command());
+    assertEquals(exitCode, code, out::toString);
+    for (String part : parts) {
+      assertTrue(out.toString().contains(part), () -> part + " is not in\n" + out);
+    }
+  }
+
+  /** Chain A's native token. */
+  private static JsonObject token(JsonObject report) {
+    return report.getJsonArray("tokens").getJsonObject(0);
+  }
+
+  /** The kinds that are not zero. */
+  private static Map<String, String> inFlight(JsonObject token) {
+    Map<String, String> kinds = new TreeMap<>();
+    token
+        .getJsonObject("inFlight")
+        .forEach(kind -> kinds.put(kind.getKey(), (String) kind.getValue()));
+    kinds.values().removeIf("0"::equals);
+    return kinds;
+  }
+}

@@ -1,0 +1,222 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.tx.Contract;
+
+/** Two connected chains with one validator each, whose signatures a test makes by hand. */
+final class AuditedBridge implements AutoCloseable {
+  static final String NATIVE = BridgeAddress.ZERO.toHex();
+
+  /** Holds the wrapped tokens on chain B, whose administrator it is. */
+  static final String HOLDER = Wallet.testCredentials(1).getAddress();
+
+  static final String REFUND_TO = "0x00000000000000000000000000000000000000f1";
+  private static final long GAS = 8_000_000;
+
+  final SetupChain a;
+  final SetupChain b;
+  private List<String> snapshots = List.of();
+
+  AuditedBridge(Path folder, int version, String... deployOptions) throws Exception {
+    a = new SetupChain(folder, 31451, 0);
+    b = new SetupChain(folder, 31452, 1);
+    try {
+      for (SetupChain chain : List.of(a, b)) {
+        chain.deploy(version, deployOptions);
+        chain.send(
+            chain.registry(), chain.registry().activate(BigInteger.ONE, BigInteger.TEN.pow(18)));
+      }
+      for (SetupChain chain : List.of(a, b, a, b)) {
+        Typed.run("connect", a.path.toString(), b.path.toString(), "--key", chain.key, "--yes");
+      }
+    } catch (Exception | AssertionError failed) {
+      close();
+      throw failed;
+    }
+  }
+
+  /** Back to the state after the connection. */
+  void reset() throws IOException {
+    if (!snapshots.isEmpty()) {
+      a.rpc.order("evm_revert", snapshots.getFirst());
+      b.rpc.order("evm_revert", snapshots.getLast());
+    }
+    snapshots = List.of(a.rpc.ask("evm_snapshot"), b.rpc.ask("evm_snapshot"));
+  }
+
+  SetupChain other(SetupChain chain) {
+    return chain.equals(a) ? b : a;
+  }
+
+  /** Chain A's native token, as a chain has it. */
+  String token(SetupChain on) throws Exception {
+    return on.equals(a) ? NATIVE : b.bridge().bridged(a.id, NATIVE).send();
+  }
+
+  /** Sends some of that token. */
+  void transfer(SetupChain from, long amount, String recipient) throws Exception {
+    BigInteger zero = BigInteger.ZERO;
+    BigInteger units = BigInteger.valueOf(amount);
+    BigInteger to = other(from).id;
+    BigInteger value =
+        from.bridge().quote(to, zero, zero).send().add(from.equals(a) ? units : zero);
+    var call =
+        from.bridge()
+            .send(token(from), to, recipient, units, zero, zero, new byte[0], REFUND_TO, value);
+    from.client.transact(
+        from.admin(), from.file().bridge().toHex(), value, call.encodeFunctionCall());
+  }
+
+  /** Sends some to a recipient that the other chain refuses. */
+  void transferInVain(SetupChain from, long amount) throws Exception {
+    transfer(from, amount, other(from).file().inbox().toHex());
+  }
+
+  /** From now on every payout of more than 1 waits. */
+  void limit(SetupChain on) throws Exception {
+    BigInteger one = BigInteger.ONE;
+    on.send(on.bridge(), on.bridge().setLimit(token(on), other(on).id, one, one));
+  }
+
+  /** The whole stream that leaves a chain. */
+  List<Inbox.Entry> sent(SetupChain from) throws IOException {
+    return from.client.logs(from.file().outbox().toHex(), Outbox.SENT_EVENT, 0).stream()
+        .map(Outbox::getSentEventFromLog)
+        .map(e ->
+            new Inbox.Entry(
+                e.index, e.sender, e.recipient, e.gasLimit, e.flags, e.deadline, e.fee, e.payload))
+        .toList();
+  }
+
+  /** Delivers all that a chain has sent. */
+  void relay(SetupChain from) throws Exception {
+    List<Inbox.Entry> all = sent(from);
+    int executed = other(from).inbox().stream(from.id).send().component1().intValueExact();
+    deliver(from, all.subList(executed, all.size()));
+  }
+
+  /** A transfer of chain A's native token that was never sent. */
+  Inbox.Entry forged(SetupChain from, long index, long amount) throws IOException {
+    Bytes payload =
+        Bytes.concatenate(
+            Bytes.ofUnsignedLong(a.id.longValueExact()),
+            Bytes.fromHexString(NATIVE),
+            Bytes32.leftPad(Bytes.ofUnsignedLong(amount)),
+            Bytes.fromHexString(REFUND_TO),
+            Bytes.fromHexString(REFUND_TO));
+    return new Inbox.Entry(
+        BigInteger.valueOf(index),
+        from.file().bridge().toHex(),
+        other(from).file().bridge().toHex(),
+        BigInteger.valueOf(400_000),
+        BigInteger.ZERO,
+        BigInteger.ZERO,
+        BigInteger.ZERO,
+        payload.toArray());
+  }
+
+  /** Delivers entries that a chain's validator signs, whether the chain sent them or not. */
+  void deliver(SetupChain from, List<Inbox.Entry> entries) throws Exception {
+    SetupChain to = other(from);
+    var state = to.inbox().stream(from.id).send();
+    Hash32 acc = Hash32.of(state.component4());
+    for (byte[] hash : hashes(from, entries)) {
+      acc = KeccakAccumulator.extend(acc, Hash32.of(hash));
+    }
+    BigInteger sequence = state.component2().add(BigInteger.ONE);
+    BigInteger epoch = state.component3();
+    byte[] header = Hash32.ZERO.toBytes();
+    byte[] digest =
+        to.inbox()
+            .attestationDigest(
+                from.id, epoch, sequence, entries.getLast().index, acc.toBytes(), header)
+            .send();
+    byte[] signature = from.validator.sign(Hash32.of(digest)).compact().toArray();
+    byte[] signers = {(byte) (signature[32] < 0 ? 0xc0 : 0x80)};
+    signature[32] = (byte) (signature[32] & 0x7f);
+    Inbox.Certificate certificate =
+        new Inbox.Certificate(epoch, sequence, header, signers, signature);
+    sendWithGas(to, to.inbox(), to.inbox().deliver(from.id, entries, certificate));
+  }
+
+  List<byte[]> hashes(SetupChain from, List<Inbox.Entry> entries) throws IOException {
+    StreamId stream = new StreamId(from.file().id(), other(from).file().id());
+    List<byte[]> hashes = new ArrayList<>();
+    for (Inbox.Entry e : entries) {
+      OutboxEntry entry =
+          new OutboxEntry(
+              e.index.longValueExact(),
+              Bytes.fromHexString(e.sender),
+              Bytes.fromHexString(e.recipient),
+              e.gasLimit.longValueExact(),
+              e.flags.intValueExact(),
+              e.deadline.longValueExact(),
+              e.fee,
+              Bytes.wrap(e.payload));
+      hashes.add(new KeccakAccumulator().entryHash(stream, entry).toBytes());
+    }
+    return hashes;
+  }
+
+  /** Settles a chain's newest claim by proving one of its entries. */
+  void claim(SetupChain on, int index) throws Exception {
+    BigInteger remote = other(on).id;
+    var opened = on.client.logs(on.file().outbox().toHex(), Outbox.CLAIMOPENED_EVENT, 0).getLast();
+    List<Inbox.Entry> all = sent(on);
+    List<byte[]> hashes = hashes(on, all);
+    Hash32 before = Hash32.ZERO;
+    for (byte[] hash : hashes.subList(0, index - 1)) {
+      before = KeccakAccumulator.extend(before, Hash32.of(hash));
+    }
+    on.send(on.registry(), on.registry().noteAcc(remote));
+    if (index < all.size()) {
+      byte[] acc = KeccakAccumulator.extend(before, Hash32.of(hashes.get(index - 1))).toBytes();
+      List<byte[]> later = hashes.subList(index, all.size());
+      on.send(
+          on.registry(),
+          on.registry().noteFormerAcc(remote, BigInteger.valueOf(index), acc, later));
+    }
+    byte[] cause = Outbox.getClaimOpenedEventFromLog(opened).cause;
+    sendWithGas(
+        on, on.inbox(), on.inbox().claim(remote, cause, all.get(index - 1), before.toBytes()));
+  }
+
+  void sendWithGas(SetupChain on, Contract to, RemoteFunctionCall<?> call) throws IOException {
+    on.client.awaitReceipt(
+        on.client.send(
+            on.admin(), to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall(), GAS));
+  }
+
+  String[] command(String... options) {
+    List<String> all = new ArrayList<>(List.of("audit", a.path.toString(), b.path.toString()));
+    all.addAll(List.of(options));
+    return all.toArray(String[]::new);
+  }
+
+  /** The report, whatever its verdict. */
+  JsonObject audit() {
+    return new JsonObject(Typed.output(command("--json")));
+  }
+
+  @Override
+  public void close() {
+    a.close();
+    b.close();
+  }
+}
