@@ -21,7 +21,7 @@ final class Forger {
   /** Where forged payouts go. */
   static final String ACCOUNT = "0x00000000000000000000000000000000000f0e0d";
 
-  private static final int SUBMITTER = 4;
+  private static final int SUBMITTER = 1;
   private static final int WORD = 32;
 
   private final RecoveryChain source;

@@ -15,6 +15,7 @@ import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.ValidatorKeys;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
@@ -37,9 +38,13 @@ final class RecoveryChain implements AutoCloseable {
   private final NetworkFolder folder;
 
   RecoveryChain(NetworkFolder folder, long id) throws IOException {
-    ChainFile file = ChainFile.read(folder.chainFile(id));
-    this.folder = folder;
-    this.id = BigInteger.valueOf(id);
+    this(folder.chainFile(id));
+  }
+
+  RecoveryChain(Path chainFile) throws IOException {
+    ChainFile file = ChainFile.read(chainFile);
+    this.folder = new NetworkFolder(chainFile.resolveSibling(""));
+    this.id = BigInteger.valueOf(file.id().value());
     this.client = ChainClient.connect(file);
     this.rpc = new EvmNode(file.rpc());
     this.outbox = Outbox.load(file.outbox().toHex(), client.web3j(), client.reader(), UNUSED);

@@ -94,6 +94,11 @@ final class RecoveryTest {
     assertEquals(coins(1), source.wrapped(home).balanceOf(holder).send());
     assertTrue(homeNode.isAlive(), "the node at home ran throughout, on its data directory");
     run("recover status");
+    NetworkFolder folder = network.folder();
+    Typed.run(
+        "audit",
+        folder.chainFile(home.id.longValueExact()).toString(),
+        folder.chainFile(source.id.longValueExact()).toString());
   }
 
   private void stopTheForgery() throws Exception {

@@ -1,0 +1,95 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.RecoveryChain.coins;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.setup.FirstEpoch;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An administrator with a key, on fresh deployments of either version. */
+@Tag("system")
+final class DirectCallsTest {
+  @AutoClose private SetupChain a;
+  @AutoClose private SetupChain b;
+
+  @BeforeEach
+  void start(@TempDir Path temp) throws Exception {
+    a = new SetupChain(temp, 95, 0);
+    b = new SetupChain(temp, 96, 0);
+  }
+
+  @Test
+  void aConnectionTakesTheSetOfTheStreamsFirstEpoch() throws Exception {
+    deploy(2);
+    assertRefused("council call Inbox.addSource 96", "first carry out `Outbox.open 96`");
+    run("council call Outbox.open 96");
+    assertRefused("council call Inbox.addSource 96", "`Outbox.open 95` on chain 96");
+    run("council call Outbox.open 95 --at 96");
+    b.endEpoch();
+    run("council call Inbox.addSource 96");
+
+    assertEquals(b.file().outbox().toHex(), a.outbox().outboxAt(b.id).send());
+    assertEquals(BigInteger.ONE, a.inbox().stream(b.id).send().component3());
+  }
+
+  @Test
+  void onVersion1AForgeryIsFoundAndSlashedOnlyAfterTheFirstEpoch() throws Exception {
+    deploy(1);
+    Typed.run("connect", a.path.toString(), b.path.toString(), "--key", a.key, "--yes");
+    assertRefused("council call Outbox.announceReplacement 96", "needs contracts version 2");
+    run("transfer --amount 1 --from 95");
+    run("council call TokenBridge.setPaused 96 true");
+    run("council call Inbox.setPaused 96 true");
+    run("council call Inbox.prolongPause 96");
+    run("council call Inbox.setPaused 96 false");
+    try (RecoveryChain home = new RecoveryChain(a.path);
+        RecoveryChain source = new RecoveryChain(b.path)) {
+      Forger forger = new Forger(source, home, List.of(b.validator));
+      forger.deliver(List.of(forger.payout(1, coins(1))), 1);
+      assertRefused("recover status", "forged payout 1");
+      assertRefused("recover report", "cannot slash this forgery");
+      run("council call TokenBridge.cancel 1");
+      assertRefused("recover status", "version 1 cannot re-anchor");
+
+      b.endEpoch();
+      byte[] table = b.registry().tableUpdate(BigInteger.TWO).send();
+      forger.deliver(List.of(forger.validatorSet(2, table)), 2);
+      Forger relay = new Forger(home, source, List.of(a.validator));
+      relay.deliver(relay.pending(), 2);
+      assertTrue(run("recover report").contains("done: slash " + b.validator.address().toHex()));
+      assertTrue(run("recover report").contains("Chain 96 to chain 95: nobody to slash"));
+    }
+  }
+
+  private void deploy(int version) throws Exception {
+    for (SetupChain chain : List.of(a, b)) {
+      chain.deploy(version);
+      FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
+    }
+  }
+
+  private String run(String command) {
+    return Typed.run(words(command));
+  }
+
+  private void assertRefused(String command, String reason) {
+    assertNotEquals(0, Typed.execute(words(command)), command);
+    String told = Typed.output(words(command));
+    assertTrue(told.contains(reason), told);
+  }
+
+  private String[] words(String command) {
+    String key = command.equals("recover status") ? "" : " --yes --key " + a.key;
+    return (command + key + " --chain " + a.path + " --chain " + b.path).split(" ", -1);
+  }
+}
