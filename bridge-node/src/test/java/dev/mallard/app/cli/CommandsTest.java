@@ -151,7 +151,8 @@ final class CommandsTest {
       assertTrue(run.out().contains("is no validator in the StakeRegistry"), run.out());
       assertTrue(run.out().contains("FAIL  contracts: no Inbox here"), run.out());
       assertTrue(run.out().contains("FAIL  a node of chain 31338: 127.0.0.1:1"), run.out());
-      long failures = run.out().lines().filter(line -> line.startsWith("FAIL")).count();
+      assertTrue(run.out().contains("WARN  connection to chain 31338: could not"), run.out());
+      long failures = run.out().lines().filter(line -> line.matches("(FAIL|WARN) .*")).count();
       long remedies = run.out().lines().filter(line -> line.startsWith("      -> ")).count();
       assertEquals(failures, remedies, run.out());
     }

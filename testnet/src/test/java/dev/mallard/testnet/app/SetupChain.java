@@ -13,37 +13,29 @@ import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.ContractDeployment;
 import dev.mallard.setup.DeployedChain;
 import dev.mallard.setup.Registration;
+import dev.mallard.setup.RegistryRules;
 import dev.mallard.setup.Wallet;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.AnvilChain;
-import dev.mallard.testnet.localnet.Checkout;
 import dev.mallard.testnet.localnet.FreePorts;
+import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.web3j.abi.datatypes.Address;
-import org.web3j.abi.datatypes.Type;
-import org.web3j.abi.datatypes.generated.Uint64;
-import org.web3j.abi.datatypes.generated.Uint96;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /** An anvil whose blocks are final at once, with its administrator and one deployment at a time. */
 final class SetupChain implements AutoCloseable {
-  private static final String RELEASE =
-      "testnet/src/test/fixtures/1b2c32ae/contracts-abi-0.1.0-SNAPSHOT.jar";
-
   private final AnvilChain anvil;
   private final int account;
   final BridgeKey validator = BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom());
@@ -97,47 +89,9 @@ final class SetupChain implements AutoCloseable {
   }
 
   /** What the earlier release leaves if it is interrupted after so many contracts. */
-  @SuppressWarnings("rawtypes") // as web3j's encoder takes them
-  void beginVersion1(int contracts) throws Exception {
-    ChainFile file = plan();
-    Wallet admin = admin();
-    Address guardian = new Address(admin.address());
-    Address outbox = new Address(file.outbox().toHex());
-    Uint64 week = new Uint64(Duration.ofDays(7).toSeconds());
-    List<String> names = List.of("Outbox", "Inbox", "StakeRegistry", "TokenBridge");
-    List<List<Type>> arguments =
-        List.of(
-            List.of(guardian),
-            List.of(outbox, guardian),
-            List.of(
-                outbox,
-                Address.DEFAULT,
-                new Uint96(1),
-                new Uint64(100),
-                new Uint64(Duration.ofHours(6).toSeconds()),
-                week,
-                new Uint64(Duration.ofDays(30).toSeconds()),
-                week),
-            List.of(outbox, new Address(file.inbox().toHex()), guardian));
-    for (int i = 0; i < contracts; i++) {
-      client.deploy(admin, releasedBinary(names.get(i)), arguments.get(i));
-    }
-  }
-
-  private static String releasedBinary(String contract) throws Exception {
-    URL[] jar = {Checkout.find(RELEASE).orElseThrow().toUri().toURL()};
-    try (URLClassLoader release =
-        new URLClassLoader(jar, SetupChain.class.getClassLoader()) {
-          @Override
-          protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            return name.startsWith("dev.mallard.")
-                ? findClass(name)
-                : super.loadClass(name, resolve);
-          }
-        }) {
-      Class<?> wrapper = release.loadClass("dev.mallard.contracts." + contract);
-      return (String) wrapper.getField("BINARY").get(null);
-    }
+  void beginVersion1(int contracts) throws IOException {
+    ReleasedContracts.deploy(
+        plan(), client, admin(), RegistryRules.usual(BigInteger.ONE), contracts);
   }
 
   ChainFile file() throws IOException {

@@ -86,7 +86,7 @@ final class ChainLimitsTest {
     try (HardforkChain a = new HardforkChain(temp, 61, "prague", LARGE, 100);
         HardforkChain small = new HardforkChain(temp, 62, "prague", SMALL, 100);
         HardforkChain large = new HardforkChain(temp, 63, "prague", 10_000_000, 700)) {
-      a.useVersion1Outbox();
+      a.useVersion1();
 
       assertRefused("version 1 Outbox", () -> ChainCapacity.requireConnectable(small.end, a.end));
       assertRefused("version 1 Outbox", () -> a.connection(small));
@@ -120,9 +120,10 @@ final class ChainLimitsTest {
       carryOut(CouncilDesk.handOver(a.end));
       CouncilDesk council = CouncilDesk.open(a.end.file(), a.end.chain());
       Wallet validator = Wallet.open(a.end.chain(), a.validatorKey());
-      CouncilCall add = CouncilCall.named("Inbox.addSource").orElseThrow();
-      byte[] validators = CouncilDesk.validatorsOf(b.end.file(), b.end.chain());
-      carryOut(council.proposing(validator, add, add.encode(List.of("62"), validators)));
+      CouncilCall open = CouncilCall.named("Outbox.open").orElseThrow();
+      List<String> places =
+          List.of("62", b.end.file().outbox().toHex(), b.end.file().inbox().toHex());
+      carryOut(council.proposing(validator, open, open.encode(places, new byte[0])));
       assertRefused(
           "Outbox.setBundleLimits 62 4587344 64 65536",
           () -> council.checkTable(1, id -> b.end.file()));
@@ -136,6 +137,17 @@ final class ChainLimitsTest {
       council.checkTable(1, id -> b.end.file());
       carryOut(council.making(validator, 1));
       assertEquals(new BundleLimits(32, 20_000, 4_587_344), limitsAtNode(a, b));
+
+      CouncilCall add = CouncilCall.named("Inbox.addSource").orElseThrow();
+      byte[] validators = CouncilDesk.validatorsOf(b.end.file(), b.end.chain());
+      carryOut(council.proposing(validator, add, add.encode(List.of("62"), validators)));
+      a.rpc.order("evm_increaseTime", 11);
+      a.rpc.order("anvil_mine", 1);
+      council.checkTable(3, id -> b.end.file());
+      carryOut(council.making(validator, 3));
+      carryOut(b.connection(a));
+      carryOut(b.connection(a));
+      assertEquals(a.end.file().bridge().toHex(), b.bridge().peers(a.id).send());
     }
   }
 

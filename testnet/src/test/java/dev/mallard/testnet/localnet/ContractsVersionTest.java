@@ -37,7 +37,8 @@ final class ContractsVersionTest {
     assertEquals(ContractsVersion.CURRENT, chain.rpc.contractsVersion(file.outbox()));
     assertServed();
 
-    chain.useVersion1Outbox();
+    chain.useVersion1();
+    file = chain.end.file();
     assertEquals(ContractsVersion.UNVERSIONED, chain.rpc.contractsVersion(file.outbox()));
     assertServed();
   }

@@ -33,10 +33,8 @@ import dev.mallard.setup.Wallet;
 import dev.mallard.setup.Work;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigInteger;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -47,7 +45,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import org.web3j.abi.datatypes.Address;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
@@ -62,7 +59,7 @@ final class HardforkChain implements AutoCloseable {
   private final ChildProcess process;
   final EvmNode rpc = new EvmNode(url);
   final BigInteger id;
-  final ChainEnd end;
+  ChainEnd end;
 
   HardforkChain(Path temp, long id, String hardfork, long blockGas, int validatorsMax)
       throws Exception {
@@ -85,14 +82,14 @@ final class HardforkChain implements AutoCloseable {
             folder.resolve("anvil.log"));
     try {
       await("anvil starts", () -> rpc.chainId() == id);
-      this.end = deploy(validatorsMax);
+      this.end = deploy(validatorsMax, false);
     } catch (Exception | AssertionError failure) {
       process.close();
       throw failure;
     }
   }
 
-  private ChainEnd deploy(int validatorsMax) throws IOException {
+  private ChainEnd deploy(int validatorsMax, boolean isVersion1) throws IOException {
     ChainClient client = ChainClient.connect(url);
     Wallet admin = Wallet.open(client, 0);
     ChainFile file = ContractDeployment.plan(client, url, admin, List.of());
@@ -106,6 +103,9 @@ final class HardforkChain implements AutoCloseable {
             day,
             Duration.ofDays(30),
             day);
+    if (isVersion1) {
+      ReleasedContracts.deploy(file, client, admin, rules, 4);
+    }
     carryOut(new ContractDeployment(file, client, admin, admin.address(), rules).work());
     BridgeKey key = validatorKey();
     rpc.order("anvil_setBalance", key.address().toHex(), "0x3635c9adc5dea00000");
@@ -121,14 +121,10 @@ final class HardforkChain implements AutoCloseable {
     return new NodeFolder(folder, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 12);
   }
 
-  /** Replaces the Outbox's code by that of the first release, whose storage layout it extends. */
-  void useVersion1Outbox() throws IOException {
-    try (InputStream in = HardforkChain.class.getResourceAsStream("/contracts/OutboxV1.bin")) {
-      String binary = new String(in.readAllBytes(), StandardCharsets.US_ASCII);
-      String released = end.chain().deploy(end.admin(), binary, List.of(Address.DEFAULT));
-      rpc.order(
-          "anvil_setCode", end.file().outbox().toHex(), rpc.ask("eth_getCode", released, "latest"));
-    }
+  /** Deploys again, with the contracts of the first release. */
+  void useVersion1() throws IOException {
+    end.chain().close();
+    end = deploy(100, true);
   }
 
   /** Takes turns until neither chain has a stage left. */
