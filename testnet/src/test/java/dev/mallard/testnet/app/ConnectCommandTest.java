@@ -4,20 +4,25 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.ConnectionComparison;
 import dev.mallard.setup.ConnectionComparison.Finding;
 import dev.mallard.setup.ConnectionComparison.Severity;
 import dev.mallard.setup.FirstEpoch;
+import dev.mallard.setup.Ledgers;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.FreePorts;
 import dev.mallard.testnet.localnet.ValidatorKeys;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -231,6 +236,38 @@ final class ConnectCommandTest {
     a.pass(Duration.ofHours(1));
     a.endEpoch();
     assertHas(Severity.ERROR, "accumulator after 1 entries is not the source's");
+  }
+
+  @Test
+  void chainsThatUseDifferentDigestsAreAnError() throws Exception {
+    a.deploy(2);
+    b.deploy(2);
+    assertEquals(1, Typed.execute(connect(a)));
+    activate(b);
+    b.send(b.outbox(), b.outbox().open(a.id, NOWHERE, a.file().inbox().toHex()));
+
+    assertRefused("", "", "chain 31431 uses the digest of version 2, and the other that of 1");
+  }
+
+  @Test
+  void aLedgerTrustsTheSetWithWhichTheStreamBegins() throws Exception {
+    a.deploy(2);
+    String ledger = folder.resolve("ledger").toUri().toString();
+    Typed.run(
+        "ledger", "members", ledger, "--id=9", "--member=" + a.admin().address() + "@127.0.0.1:1");
+    Path file =
+        Files.writeString(folder.resolve("9.toml"), Typed.run("ledger", "describe", ledger));
+    Typed.run("connect", a.path.toString(), file.toString(), "--key", a.key, "--yes");
+    BigInteger id = BigInteger.valueOf(9);
+    assertEquals(NOWHERE, a.outbox().outboxAt(id).send());
+    assertEquals(new RsmId(9).asAddress().toHex(), a.outbox().inboxAt(id).send());
+
+    a.endEpoch();
+    Typed.run("ledger", "connect", ledger, a.path.toString());
+    try (LedgerDesk desk =
+        new LedgerDesk(new RsmId(9), Ledgers.open(URI.create(ledger)), InstantSource.system())) {
+      assertEquals(1, desk.link(a.file().id()).believed().epoch().number());
+    }
   }
 
   private String[] connect(SetupChain admin, String... options) {

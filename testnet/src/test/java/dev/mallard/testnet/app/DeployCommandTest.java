@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.contracts.Council;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.ConnectionComparison.Finding;
 import dev.mallard.setup.ConnectionComparison.Severity;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.web3j.abi.datatypes.Address;
 
 /** {@code mallard deploy} sets the safeguards, and finishes what was interrupted. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -156,6 +158,20 @@ final class DeployCommandTest {
     assertTrue(told.contains("begins again"), told);
     assertNotEquals(begun.outbox(), chain.file().outbox());
     assertEquals(List.of(), warnings());
+  }
+
+  @Test
+  void theCouncilOfAnotherRegistryIsAnError() throws Exception {
+    Typed.run(chain.deployCommand());
+    Address other = new Address(chain.file().registry().toHex());
+    String council = chain.client.deploy(chain.admin(), Council.BINARY, List.of(other));
+    chain.reset();
+    Typed.run(chain.deployCommand());
+    chain.send(chain.bridge(), chain.bridge().setAdmin(council));
+
+    Finding finding = DeploymentCheck.run(chain.deployed()).getFirst();
+    assertEquals(Severity.ERROR, finding.severity());
+    assertTrue(finding.detail().contains("council of another registry"), finding.detail());
   }
 
   private List<Step> steps(ChainFile file) throws IOException {
