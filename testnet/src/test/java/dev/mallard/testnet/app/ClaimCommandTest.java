@@ -22,11 +22,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code mallard claim}: a holder gets back what the administrator cancelled ([DLV-6]). */
+@Tag("system")
 final class ClaimCommandTest extends HolderScene {
   private static final String NEXT = "mallard deliver (\\S+)";
 
