@@ -15,6 +15,9 @@ import java.util.OptionalLong;
  * messages waits too long for its next stage; nobody is blamed for an idle one.
  */
 final class LinkHealth {
+  /** A current node builds a bundle within seconds of its peers. */
+  private static final long UNSENT_MILLIS_MAX = 60_000;
+
   private static final String FORGERY_REMEDY =
       "follow the recovery runbook in docs/SECURITY.md; keep the node running and keep its data folder";
 
@@ -31,7 +34,7 @@ final class LinkHealth {
     this.acknowledged = new WaitClock(millis);
     this.reported = new WaitClock(millis);
     this.executed = new WaitClock(millis);
-    this.unsent = new WaitClock(millis);
+    this.unsent = new WaitClock(Math.min(millis, UNSENT_MILLIS_MAX));
   }
 
   /**
