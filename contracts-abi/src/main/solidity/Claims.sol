@@ -49,7 +49,7 @@ abstract contract Claims is Notices {
         bytes32 subject = claims[chain][cause];
         delete claims[chain][cause];
         emit Claimed(chain, cause, e.index);
-        if (subject == SystemPayload.refundOf(e.index, e.payload)) {
+        if (e.sender == bridge && subject == SystemPayload.refundOf(e.index, e.payload)) {
             _tell(chain, SystemPayload.encodeCancellation(cause));
             return false;
         }

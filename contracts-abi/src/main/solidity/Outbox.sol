@@ -108,6 +108,8 @@ contract Outbox is Claims, IOutbox {
     mapping(uint64 destination => mapping(uint64 epoch => mapping(address bridgeKey => uint256))) public feesPaid;
     /// @notice What a validator has earned beside its share, by delivering, and has not been paid yet.
     mapping(uint64 destination => mapping(uint64 epoch => mapping(address bridgeKey => uint256))) public deliveryFees;
+    /// @notice What it has been paid for delivering.
+    mapping(uint64 destination => mapping(uint64 epoch => mapping(address bridgeKey => uint256))) public deliveryFeesPaid;
     /// @dev `feesPaid` of all together: a replacement may give an epoch other validators, who share only what is left.
     mapping(uint64 destination => mapping(uint64 epoch => uint256)) private sharesPaid;
     /// @notice The chains that are connected.
@@ -433,6 +435,7 @@ contract Outbox is Claims, IOutbox {
         if (due == 0) revert NothingDue(bridgeKey);
         feesPaid[destination][epoch][bridgeKey] += share;
         sharesPaid[destination][epoch] += share;
+        deliveryFeesPaid[destination][epoch][bridgeKey] += due - share;
         delete deliveryFees[destination][epoch][bridgeKey];
         emit FeesPaid(destination, bridgeKey, due);
         (bool ok,) = bridgeKey.call{value: due}("");

@@ -15,7 +15,7 @@ import {SystemPayload} from "./SystemPayload.sol";
 import {TokenDirectory} from "./TokenDirectory.sol";
 import {TokenPayouts} from "./TokenPayouts.sol";
 import {Transfer, TransferPayload} from "./TransferPayload.sol";
-import {IMessageReceiver, IReceiptReceiver} from "./app/IMessageReceiver.sol";
+import {EXECUTED, IMessageReceiver, IReceiptReceiver} from "./app/IMessageReceiver.sol";
 import {FLAG_RECEIPT, IOutboxErrors} from "./app/IOutbox.sol";
 import {ITokenBridge} from "./app/ITokenBridge.sol";
 import {ITokenReceiver} from "./app/ITokenReceiver.sol";
@@ -162,8 +162,10 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
     }
 
     /// @inheritdoc IReceiptReceiver
-    function onReceipt(uint64 destination, uint64 index, uint8, bytes calldata, bytes calldata payload) external {
+    function onReceipt(uint64 destination, uint64 index, uint8 outcome, bytes calldata, bytes calldata payload) external {
         if (msg.sender != inbox) revert OnlyInbox(msg.sender);
+        // Transfers ask only for failures: this answers a forged message.
+        if (outcome == EXECUTED) return;
         Transfer memory t = TransferPayload.decode(payload);
         // Refunds take room of the limit too: receipts are only as honest as the chain that they come from.
         (address bridge, bool paused, bool isAnyLimited) = _readPeer(destination);

@@ -8,7 +8,7 @@ import {Signing} from "mallard/Signing.sol";
 import {StakeRegistry} from "mallard/StakeRegistry.sol";
 import {TokenPayouts} from "mallard/TokenPayouts.sol";
 import {Certificate, Entry} from "mallard/Types.sol";
-import {FLAG_KEEP, FLAG_RECEIPT} from "mallard/app/IOutbox.sol";
+import {FLAG_ANSWER, FLAG_KEEP, FLAG_RECEIPT} from "mallard/app/IOutbox.sol";
 import {HostileWorld} from "./HostileWorld.sol";
 
 /// [EPOCH-7] [EPOCH-9] B's validators forge. They are slashed, and the stream to A goes on from its last genuine entry.
@@ -200,6 +200,38 @@ contract ForgeryTest is HostileWorld {
         vm.prank(SUBMITTER, SUBMITTER);
         vm.expectRevert(abi.encodeWithSignature("NotProven(uint64)", e.index));
         b.inbox.claim(A, cause, e, accBefore);
+    }
+
+    /// The forgers really send that transfer's payload, but from their own account.
+    function test_onlyTheBridgesOwnTransferProvesARefund() public {
+        b.bridge.setLimit(address(b.otherToken), A, 1, 1);
+        Entry memory e = theft(LOCKED);
+        hoax(thief);
+        uint64 index = b.outbox.send{value: 1 ether}(A, thief, GAS, 0, 0, e.payload);
+        (e.deadline, e.flags) = (1, FLAG_RECEIPT);
+        forge(B, e);
+        bytes32 cause = hashOf(A, entryAt(A, lastIndex(A) - 1));
+        relay(A);
+        b.bridge.cancel(1);
+        assertEq(b.outbox.claims(A, cause), keccak256(abi.encode(index, keccak256(e.payload))));
+        Entry memory own = entryAt(B, index);
+        bytes32 accBefore = prove(B, index);
+        vm.prank(SUBMITTER, SUBMITTER);
+        vm.expectRevert(abi.encodeWithSignature("NoSuchClaim(bytes32)", cause));
+        b.inbox.claim(A, cause, own, accBefore);
+    }
+
+    /// The forgers copy a genuine transfer to a contract of their own, and ask for its answer.
+    function test_anAnswerOfSuccessRefundsNothing() public {
+        sendHome(5 ether);
+        Entry memory copy = entryAt(B, anchorCount + 1);
+        vm.etch(thief, hex"00");
+        (copy.recipient, copy.flags) = (thief, FLAG_ANSWER | FLAG_RECEIPT);
+        forge(B, copy);
+        relay(A);
+        recover();
+        assertEq(a.token.balanceOf(alice), 5 ether);
+        assertEq(escrow(), b.otherToken.totalSupply());
     }
 
     function test_aRewindFollowsWhatTheInboxAccepted() public {

@@ -178,6 +178,7 @@ contract StakeLimitsTest is World {
         }
         (, uint256 due) = a.outbox.feesDue(B, 1, who);
         assertEq(due, 0);
+        assertEq(a.outbox.deliveryFeesPaid(B, 1, validators[who]), fee / 2);
     }
 
     function test_anOutsiderEarnsNothingByDelivering() public {
