@@ -1,16 +1,24 @@
 // Compiles both builds of the contracts, one thread each, to NAME.abi and NAME.bin under target/solidity. Any warning in our own
 // sources is an error.
+//
+// That takes over a minute, so the result is committed as compiled.json.br, with a hash of all that went into it:
+//   node compile.mjs           unpacks it if the hash matches, and compiles otherwise
+//   node compile.mjs --save    compiles, and rewrites it
+//   node compile.mjs --check   compiles, and fails unless it is the same
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
+import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
 import { folders, sourceFor } from './builds.cjs';
 
 const home = import.meta.dirname;
 const sourceDirectory = path.join(home, 'src/main/solidity');
 const target = path.join(home, 'target/solidity');
+const savedFile = path.join(home, 'compiled.json.br');
 
 const settings = {
   viaIR: true,
@@ -46,26 +54,54 @@ function compile(evmVersion) {
   return Object.assign({}, ...Object.keys(sources).map((file) => output.contracts[file]));
 }
 
+/** Of the sources, the settings, and the pinned compiler and libraries. */
+function hashInputs() {
+  const sources = Object.keys(folders).map(readSources);
+  const { dependencies } = JSON.parse(fs.readFileSync(path.join(home, 'package.json'), 'utf8'));
+  return createHash('sha256').update(JSON.stringify([sources, settings, dependencies])).digest('hex');
+}
+
 async function build(evmVersion) {
   const [contracts] = await once(new Worker(import.meta.filename, { workerData: evmVersion }), 'message');
-  const folder = path.join(target, folders[evmVersion]);
-  fs.mkdirSync(folder, { recursive: true });
-  for (const [name, { abi, evm }] of Object.entries(contracts)) {
+  for (const [name, { evm }] of Object.entries(contracts)) {
     const bytes = evm.deployedBytecode.object.length / 2;
     assert(bytes <= deployedBytesMax, `${name} has ${bytes} bytes of ${evmVersion} code, ${deployedBytesMax} can be deployed`);
-    fs.writeFileSync(path.join(folder, `${name}.abi`), JSON.stringify(abi));
-    fs.writeFileSync(path.join(folder, `${name}.bin`), evm.bytecode.object);
   }
   return contracts;
 }
 
-if (isMainThread) {
-  fs.rmSync(target, { recursive: true, force: true });
-  const [current, older] = await Promise.all(Object.keys(folders).map(build));
+/** The contents of all files under target/solidity, by path. */
+async function buildAll() {
+  const builds = await Promise.all(Object.keys(folders).map(build));
+  const [current, older] = builds;
   // Nodes use one set of wrappers for both builds, and read the Inbox's storage by slot (InboxSlots).
   for (const name of Object.keys(current)) assert.deepEqual(older[name].abi, current[name].abi);
   assert.deepEqual(older.Inbox.storageLayout, current.Inbox.storageLayout);
-  fs.writeFileSync(path.join(target, 'compiled'), '');
-} else {
-  parentPort.postMessage(compile(workerData));
+  const files = {};
+  for (const [i, folder] of Object.values(folders).entries()) {
+    for (const [name, { abi, evm }] of Object.entries(builds[i])) {
+      files[`${folder}/${name}.abi`] = JSON.stringify(abi);
+      files[`${folder}/${name}.bin`] = evm.bytecode.object;
+    }
+  }
+  return files;
 }
+
+async function main(mode) {
+  assert([undefined, '--save', '--check'].includes(mode), 'usage: node compile.mjs [--save | --check]');
+  fs.rmSync(target, { recursive: true, force: true });
+  const inputs = hashInputs();
+  const saved = fs.existsSync(savedFile) ? brotliDecompressSync(fs.readFileSync(savedFile)).toString() : '{}';
+  const unpacked = JSON.parse(saved);
+  const files = !mode && unpacked.inputs === inputs ? unpacked.files : await buildAll();
+  const fresh = JSON.stringify({ inputs, files });
+  if (mode === '--save') fs.writeFileSync(savedFile, brotliCompressSync(fresh));
+  assert(mode !== '--check' || fresh === saved, 'compiled.json.br is stale: run `node compile.mjs --save` in contracts-abi');
+  for (const folder of Object.values(folders)) fs.mkdirSync(path.join(target, folder), { recursive: true });
+  for (const [file, content] of Object.entries(files)) fs.writeFileSync(path.join(target, file), content);
+  // For Maven: everything is there.
+  for (const mark of mode ? ['compiled', 'checked'] : ['compiled']) fs.writeFileSync(path.join(target, mark), '');
+}
+
+if (isMainThread) await main(process.argv[2]);
+else parentPort.postMessage(compile(workerData));

@@ -15,6 +15,8 @@
 
   <properties>
     <solidity.target>${project.build.directory}/solidity</solidity.target>
+    <solidity.arguments/>
+    <solidity.mark>compiled</solidity.mark>
     <wrappers>${project.build.directory}/generated-sources/solidity</wrappers>
   </properties>
 
@@ -100,13 +102,14 @@
                 <includes>
                   <include>builds.cjs</include>
                   <include>compile.mjs</include>
+                  <include>compiled.json.br</include>
                   <include>package-lock.json</include>
                   <include>src/main/solidity/**/*.sol</include>
                 </includes>
                 <outputDirectory>${solidity.target}</outputDirectory>
                 <mapper>
                   <type>merge</type>
-                  <to>compiled</to>
+                  <to>${solidity.mark}</to>
                 </mapper>
               </fileSet>
             </configuration>
@@ -223,9 +226,7 @@
             <configuration>
               <skip>${solidity.isDone}</skip>
               <executable>node</executable>
-              <arguments>
-                <argument>compile.mjs</argument>
-              </arguments>
+              <commandlineArgs>compile.mjs ${solidity.arguments}</commandlineArgs>
             </configuration>
           </execution>
           <execution>
@@ -384,4 +385,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Compiles the contracts although compiled.json.br has them, and compares. -->
+      <id>system</id>
+      <properties>
+        <solidity.arguments>--check</solidity.arguments>
+        <solidity.mark>checked</solidity.mark>
+      </properties>
+    </profile>
+  </profiles>
 </project>
