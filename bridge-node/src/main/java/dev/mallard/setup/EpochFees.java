@@ -7,9 +7,8 @@ import java.math.BigInteger;
  *
  * @param index its place in that epoch's validator set
  * @param byStake its share of what all validators divide by stake
- * @param paid what its bridge key's account has received of that share
- * @param forDeliveries what it has earned by delivering since its last claim; the Outbox keeps no
- *     record of what it has paid of that. None on contracts version 1
+ * @param paid what its bridge key's account has received, of that share and for deliveries
+ * @param forDeliveries what it has earned by delivering; none on contracts version 1
  * @param due what a claim would pay now
  */
 public record EpochFees(

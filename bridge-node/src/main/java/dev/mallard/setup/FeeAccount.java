@@ -112,9 +112,11 @@ public final class FeeAccount {
       return Optional.of(new EpochFees(number, index, share, paid, BigInteger.ZERO, due));
     }
     BigInteger unpaid = ChainContracts.ask(outbox.deliveryFees(home, epoch, key.toHex()));
+    BigInteger claimed = ChainContracts.ask(outbox.deliveryFeesPaid(home, epoch, key.toHex()));
     BigInteger due =
         ChainContracts.ask(outbox.feesDue(home, epoch, BigInteger.valueOf(index))).component2();
-    return Optional.of(new EpochFees(number, index, share, paid, unpaid, due));
+    return Optional.of(
+        new EpochFees(number, index, share, paid.add(claimed), unpaid.add(claimed), due));
   }
 
   private record Place(int index, BigInteger stake, BigInteger total) {}

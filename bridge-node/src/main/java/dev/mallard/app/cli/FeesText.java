@@ -16,14 +16,13 @@ final class FeesText {
   private static final MathContext SHOWN = new MathContext(6, RoundingMode.DOWN);
 
   private static final List<Function<EpochFees, BigInteger>> COLUMNS =
-      List.of(EpochFees::byStake, EpochFees::paid, EpochFees::forDeliveries, EpochFees::due);
+      List.of(EpochFees::byStake, EpochFees::forDeliveries, EpochFees::paid, EpochFees::due);
 
   private FeesText() {}
 
   /** A row for each epoch, and their sum. */
   static List<String> table(List<EpochFees> epochs) {
-    TextTable table =
-        new TextTable(List.of("epoch", "by stake", "of that paid", "unpaid deliveries", "due"));
+    TextTable table = new TextTable(List.of("epoch", "by stake", "for deliveries", "paid", "due"));
     epochs.forEach(fees -> table.row(row(String.valueOf(fees.epoch()), List.of(fees))));
     return table.row(row("total", epochs)).lines();
   }

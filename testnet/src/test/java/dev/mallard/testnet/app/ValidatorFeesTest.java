@@ -154,7 +154,7 @@ final class ValidatorFeesTest {
         remote.inbox.getContractAddress(),
         remote.outbox,
         remote.outbox.creditDelivery(HOME_ID, BigInteger.ONE, coins(8), node.key()));
-    assertRow(Typed.run(fees()), "1 2 0 4 6");
+    assertRow(Typed.run(fees()), "1 2 4 0 6");
 
     assertSays(claim("--dry-run"), "claim the fees of epoch 1");
     assertEquals(BigInteger.ZERO, client.balance(node.key()));
@@ -162,10 +162,10 @@ final class ValidatorFeesTest {
     assertEquals(coins(6), client.balance(node.key()));
 
     BigInteger nonce = client.nonce(Wallet.open(client, 1).address());
-    assertRow(claim(), "1 2 2 0 0");
+    assertRow(claim(), "1 2 4 6 0");
     assertEquals(nonce, client.nonce(Wallet.open(client, 1).address()));
     credit(1, coins(4));
-    assertRow(Typed.run(fees()), "1 3 2 0 1");
+    assertRow(Typed.run(fees()), "1 3 4 6 1");
   }
 
   @Test
