@@ -1,0 +1,45 @@
+package dev.mallard.testnet.rules;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Every promise of the security page names a test, and that test exists. */
+final class SecurityPageTest {
+  private static final Path PAGE = Path.of("../docs/SECURITY.md");
+  private static final Pattern FORGE_TEST = Pattern.compile("`((?:test|invariant)_\\w+)`");
+
+  @Test
+  void everyCannotNamesATest() throws IOException {
+    List<String> promises =
+        Files.readAllLines(PAGE).stream().filter(line -> line.contains("cannot")).toList();
+    assertFalse(promises.isEmpty());
+    assertEquals(
+        List.of(), promises.stream().filter(line -> !FORGE_TEST.matcher(line).find()).toList());
+  }
+
+  @Test
+  void everyNamedTestExists() throws IOException {
+    StringBuilder sources = new StringBuilder();
+    try (Stream<Path> files = Files.list(Path.of("../contracts-abi/src/test/solidity"))) {
+      for (Path file : files.toList()) {
+        sources.append(Files.readString(file));
+      }
+    }
+    List<String> missing =
+        FORGE_TEST
+            .matcher(Files.readString(PAGE))
+            .results()
+            .map(found -> found.group(1))
+            .filter(name -> sources.indexOf("function " + name + "(") < 0)
+            .toList();
+    assertEquals(List.of(), missing);
+  }
+}
