@@ -24,8 +24,6 @@ import org.apache.tuweni.bytes.Bytes;
 public final class FalseCertificates {
   private static final int SIGNERS_A_STEP = 16;
   private static final long SIGNER_GAS = 200_000;
-  private static final int HASHES_A_STEP = 512;
-  private static final long NOTE_GAS = 700_000;
 
   private final Divergence divergence;
   private final DeployedChain source;
@@ -153,7 +151,7 @@ public final class FalseCertificates {
     for (Lie lie : lies) {
       List<BridgeAddress> keys = slashable(lie);
       if (!keys.isEmpty()) {
-        steps.add(noting(reporter, lie.delivery()));
+        noting(reporter, lie.delivery()).ifPresent(steps::add);
       }
       for (int from = 0; from < keys.size(); from += SIGNERS_A_STEP) {
         int to = Math.min(keys.size(), from + SIGNERS_A_STEP);
@@ -193,57 +191,15 @@ public final class FalseCertificates {
   }
 
   /** A count that was not reached, or an impossible sequence, needs no note. */
-  private Step noting(Wallet reporter, Delivery delivery) {
-    long count = delivery.count();
-    long behind = Math.max(0, divergence.sent().count() - count);
-    return new Step(
-        "record the true accumulator at entry " + count + " in the StakeRegistry",
-        NOTE_GAS * (2 + behind / HASHES_A_STEP),
-        () -> count > divergence.sent().count() || delivery.sequence() > count || isNoted(count),
-        () -> note(reporter, count));
-  }
-
-  /** Steps end at fixed counts, so that a later run finds where an earlier one stopped. */
-  private void note(Wallet reporter, long count) throws IOException {
-    SentHistory sent = divergence.sent();
-    long noted = count;
-    while (noted <= sent.count() && !isNoted(noted)) {
-      noted += HASHES_A_STEP;
+  private Optional<Step> noting(Wallet reporter, Delivery delivery) throws IOException {
+    if (delivery.count() > divergence.sent().count() || delivery.sequence() > delivery.count()) {
+      return Optional.empty();
     }
-    if (noted > sent.count()) {
-      noted = notePresent(reporter);
-    }
-    while (noted > count) {
-      long next = count + (noted - count - 1) / HASHES_A_STEP * HASHES_A_STEP;
-      List<byte[]> hashes = sent.hashes(next, noted).stream().map(Hash32::toBytes).toList();
-      var call =
-          registry.noteFormerAcc(
-              divergence.destination().id(),
-              BigInteger.valueOf(next),
-              sent.acc(next).toBytes(),
-              hashes);
-      ChainContracts.transaction(source.chain(), reporter, registry, call).carryOut();
-      noted = next;
-    }
-  }
-
-  /** The count that was noted: the stream may have grown meanwhile. */
-  private long notePresent(Wallet reporter) throws IOException {
-    SentHistory sent = divergence.sent();
-    long before = sent.count();
-    var call = registry.noteAcc(divergence.destination().id());
-    ChainContracts.transaction(source.chain(), reporter, registry, call).carryOut();
-    sent.catchUp();
-    for (long count = sent.count(); count >= before; count--) {
-      if (isNoted(count)) {
-        return count;
-      }
-    }
-    throw new IOException("the StakeRegistry does not show the note yet: repeat the command");
-  }
-
-  private boolean isNoted(long count) throws IOException {
-    var call = registry.accAt(divergence.destination().id(), BigInteger.valueOf(count));
-    return !Hash32.of(ChainContracts.ask(call)).equals(Hash32.ZERO);
+    SentSearch.Sent genuine =
+        new SentSearch(source.file(), source.chain(), divergence.destination().id())
+            .at(delivery.count())
+            .orElseThrow(() -> new IOException("the source's RPC lacks entry " + delivery.count()));
+    ChainEnd end = new ChainEnd(source.file(), source.chain(), reporter);
+    return Optional.of(new NotedAccumulator(end, genuine).step());
   }
 }

@@ -37,7 +37,9 @@ record ProvokedRefunds(int underWay, List<ForgedPayout> waiting) {
       return new ProvokedRefunds(0, List.of());
     }
     DeployedChain source = divergence.source();
-    long received = AcceptedHistory.state(divergence.destination(), source).count();
+    long received =
+        AcceptedHistory.state(/* source= */ divergence.destination(), /* destination= */ source)
+            .count();
     Set<Long> answered =
         answers.values().stream().map(ProvokedRefunds::answered).collect(Collectors.toSet());
     List<ForgedPayout> waiting =

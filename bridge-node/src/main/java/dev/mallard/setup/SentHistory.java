@@ -12,7 +12,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.methods.response.Log;
 
@@ -41,7 +40,6 @@ final class SentHistory {
     this.source = source;
     this.stream = stream;
     this.limits = limits;
-    this.lastBlock = source.file().deploymentBlock() - 1;
   }
 
   static SentHistory read(DeployedChain source, DeployedChain destination) throws IOException {
@@ -58,18 +56,18 @@ final class SentHistory {
             : ChainCapacity.recorded(source.contracts(), destination.id());
     SentHistory history =
         new SentHistory(source, new StreamId(source.file().id(), destination.file().id()), limits);
-    history.catchUp();
+    history.replay();
     return history;
   }
 
-  /** Reads what was sent since, and checks it against the Outbox's accumulator. */
-  void catchUp() throws IOException {
+  /** Reads all logs, and checks them against the Outbox's accumulator. */
+  private void replay() throws IOException {
     BigInteger to = BigInteger.valueOf(stream.destination().value());
     var state = ChainContracts.ask(source.contracts().outbox().stream(to));
-    long newest = source.chain().latestBlock();
-    source.scan(source.file().outbox(), Outbox.SENT_EVENT, to, lastBlock + 1, newest, this::add);
+    lastBlock = source.chain().latestBlock();
+    ChainFile file = source.file();
+    source.scan(file.outbox(), Outbox.SENT_EVENT, to, file.deploymentBlock(), lastBlock, this::add);
     cut();
-    lastBlock = newest;
     if (!has(state.component1().longValueExact(), Hash32.of(state.component2()))) {
       throw new IOException(
           "the logs of chain "
@@ -93,16 +91,7 @@ final class SentHistory {
   }
 
   static OutboxEntry entryOf(Log log) {
-    Outbox.SentEventResponse sent = Outbox.getSentEventFromLog(log);
-    return new OutboxEntry(
-        sent.index.longValue(),
-        Bytes.fromHexString(sent.sender),
-        Bytes.fromHexString(sent.recipient),
-        sent.gasLimit.longValue(),
-        sent.flags.intValue(),
-        sent.deadline.longValue(),
-        sent.fee,
-        Bytes.wrap(sent.payload));
+    return SentSearch.entry(Outbox.getSentEventFromLog(log));
   }
 
   private void cut() {
@@ -124,7 +113,7 @@ final class SentHistory {
 
   /** Whether the stream had this accumulator at this count. */
   boolean has(long count, Hash32 acc) {
-    return count <= count() && acc(count).equals(acc);
+    return count <= count() && accs.get(Math.toIntExact(count)).equals(acc);
   }
 
   /** Whether honest validators sign this: the bundle of that sequence ends there. */
@@ -140,14 +129,5 @@ final class SentHistory {
   /** Whether this entry was sent at all. */
   boolean contains(Hash32 hash) {
     return hashes.reversed().contains(hash);
-  }
-
-  Hash32 acc(long count) {
-    return accs.get(Math.toIntExact(count));
-  }
-
-  /** The hashes of the entries after one count, up to another. */
-  List<Hash32> hashes(long after, long upTo) {
-    return List.copyOf(hashes.subList(Math.toIntExact(after), Math.toIntExact(upTo)));
   }
 }

@@ -182,7 +182,8 @@ final class Forger {
             entry.deadline,
             entry.fee)
         .forEach(value -> words.put(word(value)));
-    return KeccakAccumulator.keccak(words.put(Hash.sha3(entry.payload)).array());
+    words.put(Hash.sha3(entry.payload));
+    return KeccakAccumulator.keccak(words.array());
   }
 
   private static byte[] word(BigInteger value) {

@@ -167,7 +167,8 @@ final class RecoverCommandsTest {
     redeem(1);
     assertSays(refused("council propose Inbox.renewTable 94" + validator(0)), "use Inbox.reanchor");
     assertSays(refused("council propose Inbox.reanchor 94" + validator(0)), "signed a forgery");
-    assertSays(run("recover report" + holder), "done: record the true accumulator at entry 2");
+    assertSays(
+        run("recover report" + holder), "done: prove to the StakeRegistry that 94-93-2 was sent");
     BridgeKey successor = newEpoch(5);
     byte[] forgers = source.registry.tableUpdate(BigInteger.ONE).send();
     byte[] genuine = source.registry.tableUpdate(BigInteger.TWO).send();
@@ -222,8 +223,9 @@ final class RecoverCommandsTest {
 
   @Test
   void aForgedSetIsFoundAndItsAuthorsAreSlashed() throws Exception {
-    ByteBuffer table = ByteBuffer.wrap(source.registry.tableUpdate(BigInteger.ONE).send());
-    forger.deliver(List.of(forger.validatorSet(2, table.putLong(1, 2).array())), 1_000);
+    byte[] table = source.registry.tableUpdate(BigInteger.ONE).send();
+    ByteBuffer.wrap(table).putLong(1, 2);
+    forger.deliver(List.of(forger.validatorSet(2, table)), 1_000);
 
     assertSays(refused("recover status"), "forged validator set: epoch 2", "forged entry 2");
     run("recover report" + holder);
