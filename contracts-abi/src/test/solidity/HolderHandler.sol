@@ -130,6 +130,8 @@ abstract contract HolderHandler is WaryHolder {
         if (!rule(here, address(here.inbox), data)) return;
         isReplaced = true;
         unwind(here, kept);
+        // The next move starts recording afresh.
+        readLogs();
         forge(atA, false, 0, 0);
     }
 
