@@ -32,6 +32,8 @@ import org.web3j.utils.Numeric;
 final class SentEntries {
   // The layouts of SystemPayload.sol.
   static final int ANSWER = 2;
+  private static final int ANSWER_OUTCOME_AT = 9;
+  private static final int EXECUTED = 1;
   private static final int ANSWER_SENDER_AT = 10;
   private static final int ANSWER_LENGTH_AT = 30;
   private static final int ANSWER_HEAD_BYTES = 32;
@@ -198,6 +200,9 @@ final class SentEntries {
             payload.slice(ANSWER_SENDER_AT, ANSWER_LENGTH_AT - ANSWER_SENDER_AT).toHexString(),
             destination.file().bridge().toHex())) {
       return Optional.empty();
+    }
+    if (payload.get(ANSWER_OUTCOME_AT) == EXECUTED && destination.version().isAtLeast2()) {
+      return Optional.empty(); // it answers a forged message, and only version 1 pays for that
     }
     Bytes echo = payload.slice(ANSWER_HEAD_BYTES + payload.slice(ANSWER_LENGTH_AT, 2).toInt());
     Hash32 refund = refundOf(payload.getLong(1), echo);

@@ -111,7 +111,7 @@ final class AuditedBridge implements AutoCloseable {
     deliver(from, all.subList(executed, all.size()));
   }
 
-  /** A transfer of chain A's native token that was never sent. */
+  /** A transfer of chain A's native token that was never sent; it asks for an answer of success. */
   Inbox.Entry forged(SetupChain from, long index, long amount) throws IOException {
     Bytes payload =
         Bytes.concatenate(
@@ -125,7 +125,7 @@ final class AuditedBridge implements AutoCloseable {
         from.file().bridge().toHex(),
         other(from).file().bridge().toHex(),
         BigInteger.valueOf(400_000),
-        BigInteger.ZERO,
+        BigInteger.valueOf(OutboxEntry.ANSWER),
         BigInteger.ZERO,
         BigInteger.ZERO,
         payload.toArray());
