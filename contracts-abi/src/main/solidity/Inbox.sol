@@ -298,7 +298,7 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
     }
 
     /// @notice Accepts certified entries in index order and executes each in isolation ([DLV-1]). Their fees go to this
-    /// chain's validators, half of them to the caller if it is one.
+    /// chain's validators: half by stake, and half to the one that delivers.
     /// @param entries a contiguous run; what was accepted before is skipped ([DLV-3])
     function deliver(uint64 source, Entry[] calldata entries, Certificate calldata certificate)
         external
@@ -557,11 +557,11 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
         return _refuse(source, e, abi.encodeWithSelector(UnknownSystemEntry.selector));
     }
 
-    /// Only a validator earns by submitting: anybody can copy a pending delivery.
+    /// Only a validator earns by submitting: anybody can copy a pending delivery. Receipts of version 1 name no submitter.
     function _credit(uint64 source, uint256 fees, address submitter) private {
         address table = sources[source].table;
-        if (_hasKey(table, submitter)) outbox.creditDelivery(source, _epochOf(table), fees, submitter);
-        else outbox.creditFees(source, _epochOf(table), fees);
+        if (submitter == address(0)) return outbox.creditFees(source, _epochOf(table), fees);
+        outbox.creditDelivery(source, _epochOf(table), fees, _hasKey(table, submitter) ? submitter : address(0));
     }
 
     /// The validators who certified this entry have named the next ones, and certify nothing behind it ([EPOCH-1]).

@@ -110,6 +110,8 @@ contract Outbox is Claims, IOutbox {
     mapping(uint64 destination => mapping(uint64 epoch => mapping(address bridgeKey => uint256))) public deliveryFees;
     /// @notice What it has been paid for delivering.
     mapping(uint64 destination => mapping(uint64 epoch => mapping(address bridgeKey => uint256))) public deliveryFeesPaid;
+    /// @notice What outsiders' deliveries have left for the next validator that delivers.
+    mapping(uint64 destination => uint256) public deliveryFeesWaiting;
     /// @dev `feesPaid` of all together: a replacement may give an epoch other validators, who share only what is left.
     mapping(uint64 destination => mapping(uint64 epoch => uint256)) private sharesPaid;
     /// @notice The chains that are connected.
@@ -393,11 +395,14 @@ contract Outbox is Claims, IOutbox {
         feesEarned[destination][epoch] += _takeHeld(destination, amount);
     }
 
-    /// @notice As `creditFees`, for a delivery by a validator of that epoch, which gets half of them for itself.
+    /// @notice As `creditFees`, where the receipt names a submitter: only half is shared by stake, and half pays for delivering.
+    /// @param bridgeKey of the validator that delivered; zero for an outsider, whose half waits for the next validator
     function creditDelivery(uint64 destination, uint64 epoch, uint256 amount, address bridgeKey) external {
         amount = _takeHeld(destination, amount);
-        deliveryFees[destination][epoch][bridgeKey] += amount / 2;
         feesEarned[destination][epoch] += amount - amount / 2;
+        uint256 earned = deliveryFeesWaiting[destination] + amount / 2;
+        deliveryFeesWaiting[destination] = bridgeKey == address(0) ? earned : 0;
+        if (bridgeKey != address(0)) deliveryFees[destination][epoch][bridgeKey] += earned;
     }
 
     function _takeHeld(uint64 destination, uint256 amount) private returns (uint256 taken) {

@@ -72,6 +72,8 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
     error CallCannotWait();
     error RefundToMissing(address caller);
     error Reentered();
+    /// @notice The Outbox's refusal of a cancellation: it does not name this bridge (`setBridge`).
+    error OnlyBridge(address caller);
     /// @notice Nothing could come back from that chain: the Inbox no longer believes its validators.
     error RemoteSetExpired(uint64 chain, uint256 end);
     /// @notice The administrator has announced that it will replace that chain's validators.

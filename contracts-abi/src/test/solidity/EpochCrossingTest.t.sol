@@ -190,12 +190,12 @@ contract EpochCrossingTest is World {
         a.outbox.send{value: fee}(B, address(recorder), GAS, 0, 0, "");
         settle();
         for (uint64 epoch = 1; epoch <= 2; epoch++) {
-            assertEq(a.outbox.feesEarned(B, epoch), fee);
+            assertEq(a.outbox.feesEarned(B, epoch), fee / 2);
             for (uint256 i = 0; i < 4; i++) a.outbox.payFees(B, epoch, i);
         }
-        assertEq(validators[0].balance, fee * stakes[0] / 100 ether);
-        assertEq(vm.addr(newcomer).balance, fee * 100 ether / (200 ether - stakes[0]));
-        assertLt(address(a.outbox).balance, 8, "all is paid, and only once");
+        assertEq(validators[0].balance, fee / 2 * stakes[0] / 100 ether);
+        assertEq(vm.addr(newcomer).balance, fee / 2 * 100 ether / (200 ether - stakes[0]));
+        assertLt(address(a.outbox).balance - a.outbox.deliveryFeesWaiting(B), 8, "all is paid, and only once");
     }
 }
 

@@ -158,11 +158,11 @@ contract StakeLimitsTest is World {
 
     /// @return fee of a message from A, which an account has delivered
     function deliveredBy(address submitter) private returns (uint256 fee) {
-        a.outbox.setPrice(B, 1 gwei, 550_000);
+        if (sentCount(A) == 0) a.outbox.setPrice(B, 1 gwei, 550_000);
         fee = a.outbox.quote(B, GAS, 0, 0);
-        a.outbox.send{value: fee}(B, address(1), GAS, 0, 0, "");
-        Entry[] memory entries = entriesOf(A, 1, 1);
-        bytes memory data = abi.encodeCall(b.inbox.deliver, (A, entries, certify(A, 1, ALL)));
+        uint64 index = a.outbox.send{value: fee}(B, address(1), GAS, 0, 0, "");
+        Entry[] memory entries = entriesOf(A, index, index);
+        bytes memory data = abi.encodeCall(b.inbox.deliver, (A, entries, certify(A, index, ALL)));
         vm.prank(submitter, submitter);
         (bool ok,) = address(b.inbox).call(data);
         assertTrue(ok);
@@ -183,7 +183,10 @@ contract StakeLimitsTest is World {
 
     function test_anOutsiderEarnsNothingByDelivering() public {
         uint256 fee = deliveredBy(outsider);
-        assertEq(validators[0].balance, fee * 40 / 100);
+        assertEq(validators[0].balance, fee / 2 * 40 / 100, "nor do idle validators earn more by it");
+        assertEq(outsider.balance, 0);
+        deliveredBy(validators[3]);
+        assertEq(validators[3].balance, fee / 10 + fee, "the next validator that delivers gets that half too");
         assertEq(address(a.outbox).balance, 0);
     }
 }

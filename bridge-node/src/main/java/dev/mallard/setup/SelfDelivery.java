@@ -87,7 +87,7 @@ public final class SelfDelivery {
 
   /** The last entry that this account's deliveries sent back: receipts, refunds. */
   public Optional<MessageId> reply() {
-    StreamId back = new StreamId(target.stream().destination(), target.stream().source());
+    StreamId back = target.stream().reverse();
     return lastReply == 0 ? Optional.empty() : Optional.of(new MessageId(back, lastReply));
   }
 
