@@ -15,10 +15,8 @@ import {ITokenReceiver} from "./app/ITokenReceiver.sol";
 contract Migrator is ITokenReceiver {
     using SafeERC20 for IERC20;
 
-    /// @notice Where tokens come from.
-    address public immutable oldBridge;
-    /// @notice Where they go.
-    ITokenBridge public immutable newBridge;
+    address private immutable OLD_BRIDGE;
+    ITokenBridge private immutable NEW_BRIDGE;
     /// @notice Wei that a holder has prepaid for the new bridge's fee. The native token pays it out of the amount.
     mapping(address holder => uint256) public feeBalance;
 
@@ -26,12 +24,22 @@ contract Migrator is ITokenReceiver {
     error FeeNotCovered(uint256 available, uint256 fee);
 
     constructor(address oldBridge_, ITokenBridge newBridge_) {
-        (oldBridge, newBridge) = (oldBridge_, newBridge_);
+        (OLD_BRIDGE, NEW_BRIDGE) = (oldBridge_, newBridge_);
     }
 
     /// @notice Takes the native token that the old bridge releases.
     receive() external payable {
-        if (msg.sender != oldBridge) revert OnlyOldBridge(msg.sender);
+        if (msg.sender != OLD_BRIDGE) revert OnlyOldBridge(msg.sender);
+    }
+
+    /// @notice Where tokens come from.
+    function oldBridge() external view returns (address) {
+        return OLD_BRIDGE;
+    }
+
+    /// @notice Where they go.
+    function newBridge() external view returns (ITokenBridge) {
+        return NEW_BRIDGE;
     }
 
     /// @notice Prepays fees for the account that will send on the other chain.
@@ -52,9 +60,9 @@ contract Migrator is ITokenReceiver {
         external
         returns (bytes4)
     {
-        if (msg.sender != oldBridge) revert OnlyOldBridge(msg.sender);
+        if (msg.sender != OLD_BRIDGE) revert OnlyOldBridge(msg.sender);
         address recipient = abi.decode(data, (address));
-        uint256 fee = newBridge.quote(source, 0, 0);
+        uint256 fee = NEW_BRIDGE.quote(source, 0, 0);
         uint256 value = fee;
         if (token == address(0)) {
             if (amount <= fee) revert FeeNotCovered(amount, fee);
@@ -64,9 +72,10 @@ contract Migrator is ITokenReceiver {
             feeBalance[from] -= fee;
             // A fee-on-transfer token arrives with less.
             amount = Math.min(amount, IERC20(token).balanceOf(address(this)));
-            IERC20(token).forceApprove(address(newBridge), amount);
+            IERC20(token).forceApprove(address(NEW_BRIDGE), amount);
         }
-        newBridge.send{value: value}(token, source, recipient, amount, 0, 0, "", recipient);
+        // solhint-disable-next-line check-send-result
+        NEW_BRIDGE.send{value: value}(token, source, recipient, amount, 0, 0, "", recipient);
         return ITokenReceiver.onTokenReceived.selector;
     }
 }

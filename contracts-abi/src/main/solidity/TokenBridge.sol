@@ -164,9 +164,10 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
     }
 
     /// @inheritdoc IReceiptReceiver
-    function onReceipt(uint64 destination, uint64 index, uint8 outcome, bytes calldata, bytes calldata payload) external {
+    function onReceipt(uint64 destination, uint64 index, uint8, bytes calldata, bytes calldata payload) external {
         if (msg.sender != inbox) revert OnlyInbox(msg.sender);
-        // Transfers ask only for failures: this answers a forged message.
+        // The released ABI leaves it unnamed. Transfers ask only for failures, so a success answers a forged message.
+        (,, uint8 outcome) = abi.decode(msg.data[4:], (uint64, uint64, uint8));
         if (outcome == EXECUTED) return;
         Transfer memory t = TransferPayload.decode(payload);
         // Refunds take room of the limit too: receipts are only as honest as the chain that they come from.

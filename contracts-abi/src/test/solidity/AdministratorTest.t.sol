@@ -156,6 +156,7 @@ contract AdministratorTest is HostileWorld {
 
     function deposit() private {
         vm.prank(alice);
+        // solhint-disable-next-line check-send-result
         a.bridge.send{value: 2 ether}(COIN, B, alice, 1 ether, 0, 0, "", address(0));
     }
 

@@ -207,6 +207,7 @@ contract ForgeryTest is HostileWorld {
         b.bridge.setLimit(address(b.otherToken), A, 1, 1);
         Entry memory e = theft(LOCKED);
         hoax(thief);
+        // solhint-disable-next-line check-send-result
         uint64 index = b.outbox.send{value: 1 ether}(A, thief, GAS, 0, 0, e.payload);
         (e.deadline, e.flags) = (1, FLAG_RECEIPT);
         forge(B, e);

@@ -160,6 +160,7 @@ contract StakeLimitsTest is World {
     function deliveredBy(address submitter) private returns (uint256 fee) {
         if (sentCount(A) == 0) a.outbox.setPrice(B, 1 gwei, 550_000);
         fee = a.outbox.quote(B, GAS, 0, 0);
+        // solhint-disable-next-line check-send-result
         uint64 index = a.outbox.send{value: fee}(B, address(1), GAS, 0, 0, "");
         Entry[] memory entries = entriesOf(A, index, index);
         bytes memory data = abi.encodeCall(b.inbox.deliver, (A, entries, certify(A, index, ALL)));
