@@ -96,8 +96,10 @@ final class BusyNodeTest {
         text.contains(NAME) || text.contains(SYMBOL)
             ? TEXT
             : text.contains("eth_call") ? "0x" + ONE.repeat(3) : "0x1";
+    JsonObject block = new JsonObject().put("number", "0x1").put("timestamp", "0x1");
+    Object value = text.contains("eth_getBlockByNumber") ? block : result;
     JsonObject answer =
-        text.contains(failing) ? failure.copy() : new JsonObject().put("result", result);
+        text.contains(failing) ? failure.copy() : new JsonObject().put("result", value);
     return answer.put("jsonrpc", "2.0").put("id", call.getValue("id"));
   }
 

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.Bool;
 import org.web3j.abi.datatypes.DynamicArray;
 import org.web3j.abi.datatypes.DynamicBytes;
 import org.web3j.abi.datatypes.Function;
@@ -108,6 +109,8 @@ final class RealContracts {
 
   /** The first epoch of this chain begins, with validators that have the same stake. */
   void activate(Credentials... validatorsHere) {
+    // No cap on new bonds: every later validator brings as much as each first one.
+    call(registry, "setRules", List.of(new Uint96(0), new Uint64(0), new Bool(false)));
     for (Credentials each : validatorsHere) {
       register(each);
     }
