@@ -1,5 +1,8 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
+import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.StakeRegistry;
@@ -118,7 +121,7 @@ public final class AdminCalls {
       }
       if (call.name().equals(ADD_SOURCE)) {
         requireFirstSet(given, there, subject);
-      } else if (call.namesTable() && here.version().isAtLeast2()) {
+      } else if (call.namesTable() && here.version().has(NOTICE)) {
         verifyReplacement(given, there, subject);
       }
     }
@@ -155,7 +158,7 @@ public final class AdminCalls {
   /** Version 2 takes the first set once, so both streams must be fixed by then. */
   private void requireFirstSet(Given given, DeployedChain there, String subject)
       throws IOException {
-    if (!here.version().isAtLeast2()) {
+    if (!here.version().has(OPENING)) {
       return;
     }
     if (here.firstEpoch(there.id()).signum() == 0) {
@@ -163,7 +166,7 @@ public final class AdminCalls {
     }
     BigInteger first = there.firstEpoch(here.id());
     if (!there.isOpenInFinalBlock(here.id())) {
-      String missing = there.version().isAtLeast2() ? OPEN : ADD_SOURCE;
+      String missing = there.version().has(OPENING) ? OPEN : ADD_SOURCE;
       throw new IOException(
           "first carry out `"
               + missing

@@ -1,5 +1,6 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 import static dev.mallard.setup.ChainContracts.ask;
 
 import dev.mallard.chain.evm.ContractsVersion;
@@ -125,15 +126,15 @@ public final class Audit {
         set.stream()
             .map(validator -> ((StakeRegistry.Validator) validator).stake)
             .reduce(BigInteger.ZERO, BigInteger::add);
-    boolean isAtLeast2 = at.version().isAtLeast2();
+    boolean hasLimits = at.version().has(STAKE_LIMITS);
     return new AuditReport.Chain(
         at.id(),
         at.block(),
         at.time(),
         epoch.longValueExact(),
         set.size(),
-        isAtLeast2 ? stake.subtract(ask(registry.slashed())) : stake,
-        isAtLeast2 ? Optional.of(ask(registry.stakeFloor())) : Optional.empty(),
+        hasLimits ? stake.subtract(ask(registry.slashed())) : stake,
+        hasLimits ? Optional.of(ask(registry.stakeFloor())) : Optional.empty(),
         Optional.of(ask(contracts.inbox().tableEnd(other.number())))
             .filter(end -> end.signum() != 0)
             .map(PinnedChain::instant),

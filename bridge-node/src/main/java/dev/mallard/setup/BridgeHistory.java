@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
@@ -71,7 +73,7 @@ final class BridgeHistory {
         refusedAnswers.add(answer.entry.longValue());
       }
     }
-    if (at.version().isAtLeast2()) {
+    if (at.version().has(CLAIMS)) {
       for (Log log : ofOther(logs(at, at.file().outbox(), Outbox.CLAIMOPENED_EVENT))) {
         claims.add(log.getTopics().get(2));
       }

@@ -71,7 +71,7 @@ public record BridgeSuccession(
       throw new IOException(
           "--successor names the old bridge on chain " + next.id() + ": give the new one's files");
     }
-    if (!ContractsVersion.read(old.chain().web3j(), next.outbox().toHex()).isAtLeast2()) {
+    if (!ContractsVersion.read(old.chain().web3j(), next.outbox().toHex()).protectsHolders()) {
       throw new IOException(
           "the successor has no version 2 contracts on chain " + next.id() + ": check its file");
     }

@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
@@ -117,14 +119,14 @@ public final class ChainConnection {
     BigInteger own = here.id();
     boolean usesVersion2 =
         there.firstEpoch(own).signum() == 0
-            ? there.version().isAtLeast2()
+            ? there.version().has(OPENING)
             : !there.outboxAt(own).equals(BridgeAddress.ZERO);
     return usesVersion2 ? there.file().outbox() : BridgeAddress.ZERO;
   }
 
   private List<Step> opening(BridgeAddress outbox, BridgeAddress inbox, String limitsNote)
       throws IOException {
-    if (!here.deployed().version().isAtLeast2()) {
+    if (!here.deployed().version().has(OPENING)) {
       return List.of();
     }
     return List.of(
@@ -150,9 +152,9 @@ public final class ChainConnection {
     if (!set.isToBeRegistered()) {
       return List.of();
     }
-    boolean isVersion1 = !here.deployed().version().isAtLeast2();
+    boolean isVersion1 = !here.deployed().version().has(OPENING);
     BigInteger epoch = set.firstEpoch();
-    if (epoch.signum() == 0 && isVersion1 && !there.deployed().version().isAtLeast2()) {
+    if (epoch.signum() == 0 && isVersion1 && !there.deployed().version().has(OPENING)) {
       epoch = BigInteger.valueOf(there.finalRegistry().table().epoch().number());
     } else if (!there.deployed().isOpenInFinalBlock(here.deployed().id())) {
       return List.of();

@@ -1,5 +1,6 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import static dev.mallard.setup.ChainContracts.ask;
 
 import dev.mallard.contracts.Outbox;
@@ -117,7 +118,7 @@ public final class ConnectionComparison {
     requireSame("Inbox", inbox, destination.file().inbox());
     requireSame("Outbox", outbox, destination.file().outbox());
     if (!outbox.equals(BridgeAddress.ZERO)) {
-      if (!destination.version().isAtLeast2()
+      if (!destination.version().has(OPENING)
           || (destination.firstEpoch(source.id()).signum() > 0
               && destination.outboxAt(source.id()).equals(BridgeAddress.ZERO))) {
         add(
@@ -125,8 +126,8 @@ public final class ConnectionComparison {
             "chain " + source.id() + " uses the digest of version 2, and the other that of 1",
             "no certificate can be accepted: deploy again");
       }
-    } else if (source.version().isAtLeast2()
-        && (inbox.equals(BridgeAddress.ZERO) || destination.version().isAtLeast2())) {
+    } else if (source.version().has(OPENING)
+        && (inbox.equals(BridgeAddress.ZERO) || destination.version().has(OPENING))) {
       add(
           Severity.WARNING,
           "it was connected without naming the remote contracts in Outbox.open, so attestations do"
@@ -169,7 +170,7 @@ public final class ConnectionComparison {
           case PROVISIONAL ->
               finding(Severity.INCOMPLETE, held + " may change before the stream opens", CONNECT);
           case STALE ->
-              destination.version().isAtLeast2()
+              destination.version().has(OPENING)
                   ? finding(Severity.ERROR, stale, replace)
                   : finding(Severity.INCOMPLETE, stale, CONNECT);
           case FOREIGN ->

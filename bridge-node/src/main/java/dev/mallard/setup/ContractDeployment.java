@@ -94,7 +94,7 @@ public final class ContractDeployment {
 
   private static boolean isVersion1(ChainFile file, ChainClient chain) throws IOException {
     return chain.hasCode(file.outbox().toHex())
-        && !new DeployedChain(file, chain).version().isAtLeast2();
+        && !new DeployedChain(file, chain).version().protectsHolders();
   }
 
   /** The safeguards in words, while no earlier run can have set others. */

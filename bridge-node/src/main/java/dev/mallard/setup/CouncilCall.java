@@ -138,7 +138,7 @@ public record CouncilCall(
    * @param isByCouncil whether a council calls, not a key
    */
   public Optional<String> refusal(ContractsVersion version, boolean isByCouncil) {
-    if (!version.isAtLeast2()) {
+    if (!version.protectsHolders()) {
       return SINCE_VERSION_2.contains(name())
           ? Optional.of(name() + " needs contracts version 2, and these are version " + version)
           : Optional.empty();

@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.LogSearch;
@@ -68,7 +70,7 @@ public record DeployedChain(ChainFile file, ChainClient chain) {
 
   /** The remote Outbox that attestations name; zero if they have the digest of version 1. */
   BridgeAddress outboxAt(BigInteger remote) throws IOException {
-    return version().isAtLeast2()
+    return version().has(OPENING)
         ? BridgeAddress.fromHex(ChainContracts.ask(contracts().outbox().outboxAt(remote)))
         : BridgeAddress.ZERO;
   }

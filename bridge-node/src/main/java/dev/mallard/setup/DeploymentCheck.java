@@ -1,5 +1,6 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.setup.ChainContracts.ask;
 
 import dev.mallard.chain.evm.ContractsVersion;
@@ -66,7 +67,7 @@ public final class DeploymentCheck {
             "in version " + version + ", " + weakness,
             "deploy version " + ContractsVersion.CURRENT + ", and see `mallard migrate`");
       }
-      if (version.isAtLeast2()) {
+      if (version.protectsHolders()) {
         checkSafeguards();
       }
     }
@@ -115,7 +116,7 @@ public final class DeploymentCheck {
     requireSame("StakeRegistry's outbox", contracts.registry().outbox(), file.outbox());
     requireSame("TokenBridge's outbox", contracts.bridge().outbox(), file.outbox());
     requireSame("TokenBridge's inbox", contracts.bridge().inbox(), file.inbox());
-    if (side.version().isAtLeast2()
+    if (side.version().has(NOTICE)
         && ChainContracts.isSomewhere(ask(contracts.outbox().bridge()))) {
       requireSame("Outbox's bridge", contracts.outbox().bridge(), file.bridge());
     }

@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
+
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.Outbox;
@@ -150,7 +152,9 @@ public record EpochOutlook(
         formerKeys,
         Duration.ofSeconds(ChainContracts.ask(contract.evidenceSeconds()).longValue()),
         version,
-        version.isAtLeast2() ? Optional.of(StakeLimits.read(contract, total)) : Optional.empty());
+        version.has(STAKE_LIMITS)
+            ? Optional.of(StakeLimits.read(contract, total))
+            : Optional.empty());
   }
 
   private record Rules(

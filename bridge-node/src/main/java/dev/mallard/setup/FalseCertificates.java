@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
+
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.evm.ContractsVersion;
@@ -127,7 +129,7 @@ public final class FalseCertificates {
   }
 
   private boolean isSlashed(BridgeAddress key) throws IOException {
-    return version.isAtLeast2()
+    return version.has(STAKE_LIMITS)
         ? ChainContracts.ask(registry.isSlashed(key.toHex()))
         : BridgeAddress.fromHex(ChainContracts.ask(registry.ownerOf(key.toHex())))
             .equals(RegistryReader.NOBODY);

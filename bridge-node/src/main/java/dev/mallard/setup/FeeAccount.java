@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
+
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -43,7 +45,7 @@ public final class FeeAccount {
     if (version.problem().isPresent()) {
       throw new IOException(version.problem().get());
     }
-    this.paysDeliveries = version.isAtLeast2();
+    this.paysDeliveries = version.has(DELIVERY_FEES);
   }
 
   /**

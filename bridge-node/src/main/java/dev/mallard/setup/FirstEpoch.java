@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
+
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
@@ -60,7 +62,7 @@ public final class FirstEpoch {
       }
     }
     FirstEpoch epoch = new FirstEpoch(end, registry, candidates);
-    if (!candidates.isEmpty() && end.deployed().version().isAtLeast2()) {
+    if (!candidates.isEmpty() && end.deployed().version().has(STAKE_LIMITS)) {
       epoch.requireFloor();
     }
     return epoch;

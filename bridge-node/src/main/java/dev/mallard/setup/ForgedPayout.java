@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.setup.AcceptedHistory.Held;
 import dev.mallard.stake.Hash32;
@@ -28,7 +30,7 @@ record ForgedPayout(
       return List.of();
     }
     DeployedChain destination = divergence.destination();
-    boolean hasCauses = destination.version().isAtLeast2();
+    boolean hasCauses = destination.version().has(CLAIMS);
     Set<Hash32> hashes =
         forged.stream().map(held -> held.entry().hash()).collect(Collectors.toSet());
     return waiting(

@@ -1,5 +1,6 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.setup.ChainContracts.ask;
 
 import dev.mallard.contracts.Council;
@@ -69,7 +70,7 @@ final class GovernanceReader {
   }
 
   private void readRecovery(RsmId remote) throws IOException {
-    if (!at.version().isAtLeast2()) {
+    if (!at.version().has(NOTICE)) {
       return;
     }
     BigInteger id = BigInteger.valueOf(remote.value());
@@ -142,7 +143,7 @@ final class GovernanceReader {
       return;
     }
     Optional<Instant> until =
-        at.version().isAtLeast2()
+        at.version().has(NOTICE)
             ? Optional.of(PinnedChain.instant(ask(pausedUntil)))
             : Optional.empty();
     if (until.map(now::isBefore).orElse(true)) {

@@ -1,5 +1,6 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.setup.ChainContracts.ask;
 
 import dev.mallard.chain.evm.ContractsVersion;
@@ -126,7 +127,7 @@ public final class GovernanceSource implements AutoCloseable {
     Outbox outbox = ChainContracts.outbox(address, chain);
     ContractsVersion version = ContractsVersion.read(chain.web3j(), address);
     BridgeAddress tokenBridge =
-        bridge.isEmpty() && version.isAtLeast2()
+        bridge.isEmpty() && version.has(NOTICE)
             ? BridgeAddress.fromHex(ask(outbox.bridge()))
             : bridge.orElse(BridgeAddress.ZERO);
     BridgeAddress registry = BridgeAddress.fromHex(ask(outbox.registry()));

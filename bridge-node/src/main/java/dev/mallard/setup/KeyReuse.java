@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Outbox;
@@ -156,7 +158,7 @@ public final class KeyReuse {
   }
 
   private Digests digests(String address) throws IOException {
-    if (!ContractsVersion.read(chain.web3j(), address).isAtLeast2()) {
+    if (!ContractsVersion.read(chain.web3j(), address).has(OPENING)) {
       return Digests.UNNAMED;
     }
     Outbox outbox = ChainContracts.outbox(address, chain);

@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.setup.ChainContracts.ask;
 
 import dev.mallard.chain.TokenTransfer;
@@ -64,7 +66,7 @@ final class Obligations {
       this.history = history;
       this.sent = new SentEntries(at, other);
       this.voidUntil =
-          at.version().isAtLeast2()
+          at.version().has(REWIND)
               ? ask(at.contracts().inbox().recoveryOf(other.number())).component4().longValueExact()
               : 0;
     }
@@ -147,7 +149,7 @@ final class Obligations {
 
   /** Only a rewind makes a payout void, or repeats a refund. */
   private boolean isPayable(Side side, BigInteger id) throws IOException {
-    if (!side.at.version().isAtLeast2() || first.voidUntil + second.voidUntil == 0) {
+    if (!side.at.version().has(REWIND) || first.voidUntil + second.voidUntil == 0) {
       return true;
     }
     Hash32 cause = Hash32.of(ask(side.at.contracts().bridge().causeOf(id)));
@@ -235,7 +237,7 @@ final class Obligations {
   /** Whether the refund is neither paid nor counted; from now on it is counted. */
   private boolean countOnce(Refund refund) throws IOException {
     PinnedChain payer = refund.payer().at;
-    if (!payer.version().isAtLeast2()) {
+    if (!payer.version().has(CLAIMS)) {
       return true; // it pays as often as it is told
     }
     BigInteger other = other(refund.payer()).at.number();

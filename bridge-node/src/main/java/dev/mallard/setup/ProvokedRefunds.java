@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
@@ -43,7 +45,7 @@ record ProvokedRefunds(int underWay, List<ForgedPayout> waiting) {
     Set<Long> answered =
         answers.values().stream().map(ProvokedRefunds::answered).collect(Collectors.toSet());
     List<ForgedPayout> waiting =
-        source.version().isAtLeast2()
+        source.version().has(CLAIMS)
             ? ForgedPayout.waiting(
                 source,
                 divergence.destination(),

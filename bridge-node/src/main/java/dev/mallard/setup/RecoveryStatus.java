@@ -1,5 +1,9 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.setup.AcceptedHistory.Held;
@@ -136,7 +140,7 @@ public final class RecoveryStatus {
       return "any account runs `mallard recover unwind`";
     }
     boolean isPaused = ChainContracts.ask(destination.contracts().bridge().isPaused(source.id()));
-    boolean isAnnounced = destination.version().isAtLeast2() && readyAt().signum() != 0;
+    boolean isAnnounced = destination.version().has(NOTICE) && readyAt().signum() != 0;
     boolean isUrgent = !payouts.isEmpty() || !slashable.isEmpty();
     if (needsAnchor() && isUrgent && !isAnnounced && canPause(destination, source)) {
       return "the guardian holds payouts: " + pausing(destination, source, true);
@@ -154,7 +158,7 @@ public final class RecoveryStatus {
     if (refunds.underWay() > 0) {
       return "new validators on chain " + source.id() + " deliver the refunds; then cancel them";
     }
-    if (!destination.version().isAtLeast2()) {
+    if (!destination.version().has(REWIND)) {
       return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy anew";
     }
     if (hasForgersInOffice()) {
@@ -192,7 +196,7 @@ public final class RecoveryStatus {
     for (ForgedPayout payout : payouts) {
       last = payout.id().equals(last.add(BigInteger.ONE)) ? payout.id() : last;
     }
-    return last.equals(first) || !destination.version().isAtLeast2()
+    return last.equals(first) || !destination.version().has(CLAIMS)
         ? "TokenBridge.cancel " + first
         : "TokenBridge.cancelRange " + source.id() + " " + first + " " + last;
   }

@@ -1,5 +1,6 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.setup.ChainContracts.ask;
 
 import dev.mallard.chain.ledger.NamedTable;
@@ -97,7 +98,7 @@ record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
     if (epoch.compareTo(first) < 0) {
       return false;
     }
-    if (destination.version().isAtLeast2()) {
+    if (destination.version().has(REWIND)) {
       return ask(destination.contracts().inbox().recoveryOf(source.id())).component5().signum() > 0;
     }
     Optional<NamedTable> replaced = of(source, first);

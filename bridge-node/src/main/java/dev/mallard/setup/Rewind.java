@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.setup.AcceptedHistory.Held;
@@ -22,7 +24,7 @@ public final class Rewind {
   /** The count that a rewind under way goes back to. */
   static OptionalLong target(Divergence divergence) throws IOException {
     DeployedChain destination = divergence.destination();
-    if (!destination.version().isAtLeast2()) {
+    if (!destination.version().has(REWIND)) {
       return OptionalLong.empty();
     }
     var recovery =

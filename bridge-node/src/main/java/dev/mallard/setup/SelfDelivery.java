@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+
 import dev.mallard.bundle.BundleSource;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliveryCost;
@@ -173,7 +175,7 @@ public final class SelfDelivery {
       throw new IOException(
           name + " is paused for chain " + source + ": try again when the pause has ended");
     }
-    if (set.version().isAtLeast2() && ChainContracts.ask(inbox.recoveryOf(source)).component1()) {
+    if (set.version().has(REWIND) && ChainContracts.ask(inbox.recoveryOf(source)).component1()) {
       throw new IOException(
           name + " is being rewound after a forgery: try again when that is done");
     }

@@ -1,5 +1,6 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.setup.ChainContracts.ask;
 
 import dev.mallard.chain.KeccakAccumulator;
@@ -201,7 +202,7 @@ final class SentEntries {
             destination.file().bridge().toHex())) {
       return Optional.empty();
     }
-    if (payload.get(ANSWER_OUTCOME_AT) == EXECUTED && destination.version().isAtLeast2()) {
+    if (payload.get(ANSWER_OUTCOME_AT) == EXECUTED && destination.version().has(CLAIMS)) {
       return Optional.empty(); // it answers a forged message, and only version 1 pays for that
     }
     Bytes echo = payload.slice(ANSWER_HEAD_BYTES + payload.slice(ANSWER_LENGTH_AT, 2).toInt());

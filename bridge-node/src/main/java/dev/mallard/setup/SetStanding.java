@@ -1,5 +1,7 @@
 package dev.mallard.setup;
 
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
+
 import dev.mallard.chain.evm.ContractsVersion;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -28,7 +30,7 @@ record SetStanding(
     ContractsVersion version =
         ContractsVersion.read(chain.web3j(), contracts.outbox().getContractAddress());
     Optional<BigInteger> replaceableAt = Optional.empty();
-    if (version.isAtLeast2()) {
+    if (version.has(NOTICE)) {
       BigInteger readyAt =
           ChainContracts.ask(contracts.outbox().replacementOf(remote)).component2();
       replaceableAt = Optional.of(readyAt).filter(seconds -> seconds.signum() > 0);

@@ -22,7 +22,7 @@ final class TrustWarnings {
     List<SetStanding> both = Stream.concat(Stream.of(here), there.stream()).toList();
     List<Quote.Warning> warnings = new ArrayList<>();
     both.stream()
-        .filter(set -> !set.version().isAtLeast2())
+        .filter(set -> !set.version().protectsHolders())
         .findFirst()
         .ifPresent(set -> warnings.add(version1(set)));
     for (SetStanding set : both) {

@@ -1,5 +1,8 @@
 package dev.mallard.chain.evm;
 
+import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainUnavailableException;
@@ -28,7 +31,7 @@ final class ConnectionReader {
   /** [CERT-1] at a finalized block; unavailable until the stream is connected, which fixes it. */
   Optional<NamedOutboxes> namedOutboxes(StreamId outgoing, BlockRef finalized)
       throws ChainUnavailableException {
-    if (!version().isAtLeast2()) {
+    if (!version().has(OPENING)) {
       return Optional.empty();
     }
     BundleLimits _ = BundleLimitsReader.read(pool, outbox, outgoing, finalized); // or it throws
@@ -42,7 +45,7 @@ final class ConnectionReader {
 
   /** As ChainConnector.recovery ([EPOCH-9]). */
   InboxRecovery recovery(StreamId incoming, BlockRef at) throws ChainUnavailableException {
-    if (!version().isAtLeast2()) {
+    if (!version().has(REWIND)) {
       return InboxRecovery.NONE;
     }
     RpcCall call = view(inbox, "recoveryOf", incoming.source(), at);

@@ -69,14 +69,19 @@ public record ContractsVersion(long major, long minor) {
     return response.getResult();
   }
 
-  /** Whether the deployment has notices, claims, stake limits and named attestations. */
-  public boolean isAtLeast2() {
+  /** Whether the deployment has a function or rule that earlier versions lack. */
+  public boolean has(ContractsFeature feature) {
+    return major >= feature.sinceMajor();
+  }
+
+  /** False for version 1, which has the {@link #weaknesses}. */
+  public boolean protectsHolders() {
     return major >= 2;
   }
 
   /** What holders and operators of such a deployment must be told; one sentence each. */
   public List<String> weaknesses() {
-    return isAtLeast2()
+    return protectsHolders()
         ? List.of()
         : List.of(
             "the administrator can take locked tokens without notice, and destroy delayed payouts",

@@ -1,5 +1,7 @@
 package dev.mallard.testnet.attack;
 
+import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+
 import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Signature;
@@ -85,7 +87,7 @@ final class LyingNode {
       throws IOException {
     String address = side.contracts().orElseThrow().outbox();
     try (ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl())) {
-      if (!ContractsVersion.read(chain.web3j(), address).isAtLeast2()) {
+      if (!ContractsVersion.read(chain.web3j(), address).has(OPENING)) {
         return Optional.empty();
       }
       Outbox outbox = Outbox.load(address, chain.web3j(), chain.reader(), new DefaultGasProvider());
