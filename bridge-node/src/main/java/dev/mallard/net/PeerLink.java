@@ -118,6 +118,11 @@ final class PeerLink {
     return connection != null;
   }
 
+  /** The agreed wire version; the lowest one without a connection. */
+  int wireVersion() {
+    return isConnected() ? wireVersion : WireFormat.VERSION_MIN;
+  }
+
   /** How long it has had no connection. */
   long awayNanos(long nowNanos) {
     return isConnected() ? 0 : nowNanos - goneNanos;

@@ -12,6 +12,7 @@ import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.stake.registry.RegistryEntry;
 import dev.mallard.wire.PeerMessage;
+import dev.mallard.wire.WireFormat;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -369,6 +370,11 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   @Override
   public boolean isConnected(ReplicaId peer) {
     return peers.find(peer).filter(PeerLink::isConnected).isPresent();
+  }
+
+  @Override
+  public int wireVersion(ReplicaId peer) {
+    return peers.find(peer).map(PeerLink::wireVersion).orElse(WireFormat.VERSION_MIN);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.mallard.c3b.PeerFault;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.wire.PeerMessage;
+import dev.mallard.wire.WireFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -42,6 +43,14 @@ public interface PeerTransport {
 
   /** Whether a connection to the peer is up; false for who is no peer yet. */
   boolean isConnected(ReplicaId peer);
+
+  /**
+   * The wire version agreed with a peer ([WIRE-1]). It is the lowest one without a connection and
+   * until the peer's offer arrives, so it may fall as well as rise.
+   */
+  default int wireVersion(ReplicaId peer) {
+    return WireFormat.VERSION_MIN;
+  }
 
   /**
    * What a peer said was found to be false, or more than it may say. A transport that has real

@@ -50,7 +50,7 @@ public sealed interface PeerMessage {
       }
     }
 
-    /** This program's. */
+    /** This program's offer. */
     public static VersionOffer own() {
       return new VersionOffer(WireFormat.VERSION_MIN, WireFormat.VERSION_MAX, Release.version());
     }

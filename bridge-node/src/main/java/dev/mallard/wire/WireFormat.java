@@ -14,8 +14,11 @@ public final class WireFormat {
   /** The first version with checkpoint requests ([CATCH-2]). */
   static final int VERSION_CHECKPOINTS = 10;
 
+  /** The first version in which control traffic is linear in the number of validators. */
+  public static final int VERSION_LINEAR = 11;
+
   /** The highest version that this program speaks. */
-  public static final int VERSION_MAX = VERSION_CHECKPOINTS;
+  public static final int VERSION_MAX = VERSION_LINEAR;
 
   /** {@code u32 length} before each frame. */
   public static final int FRAME_PREFIX_BYTES = Integer.BYTES;

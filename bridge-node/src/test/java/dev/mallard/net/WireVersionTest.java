@@ -44,6 +44,8 @@ class WireVersionTest {
     PeerNetwork other = fixture.start(0, new FakeListener());
 
     awaitVersion(WireFormat.VERSION_MAX);
+    assertEquals(WireFormat.VERSION_MAX, network.wireVersion(id(0)));
+    assertEquals(WireFormat.VERSION_MIN, network.wireVersion(id(2)), "not connected");
     assertEquals(Release.version(), status().release());
     Eventually.holds("the other agrees", () -> other.send(id(1), OF_VERSION_10));
     Eventually.holds("it arrives", () -> listener.count() == 1);
@@ -58,6 +60,7 @@ class WireVersionTest {
       awaitVersion(9);
 
       assertEquals("", status().release());
+      assertEquals(9, network.wireVersion(id(0)));
       assertTrue(network.send(id(0), OF_VERSION_9));
       assertFalse(network.send(id(0), OF_VERSION_10));
     }

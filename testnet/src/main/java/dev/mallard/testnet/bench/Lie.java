@@ -54,6 +54,11 @@ enum Lie {
       }
 
       @Override
+      public int wireVersion(ReplicaId peer) {
+        return honest.wireVersion(peer);
+      }
+
+      @Override
       public void onFault(ReplicaId peer, PeerFault fault) {
         honest.onFault(peer, fault);
       }

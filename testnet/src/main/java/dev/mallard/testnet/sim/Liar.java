@@ -77,6 +77,11 @@ final class Liar {
       public boolean isConnected(ReplicaId peer) {
         return honest.isConnected(peer);
       }
+
+      @Override
+      public int wireVersion(ReplicaId peer) {
+        return honest.wireVersion(peer);
+      }
     };
   }
 

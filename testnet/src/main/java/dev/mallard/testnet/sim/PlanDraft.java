@@ -20,6 +20,7 @@ final class PlanDraft {
   final List<Fault> faults;
   final Map<Integer, Set<Act>> liars;
   long healAtMillis;
+  WirePlan wire;
 
   PlanDraft(SimPlan plan) {
     this.seed = plan.seed();
@@ -33,6 +34,7 @@ final class PlanDraft {
     this.faults = new ArrayList<>(plan.faults());
     this.liars = new TreeMap<>(plan.liars());
     this.healAtMillis = plan.healAtMillis();
+    this.wire = plan.wire();
   }
 
   SimPlan plan() {
@@ -47,6 +49,7 @@ final class PlanDraft {
         traffic,
         faults,
         liars,
-        healAtMillis);
+        healAtMillis,
+        wire);
   }
 }

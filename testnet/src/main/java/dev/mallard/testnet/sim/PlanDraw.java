@@ -44,6 +44,9 @@ final class PlanDraw {
   /** So many runs have one with chains that produce blocks on demand. */
   private static final int ON_DEMAND_ONE_IN = 11;
 
+  /** Two of so many runs have released nodes in them. */
+  private static final int MIXED_ONE_IN = 13;
+
   private final Random random;
   private final long seed;
   private final Set<FaultKind> kinds;
@@ -116,7 +119,8 @@ final class PlanDraw {
             traffic,
             List.of(),
             Map.of(),
-            healAt);
+            healAt,
+            wire());
     FaultDraw faults = new FaultDraw(random, kinds);
     PlanDraft draft = new PlanDraft(peaceful);
     if (has(FaultKind.LIARS)) {
@@ -294,6 +298,13 @@ final class PlanDraw {
         100,
         1_000 + random.nextInt(2_000),
         1 + random.nextInt(32));
+  }
+
+  /** No random number is drawn for it. */
+  private WirePlan wire() {
+    boolean isMixed = Math.floorMod(seed, MIXED_ONE_IN) < 2;
+    int releasedEvery = isMixed ? 1 + Math.floorMod(seed / MIXED_ONE_IN, 4) : 0;
+    return new WirePlan(releasedEvery, WirePlan.CURRENT.allToAllMax());
   }
 
   private NetPlan net() {

@@ -41,6 +41,8 @@ public final class PlanFile {
   private static final Pattern NO_PRODUCTION =
       Pattern.compile("\"blocks\"\\s*:\\s*\\{(?=\\s*\")(?![^}]*\"production\")");
 
+  private static final Pattern START = Pattern.compile("^\\s*\\{(?=\\s*\")");
+
   /** The kind of a fault is the name of its record. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "fault")
   private interface ByName {}
@@ -58,7 +60,8 @@ public final class PlanFile {
       TrafficPlan traffic,
       List<Fault> faults,
       Map<Integer, Set<Act>> liars,
-      long healAtMillis) {}
+      long healAtMillis,
+      WirePlan wire) {}
 
   private PlanFile() {}
 
@@ -78,7 +81,8 @@ public final class PlanFile {
             plan.traffic(),
             plan.faults(),
             liars,
-            plan.healAtMillis());
+            plan.healAtMillis(),
+            plan.wire());
     DefaultPrettyPrinter lines =
         new DefaultPrettyPrinter().withObjectIndenter(new Lines(1)).withArrayIndenter(new Lines(2));
     return JSON.writer().with(lines).writeValueAsString(content) + "\n";
@@ -128,7 +132,8 @@ public final class PlanFile {
               content.traffic(),
               content.faults(),
               content.liars(),
-              content.healAtMillis());
+              content.healAtMillis(),
+              content.wire());
       String objection = PlanRules.objection(plan);
       if (!objection.isEmpty()) {
         throw new PlanException(objection);
@@ -144,7 +149,12 @@ public final class PlanFile {
 
   /** Adds what a file may omit. It edits the text, so that errors keep their line numbers. */
   private static String withDefaults(String text) {
-    return NO_PRODUCTION.matcher(text).replaceAll("$0\"production\": \"REGULAR\", ");
+    String whole = NO_PRODUCTION.matcher(text).replaceAll("$0\"production\": \"REGULAR\", ");
+    return whole.contains("\"wire\"")
+        ? whole
+        : START
+            .matcher(whole)
+            .replaceFirst("$0\"wire\": " + JSON.writeValueAsString(WirePlan.CURRENT) + ", ");
   }
 
   private static SimPlan.Side side(int side, Chain chain) {

@@ -122,6 +122,7 @@ enum Reduction {
                   d.machine =
                       new MachinePlan(
                           0, 0, plan.machine().fsyncMillis(), 0, plan.machine().journalCommits())),
+          with(plan, d -> d.wire = Altered.of(d.wire, "releasedEvery", 0)),
           with(plan, d -> d.sides.replaceAll(Reduction::calm)),
           with(plan, d -> d.sides.set(0, calm(d.sides.get(0)))),
           with(plan, d -> d.sides.set(1, calm(d.sides.get(1)))),

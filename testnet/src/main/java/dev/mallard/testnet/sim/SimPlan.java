@@ -38,7 +38,8 @@ public record SimPlan(
     TrafficPlan traffic,
     List<Fault> faults,
     Map<Integer, Set<Act>> liars,
-    long healAtMillis) {
+    long healAtMillis,
+    WirePlan wire) {
 
   /** One RSM: who validates, and how its chain behaves. */
   public record Side(StakeTable table, ChainProfile chain) {}
@@ -61,6 +62,39 @@ public record SimPlan(
     sides = List.copyOf(sides);
     faults = List.copyOf(faults);
     liars = Map.copyOf(liars);
+  }
+
+  /** A plan with only current nodes. */
+  public SimPlan(
+      long seed,
+      List<Side> sides,
+      C3bParameters c3b,
+      int takeoverBlocks,
+      int retentionBundles,
+      NetPlan net,
+      MachinePlan machine,
+      TrafficPlan traffic,
+      List<Fault> faults,
+      Map<Integer, Set<Act>> liars,
+      long healAtMillis) {
+    this(
+        seed,
+        sides,
+        c3b,
+        takeoverBlocks,
+        retentionBundles,
+        net,
+        machine,
+        traffic,
+        faults,
+        liars,
+        healAtMillis,
+        WirePlan.CURRENT);
+  }
+
+  /** The wire version that two connected nodes agree on ([WIRE-1]). */
+  public int wireVersion(int node, int other) {
+    return Math.min(wire.versionOf(indexOf(node)), wire.versionOf(indexOf(other)));
   }
 
   /** Who validates a side, epoch by epoch; all of its replicas in the first one. */
@@ -203,6 +237,9 @@ public record SimPlan(
           .append('\n');
     }
     text.append(net).append('\n').append(machine).append('\n').append(traffic).append('\n');
+    if (!wire.equals(WirePlan.CURRENT)) {
+      text.append(wire).append('\n');
+    }
     faults.stream()
         .sorted(Comparator.comparingLong(Fault::from))
         .forEach(f -> text.append(f).append('\n'));

@@ -31,6 +31,7 @@ import dev.mallard.testnet.sim.chain.VirtualRpc;
 import dev.mallard.testnet.sim.disk.VirtualDisk;
 import dev.mallard.testnet.sim.disk.VirtualJournal;
 import dev.mallard.wire.PeerMessage;
+import dev.mallard.wire.WireFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -266,10 +267,20 @@ public final class SimReplica {
     public boolean isConnected(ReplicaId peer) {
       return pair.isConnected(node, pair.nodeOf(peer));
     }
+
+    @Override
+    public int wireVersion(ReplicaId peer) {
+      return isConnected(peer)
+          ? pair.plan().wireVersion(node, pair.nodeOf(peer))
+          : WireFormat.VERSION_MIN;
+    }
   }
 
   /** Sends for this node, whoever thought of it. */
   public boolean send(int to, PeerMessage message) {
+    if (message.wireVersion() > pair.plan().wireVersion(node, to)) {
+      return false; // as a real link drops it
+    }
     if (isHonest()) {
       pair.checkers().tell(each -> each.onSend(this, to, message));
     }

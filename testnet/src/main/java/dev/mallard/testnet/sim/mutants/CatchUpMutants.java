@@ -111,6 +111,11 @@ final class CatchUpMutants {
           public boolean isConnected(ReplicaId peer) {
             return sound.isConnected(peer);
           }
+
+          @Override
+          public int wireVersion(ReplicaId peer) {
+            return sound.wireVersion(peer);
+          }
         };
       }
     };

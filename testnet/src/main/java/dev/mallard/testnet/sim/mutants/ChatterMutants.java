@@ -39,6 +39,11 @@ final class ChatterMutants {
               public boolean isConnected(ReplicaId peer) {
                 return sound.peers().isConnected(peer);
               }
+
+              @Override
+              public int wireVersion(ReplicaId peer) {
+                return sound.peers().wireVersion(peer);
+              }
             };
         Runnable repeat = () -> last.forEach(sound.peers()::send);
         StreamLoop.Factory loops = name -> LoopBeside.ticking(sound.loops().create(name), repeat);
@@ -62,6 +67,11 @@ final class ChatterMutants {
           @Override
           public boolean isConnected(ReplicaId peer) {
             return !peer.equals(unseen) && sound.isConnected(peer);
+          }
+
+          @Override
+          public int wireVersion(ReplicaId peer) {
+            return sound.wireVersion(peer);
           }
         };
       }

@@ -42,6 +42,11 @@ final class MessageMutants {
           public boolean isConnected(ReplicaId peer) {
             return sound.isConnected(peer);
           }
+
+          @Override
+          public int wireVersion(ReplicaId peer) {
+            return sound.wireVersion(peer);
+          }
         };
       }
     };
@@ -137,6 +142,11 @@ final class MessageMutants {
           @Override
           public boolean isConnected(ReplicaId peer) {
             return sound.isConnected(peer);
+          }
+
+          @Override
+          public int wireVersion(ReplicaId peer) {
+            return sound.wireVersion(peer);
           }
         };
       }
