@@ -177,7 +177,8 @@ final class BenchCommand {
                   + Bench.MESSAGE_BYTES_MAX);
         }
       }
-      Bench bench = new Bench(spec.commandLine().getOut(), outputs::write, ROUNDS);
+      Bench bench =
+          new Bench(spec.commandLine().getOut(), outputs::write, ROUNDS, DemoCommand.isTerminal());
       outputs.finish(bench.quick(bytes, replicas, between.network()), spec);
       return Exit.OK;
     }
@@ -202,7 +203,10 @@ final class BenchCommand {
     @Override
     public Integer call() throws IOException, StartFailedException {
       outputs.check(spec);
-      outputs.finish(new Bench(spec.commandLine().getOut(), outputs::write, ROUNDS).full(), spec);
+      outputs.finish(
+          new Bench(spec.commandLine().getOut(), outputs::write, ROUNDS, DemoCommand.isTerminal())
+              .full(),
+          spec);
       return Exit.OK;
     }
   }

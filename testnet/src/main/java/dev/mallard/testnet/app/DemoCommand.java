@@ -140,7 +140,7 @@ final class DemoCommand implements Callable<Integer> {
   }
 
   @SuppressWarnings("SystemConsoleNull") // Error Prone and NullAway disagree about it.
-  private static boolean isTerminal() {
+  static boolean isTerminal() {
     Console console = System.console();
     return console != null && console.isTerminal();
   }

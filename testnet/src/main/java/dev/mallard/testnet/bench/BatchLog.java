@@ -11,10 +11,9 @@ import dev.mallard.stake.Hash32;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 
-/**
- * One replica's copy of the source's log, read like a chain: a batch is the only entry of a block.
- */
+/** One replica's copy of the source's log, read like a chain: each batch is a block. */
 final class BatchLog {
   private final Batches batches;
   private final Goal goal;
@@ -33,15 +32,23 @@ final class BatchLog {
     List<BlockEntries> blocks = new ArrayList<>(blocksMax);
     while (blocks.size() < blocksMax && goal.isWanted(last + 1)) {
       last++;
-      OutboxEntry entry = batches.entry(last);
-      acc = accumulator.extend(Clusters.STREAM, acc, entry);
+      List<OutboxEntry> entries = batches.entries(last);
+      for (OutboxEntry entry : entries) {
+        acc = accumulator.extend(Clusters.STREAM, acc, entry);
+      }
       blocks.add(
           new BlockEntries(
               new BlockHead(block(last), block(last - 1).hash(), last),
-              List.of(entry),
-              List.of(Hash32.ZERO)));
+              entries,
+              entries.stream().map(BatchLog::transaction).toList()));
     }
-    return new OutboxRead.Progress(blocks, new OutboxCursor(block(last), last, acc));
+    return new OutboxRead.Progress(
+        blocks, new OutboxCursor(block(last), batches.entriesUpTo(last), acc));
+  }
+
+  /** One for each entry, scattered as hashes are. */
+  private static Hash32 transaction(OutboxEntry entry) {
+    return block(new SplittableRandom(entry.index()).nextLong() >>> 1).hash();
   }
 
   /** A block that is known by its number. */

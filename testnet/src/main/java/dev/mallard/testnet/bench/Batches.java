@@ -9,6 +9,7 @@ import java.lang.invoke.VarHandle;
 import java.math.BigInteger;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.tuweni.bytes.Bytes;
@@ -18,7 +19,7 @@ import org.apache.tuweni.bytes.Bytes;
  * replicated log has them. Every byte can be checked by whoever knows the size. In place of a batch
  * it may say who validates from there on.
  */
-final class Batches {
+class Batches {
   private static final int BATCH_BYTES = 256 << 10;
 
   /** The smallest message is its number. */
@@ -47,6 +48,20 @@ final class Batches {
    * @param messageBytes at least 8, for its number
    */
   Batches(int messageBytes) {
+    this(checked(messageBytes), Math.max(1, BATCH_BYTES / messageBytes));
+  }
+
+  /** So many messages in each batch. */
+  Batches(int messageBytes, int messages) {
+    this.messageBytes = messageBytes;
+    this.messages = messages;
+    this.pattern = new byte[messages * messageBytes];
+    for (int i = 0; i < pattern.length; i++) {
+      pattern[i] = (byte) (i % messageBytes < NUMBER_BYTES ? 0 : 31 * i + 7);
+    }
+  }
+
+  private static int checked(int messageBytes) {
     if (messageBytes < NUMBER_BYTES || messageBytes > MESSAGE_BYTES_MAX) {
       throw new IllegalArgumentException(
           "a message has "
@@ -56,12 +71,7 @@ final class Batches {
               + " bytes, not "
               + messageBytes);
     }
-    this.messageBytes = messageBytes;
-    this.messages = Math.max(1, BATCH_BYTES / messageBytes);
-    this.pattern = new byte[messages * messageBytes];
-    for (int i = 0; i < pattern.length; i++) {
-      pattern[i] = (byte) (i % messageBytes < NUMBER_BYTES ? 0 : 31 * i + 7);
-    }
+    return messageBytes;
   }
 
   /** Messages of a batch. */
@@ -86,15 +96,36 @@ final class Batches {
 
   /** Messages in all batches up to one. */
   long messagesUpTo(long number) {
-    return (number - tables.headMap(number, true).size()) * messages;
+    return (number - tablesUpTo(number)) * messages;
   }
 
-  /** The log's entry with a number. */
-  OutboxEntry entry(long number) {
+  /** How many batches up to one were replaced by stake tables. */
+  final int tablesUpTo(long number) {
+    return tables.headMap(number, true).size();
+  }
+
+  /** Entries of the log in all batches up to one. */
+  long entriesUpTo(long number) {
+    return number;
+  }
+
+  /** A batch as entries of the log. */
+  List<OutboxEntry> entries(long number) {
     Bytes table = tables.get(number);
-    int flags = table == null ? 0 : OutboxEntry.SYSTEM;
-    Bytes payload = table == null ? batch(number) : table;
-    return new OutboxEntry(number, NOBODY, NOBODY, 0, flags, 0, BigInteger.ZERO, payload);
+    return List.of(
+        table == null
+            ? entry(number, 0, batch(number))
+            : entry(entriesUpTo(number), OutboxEntry.SYSTEM, table));
+  }
+
+  /** Whether a stake table stands in a batch's place. */
+  final boolean isTable(long number) {
+    return tables.containsKey(number);
+  }
+
+  /** An entry that asks for no gas and pays no fee. */
+  static OutboxEntry entry(long index, int flags, Bytes payload) {
+    return new OutboxEntry(index, NOBODY, NOBODY, 0, flags, 0, BigInteger.ZERO, payload);
   }
 
   /** The batch with a number, from 1 on. */

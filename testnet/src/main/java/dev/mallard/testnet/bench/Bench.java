@@ -2,6 +2,7 @@ package dev.mallard.testnet.bench;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Runs experiments and tells what comes out, as a table for each. */
 public final class Bench {
@@ -26,6 +28,7 @@ public final class Bench {
   private final PrintWriter out;
   private final Keeper keeper;
   private final int rounds;
+  private final boolean isTerminal;
   private boolean isWarm;
 
   /** The smallest message is its number. */
@@ -51,8 +54,10 @@ public final class Bench {
    * @param keeper called after each experiment
    * @param rounds measurements of each kind, in turns. One more of the first kinds comes before and
    *     does not count, for the JVM is slow when it begins. Where the network is slow one will do
+   * @param isTerminal whether {@code out} understands escape codes
    */
-  public Bench(PrintWriter out, Keeper keeper, int rounds) {
+  public Bench(PrintWriter out, Keeper keeper, int rounds, boolean isTerminal) {
+    this.isTerminal = isTerminal;
     this.out = out;
     this.keeper = keeper;
     this.rounds = rounds;
@@ -97,10 +102,11 @@ public final class Bench {
     String machine =
         String.format(
             Locale.ROOT,
-            "%d cores, %s, Java %s",
+            "%d cores, %s, Java %s, %s",
             Runtime.getRuntime().availableProcessors(),
             System.getProperty("os.name"),
-            Runtime.version());
+            Runtime.version(),
+            jvmOptions());
     return new BenchReport(
         machine,
         Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
@@ -108,6 +114,13 @@ public final class Bench {
         crashes,
         turnovers,
         Optional.empty());
+  }
+
+  /** Those that choose compiler, collector and heap. */
+  private static String jvmOptions() {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> option.matches("-Xm[sx].*|-XX:(Tiered.*|\\+Use.*GC)"))
+        .collect(Collectors.joining(" "));
   }
 
   private List<BenchReport.Course> crashes() {
@@ -137,7 +150,11 @@ public final class Bench {
       String title, Scene scene, Way way, Function<BenchReport.Course, String> line) {
     List<BenchReport.Course> courses = new ArrayList<>();
     for (Contender contender :
-        List.of(MallardContender.PLAIN, MallardContender.SIGNED, MallardContender.DURABLE)) {
+        List.of(
+            MallardContender.VALIDATOR,
+            MallardContender.PLAIN,
+            MallardContender.SIGNED,
+            MallardContender.DURABLE)) {
       try {
         Measurement measurement = new Measurement(contender, scene, COURSE_MILLIS);
         courses.add(
@@ -162,13 +179,7 @@ public final class Bench {
     for (int round = isSlow || isWarm ? 1 : 0; round <= last; round++) {
       for (Experiment.Step step : experiment.steps()) {
         for (Contender contender : experiment.contenders()) {
-          out.printf(
-              Locale.ROOT,
-              "\r%s: %s, %s \u001b[K",
-              experiment.title(),
-              step.title(),
-              contender.title());
-          out.flush();
+          showProgress(experiment.title() + ": " + step.title() + ", " + contender.title());
           Optional<Figures> figures = measured(experiment, step, contender);
           if (round > 0 && figures.isPresent()) {
             measured
@@ -178,7 +189,7 @@ public final class Bench {
         }
       }
     }
-    out.print("\r\u001b[K");
+    showProgress("");
     isWarm = true;
     return new BenchReport.Answer(
         experiment.title(),
@@ -189,6 +200,16 @@ public final class Bench {
             .filter(measured::containsKey)
             .map(cell -> row(cell, measured.getOrDefault(cell, List.of())))
             .toList());
+  }
+
+  /** On a terminal each line replaces the one before. */
+  void showProgress(String line) {
+    if (isTerminal) {
+      out.print("\r" + line + "\u001b[K");
+    } else if (!line.isEmpty()) {
+      out.println(line);
+    }
+    out.flush();
   }
 
   /** One that fails is told of, and costs nothing but its own figures. */
@@ -220,6 +241,7 @@ public final class Bench {
     return new BenchReport.Row(
         cell.step().title(),
         cell.contender().title(),
+        cell.contender().bundles(),
         cell.contender().guarantees(),
         median.messagesASecond(),
         ordered.getFirst().messagesASecond(),

@@ -5,8 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A report as JSON, with the names of {@link BenchReport}. */
 public final class BenchFile {
@@ -31,7 +33,13 @@ public final class BenchFile {
    */
   public static BenchReport read(Path file) throws IOException {
     try {
-      return JSON.readValue(Files.readAllBytes(file), BenchReport.class);
+      JsonNode report = JSON.readTree(Files.readAllBytes(file));
+      for (JsonNode row : report.findParents("guarantees")) {
+        if (row instanceof ObjectNode fields && !fields.has("bundles")) {
+          fields.put("bundles", "");
+        }
+      }
+      return JSON.readValue(JSON.writeValueAsBytes(report), BenchReport.class);
     } catch (JacksonException e) {
       throw new IOException(
           file + " is no report of 'mallard bench': " + e.getOriginalMessage(), e);

@@ -100,7 +100,7 @@ public final class BenchPage {
                   + "<td>%.1f</td><td>%s</td><td>%,.2f</td></tr>%n",
               row.contender().startsWith("mallard") ? " class=\"own\"" : "",
               Svg.escape(row.contender()),
-              Svg.escape(row.guarantees()),
+              Svg.escape((row.bundles().isEmpty() ? "" : row.bundles() + "; ") + row.guarantees()),
               100 * row.megabytesASecond() / most,
               row.megabytesASecond(),
               BenchText.rate(row.messagesASecond()),

@@ -139,6 +139,7 @@ public record BenchReport(
   /**
    * One contender in one scene.
    *
+   * @param bundles its hash and the limits of its bundles; empty in runs of 0.1.0
    * @param guarantees what whoever uses it can rely on
    * @param messagesASecond the median of all rounds, between the slowest and the fastest
    * @param megabytesASecond payload
@@ -148,6 +149,7 @@ public record BenchReport(
   public record Row(
       String step,
       String contender,
+      String bundles,
       String guarantees,
       double messagesASecond,
       double slowest,

@@ -28,21 +28,23 @@ public final class BenchText {
         step = row.step();
         out.printf(
             Locale.ROOT,
-            "%n  %-24s %12s %10s %12s %12s%n",
+            "%n  %-24s %12s %10s %12s %12s  %s%n",
             step,
             "messages/s",
             "MB/s",
             "CPU µs each",
-            "wire bytes");
+            "wire bytes",
+            "hash, bundles");
       }
       out.printf(
           Locale.ROOT,
-          "  %-24s %12s %10.1f %12.2f %12s  %s%n",
+          "  %-24s %12s %10.1f %12.2f %12s  %-26s  %s%n",
           row.contender(),
           rate(row.messagesASecond()),
           row.megabytesASecond(),
           row.cpuMicros(),
           wireBytes(row),
+          row.bundles(),
           row.guarantees());
     }
     out.flush();

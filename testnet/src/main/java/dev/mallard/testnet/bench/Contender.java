@@ -12,6 +12,16 @@ interface Contender {
   /** What whoever uses it can rely on, in a few words. */
   String guarantees();
 
+  /** How it hashes messages, and how many travel together. */
+  default String bundles() {
+    return "no hash, 256 KiB";
+  }
+
+  /** What its source says, in messages of one size. */
+  default Batches batches(int messageBytes) {
+    return new Batches(messageBytes);
+  }
+
   /** Whether all that the source says arrives although replicas have crashed. */
   default boolean isLossless() {
     return true;

@@ -13,6 +13,7 @@ import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.InboxState;
+import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
@@ -28,7 +29,6 @@ import dev.mallard.replica.SourceStream;
 import dev.mallard.replica.StateMachines;
 import dev.mallard.replica.Topology;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Epoch;
 import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
@@ -37,6 +37,7 @@ import dev.mallard.stake.StakeTables;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.Journal;
+import dev.mallard.store.MessageIndex;
 import dev.mallard.store.StoreException;
 import dev.mallard.store.StoreIdentity;
 import dev.mallard.store.StoreLimits;
@@ -52,19 +53,25 @@ import java.util.concurrent.TimeUnit;
 
 /** Mallard itself: the streams of a node, with more or less of what protects them. */
 enum MallardContender implements Contender {
+  /**
+   * What a validator of an EVM chain runs: TLS, signatures, journal and message index, keccak, and
+   * the bundle limits of protocol version 1.
+   */
+  VALIDATOR("mallard, validator", "nothing lost with a third Byzantine, though all lose power"),
   /** Neither signed, encrypted nor written down. */
   PLAIN("mallard, plain", "nothing lost while enough members live; members and network trusted"),
   /** Encrypted. */
   TLS("mallard +tls", "as above; the network need not be trusted"),
   /** Signed as well. */
   SIGNED("mallard +signatures", "as above; up to a third may be Byzantine"),
-  /** Written down as well, as validators do it. */
+  /** Written down as well. */
   DURABLE("mallard +disk", "as above; nothing lost though all lose power");
 
   private static final int WORKERS = 2;
   private static final int WORKER_QUEUE = 4_096;
   private static final int READ_BATCHES = 4;
   private static final int WAIT_MILLIS = 10;
+  private static final int VALIDATOR_WARM_MILLIS = 4_000;
 
   /** Whatever is taken is with all replicas. */
   private static final int RETENTION_BATCHES = 8;
@@ -92,8 +99,36 @@ enum MallardContender implements Contender {
     return switch (this) {
       case PLAIN -> Protection.PLAIN;
       case TLS -> Protection.ENCRYPTED;
-      case SIGNED, DURABLE -> Protection.SIGNED;
+      case SIGNED, DURABLE, VALIDATOR -> Protection.SIGNED;
     };
+  }
+
+  @Override
+  public String bundles() {
+    return switch (this) {
+      case PLAIN, TLS -> "CRC-32C, 256 KiB";
+      case SIGNED, DURABLE -> "SHA-256, 256 KiB";
+      case VALIDATOR -> "keccak, 64 entries, 64 KiB";
+    };
+  }
+
+  private Accumulator accumulator() {
+    return switch (this) {
+      case PLAIN, TLS -> LogAccumulator.CHECKSUM;
+      case SIGNED, DURABLE -> LogAccumulator.HASH;
+      case VALIDATOR -> new KeccakAccumulator();
+    };
+  }
+
+  @Override
+  public Batches batches(int messageBytes) {
+    return this == VALIDATOR ? new OutboxBatches(messageBytes) : new Batches(messageBytes);
+  }
+
+  /** A validator's path is long, and the JVM compiles it for some seconds. */
+  @Override
+  public int warmMillis() {
+    return this == VALIDATOR ? VALIDATOR_WARM_MILLIS : Contender.super.warmMillis();
   }
 
   @Override
@@ -176,14 +211,10 @@ enum MallardContender implements Contender {
       StakeTable remote = isSource ? clusters.destination() : clusters.source();
       this.workers = new ThreadWorkers("worker", WORKERS, WORKER_QUEUE);
       this.journal = journal(replica, folder);
-      Accumulator accumulator =
-          protection().isSigned() ? LogAccumulator.HASH : LogAccumulator.CHECKSUM;
+      Accumulator accumulator = accumulator();
       Arrivals arrivals =
           new Arrivals(
-              journal,
-              replica.sink(),
-              clusters::takenByAll,
-              batch -> onProgress(batch, batches.epoch(batch)));
+              journal, replica.sink(), clusters::takenByAll, batch -> onProgress(batch, batches));
       BridgeSigner signer =
           protection().isSigned() ? replica.key() : new Claimant(replica.key().address());
       SignerRecovery recovery =
@@ -207,7 +238,7 @@ enum MallardContender implements Contender {
                   workers,
                   transport(scene, replica, signer),
                   arrivals,
-                  new SilentIndex(),
+                  index(),
                   new NoChain(),
                   signer,
                   recovery,
@@ -231,7 +262,7 @@ enum MallardContender implements Contender {
     }
 
     private Journal journal(Replica replica, Path folder) throws StoreException {
-      if (MallardContender.this != DURABLE) {
+      if (MallardContender.this != DURABLE && MallardContender.this != VALIDATOR) {
         return new MemoryJournal();
       }
       StreamId stream = Clusters.STREAM;
@@ -240,6 +271,12 @@ enum MallardContender implements Contender {
           new StoreIdentity(
               replica.id().rsm(), replica.id().key(), List.of(stream, stream.reverse())),
           StoreLimits.defaults());
+    }
+
+    private MessageIndex index() {
+      return MallardContender.this == VALIDATOR && journal instanceof BridgeStore store
+          ? store.messages()
+          : new SilentIndex();
     }
 
     void start() {
@@ -272,8 +309,14 @@ enum MallardContender implements Contender {
     }
 
     /** The local log has taken everything up to here. */
-    private void onProgress(long batch, Epoch epoch) {
-      InboxState taken = new InboxState(BatchLog.block(batch), batch, batch, epoch, Hash32.ZERO);
+    private void onProgress(long batch, Batches batches) {
+      InboxState taken =
+          new InboxState(
+              BatchLog.block(batch),
+              batches.entriesUpTo(batch),
+              batch,
+              batches.epoch(batch),
+              Hash32.ZERO);
       streams.destination().onInbox(taken, taken);
     }
 

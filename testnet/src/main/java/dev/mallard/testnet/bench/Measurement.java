@@ -139,7 +139,7 @@ record Measurement(Contender contender, Scene scene, int millis) {
    */
   private double during(Course course) throws IOException {
     Path folder = Files.createTempDirectory(Checkout.home().resolve("target"), "bench");
-    Batches batches = new Batches(scene.messageBytes());
+    Batches batches = contender.batches(scene.messageBytes());
     Goal goal = new Goal();
     try (AtExit _ = new AtExit(() -> Await.until(TIDY_UP, () -> isDeleted(folder)));
         Clusters clusters = Clusters.connected(scene, contender, batches, folder);

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bundle.EntriesCodec;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.OutboxEntry;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -68,7 +72,16 @@ final class MeasurementTest {
   void aReportIsReadAsItWasWrittenAndComparedAndShown(@TempDir Path folder) throws IOException {
     BenchReport.Row row =
         new BenchReport.Row(
-            "4 <replicas>", "mallard, plain", "nothing", 2_000, 1_900, 2_100, 0.2, 3, 1.01);
+            "4 <replicas>",
+            "mallard, plain",
+            "a hash",
+            "nothing",
+            2_000,
+            1_900,
+            2_100,
+            0.2,
+            3,
+            1.01);
     BenchReport report =
         new BenchReport(
             "a machine",
@@ -86,8 +99,41 @@ final class MeasurementTest {
     assertTrue(BenchPage.of(report).contains("4 &lt;replicas&gt;"));
     Files.writeString(file, Files.readString(file).replace("4 <replicas>", "nobody lies"));
     assertEquals(List.of("all honest"), BenchFile.read(file).answers().getFirst().steps());
+    assertTrue(BenchPage.of(report).contains("a hash; nothing"));
+    Files.writeString(file, Files.readString(file).replace("\"bundles\" : \"a hash\",", ""));
+    assertEquals("", BenchFile.read(file).answers().getFirst().rows().getFirst().bundles());
+
     Files.writeString(file, "[]");
     assertThrows(IOException.class, () -> BenchFile.read(file));
+  }
+
+  @Test
+  void progressHasEscapeCodesOnlyOnATerminal() {
+    StringWriter log = new StringWriter();
+    StringWriter terminal = new StringWriter();
+    for (String line : List.of("a step", "")) {
+      new Bench(new PrintWriter(log), report -> {}, 1, false).showProgress(line);
+      new Bench(new PrintWriter(terminal), report -> {}, 1, true).showProgress(line);
+    }
+
+    assertEquals("a step" + System.lineSeparator(), log.toString());
+    assertEquals("\ra step\u001b[K\r\u001b[K", terminal.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 64, 7872", "1000, 59, 7257", "1000000, 8, 8"})
+  void aValidatorsBatchIsOneFullBundle(int messageBytes, int entries, long messagesOf123) {
+    Batches batches = MallardContender.VALIDATOR.batches(messageBytes);
+    List<OutboxEntry> two = Stream.of(2, 3).flatMap(n -> batches.entries(n).stream()).toList();
+    byte[] body = EntriesCodec.encode(batches.entries(2)).encoded().toArray();
+
+    assertEquals(entries, BundleLimits.V1.cut(two, 0));
+    assertEquals(3L * entries, two.getLast().index());
+    assertEquals(messagesOf123, batches.messagesUpTo(123));
+    assertTrue(batches.isTrue(2, Bytes.wrap(body)));
+    assertFalse(batches.isTrue(3, Bytes.wrap(body)));
+    body[body.length - 1]++;
+    assertFalse(batches.isTrue(2, Bytes.wrap(body)));
   }
 
   @Test

@@ -1,0 +1,74 @@
+package dev.mallard.testnet.bench;
+
+import dev.mallard.bundle.EntriesCodec;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.OutboxEntry;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Messages as an Outbox sends them: one entry each, or several if they are longer than it allows. A
+ * batch is a full bundle within {@link BundleLimits#V1}.
+ */
+final class OutboxBatches extends Batches {
+  /** The Outbox's constant of the same name. */
+  private static final int PAYLOAD_BYTES_MAX = 8_192;
+
+  private final int entriesOfMessage;
+
+  OutboxBatches(int messageBytes) {
+    super(entryBytes(messageBytes), entriesOfBundle(entryBytes(messageBytes)));
+    this.entriesOfMessage = Math.ceilDiv(messageBytes, PAYLOAD_BYTES_MAX);
+  }
+
+  private static int entryBytes(int messageBytes) {
+    return Math.ceilDiv(messageBytes, Math.ceilDiv(messageBytes, PAYLOAD_BYTES_MAX));
+  }
+
+  private static int entriesOfBundle(int entryBytes) {
+    OutboxEntry any = entry(1, 0, Bytes.wrap(new byte[entryBytes]));
+    return BundleLimits.V1.cut(Collections.nCopies(BundleLimits.V1.entriesMax(), any), 0);
+  }
+
+  @Override
+  long messagesUpTo(long number) {
+    return super.messagesUpTo(number) / entriesOfMessage;
+  }
+
+  @Override
+  long entriesUpTo(long number) {
+    return super.messagesUpTo(number) + tablesUpTo(number);
+  }
+
+  @Override
+  List<OutboxEntry> entries(long number) {
+    if (isTable(number)) {
+      return super.entries(number);
+    }
+    byte[] batch = batch(number).toArrayUnsafe();
+    long index = entriesUpTo(number - 1);
+    List<OutboxEntry> entries = new ArrayList<>(messages());
+    for (int at = 0; at < batch.length; at += messageBytes()) {
+      entries.add(
+          entry(++index, 0, Bytes.wrap(Arrays.copyOfRange(batch, at, at + messageBytes()))));
+    }
+    return entries;
+  }
+
+  @Override
+  boolean isTrue(long number, Bytes said) {
+    List<OutboxEntry> expected = entries(number);
+    List<OutboxEntry> read =
+        EntriesCodec.decode(said, expected.getFirst().index(), expected.size()).orElse(List.of());
+    boolean isTrue = !read.isEmpty();
+    for (int i = 0; isTrue && i < read.size(); i++) {
+      isTrue =
+          Arrays.equals(
+              read.get(i).payload().toArrayUnsafe(), expected.get(i).payload().toArrayUnsafe());
+    }
+    return isTrue;
+  }
+}
