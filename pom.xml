@@ -41,7 +41,7 @@
     -->
     <lint>-Xlint:all,-classfile,-processing,-serial</lint>
     <nullaway.options>-XepOpt:NullAway:AnnotatedPackages=dev.mallard -XepOpt:NullAway:JSpecifyMode=true</nullaway.options>
-    <!-- JVMs for untagged tests, many of which mostly wait. -->
+    <!-- JVMs for tests, many of which mostly wait. -->
     <tests.forks>3</tests.forks>
     <!-- Most tests end before the optimizing compiler has paid for itself. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
@@ -667,7 +667,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds the demos, the Go chains, the browser and Kafka: two at a time, since they mostly wait. -->
+      <!-- Adds the demos, the Go chains, the browser and Kafka. -->
       <id>system</id>
       <properties>
         <jacoco.skip>false</jacoco.skip>
@@ -705,7 +705,9 @@
                 <configuration>
                   <groups>system</groups>
                   <excludedGroups>alone</excludedGroups>
-                  <forkCount>2</forkCount>
+                  <forkCount>${tests.forks}</forkCount>
+                  <!-- The longest start early then. -->
+                  <runOrder>reversealphabetical</runOrder>
                 </configuration>
               </execution>
               <execution>

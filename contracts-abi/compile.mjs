@@ -4,7 +4,7 @@
 // That takes over a minute, so the result is committed as compiled.json.br, with a hash of all that went into it:
 //   node compile.mjs           unpacks it if the hash matches, and compiles otherwise
 //   node compile.mjs --save    compiles, and rewrites it
-//   node compile.mjs --check   compiles, and fails unless it is the same
+//   node compile.mjs --check   compiles, and fails unless it is the same; writes nothing
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
@@ -89,7 +89,7 @@ async function buildAll() {
 
 async function main(mode) {
   assert([undefined, '--save', '--check'].includes(mode), 'usage: node compile.mjs [--save | --check]');
-  fs.rmSync(target, { recursive: true, force: true });
+  if (mode !== '--check') fs.rmSync(target, { recursive: true, force: true });
   const inputs = hashInputs();
   const saved = fs.existsSync(savedFile) ? brotliDecompressSync(fs.readFileSync(savedFile)).toString() : '{}';
   const unpacked = JSON.parse(saved);
@@ -97,10 +97,11 @@ async function main(mode) {
   const fresh = JSON.stringify({ inputs, files });
   if (mode === '--save') fs.writeFileSync(savedFile, brotliCompressSync(fresh));
   assert(mode !== '--check' || fresh === saved, 'compiled.json.br is stale: run `node compile.mjs --save` in contracts-abi');
+  if (mode === '--check') return;
   for (const folder of Object.values(folders)) fs.mkdirSync(path.join(target, folder), { recursive: true });
   for (const [file, content] of Object.entries(files)) fs.writeFileSync(path.join(target, file), content);
   // For Maven: everything is there.
-  for (const mark of mode ? ['compiled', 'checked'] : ['compiled']) fs.writeFileSync(path.join(target, mark), '');
+  fs.writeFileSync(path.join(target, 'compiled'), '');
 }
 
 if (isMainThread) await main(process.argv[2]);

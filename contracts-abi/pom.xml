@@ -15,8 +15,6 @@
 
   <properties>
     <solidity.target>${project.build.directory}/solidity</solidity.target>
-    <solidity.arguments/>
-    <solidity.mark>compiled</solidity.mark>
     <wrappers>${project.build.directory}/generated-sources/solidity</wrappers>
   </properties>
 
@@ -109,7 +107,7 @@
                 <outputDirectory>${solidity.target}</outputDirectory>
                 <mapper>
                   <type>merge</type>
-                  <to>${solidity.mark}</to>
+                  <to>compiled</to>
                 </mapper>
               </fileSet>
             </configuration>
@@ -226,7 +224,7 @@
             <configuration>
               <skip>${solidity.isDone}</skip>
               <executable>node</executable>
-              <commandlineArgs>compile.mjs ${solidity.arguments}</commandlineArgs>
+              <commandlineArgs>compile.mjs</commandlineArgs>
             </configuration>
           </execution>
           <execution>
@@ -385,15 +383,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Compiles the contracts although compiled.json.br has them, and compares. -->
-      <id>system</id>
-      <properties>
-        <solidity.arguments>--check</solidity.arguments>
-        <solidity.mark>checked</solidity.mark>
-      </properties>
-    </profile>
-  </profiles>
 </project>

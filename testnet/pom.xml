@@ -13,12 +13,6 @@
   <name>Mallard testnet</name>
   <description>Local networks of real chains and real nodes, the demo, and the mallard command.</description>
 
-  <properties>
-    <!-- The simulator computes for long. -->
-    <tests.compiler>-XX:TieredStopAtLevel=4</tests.compiler>
-    <tests.forks>2</tests.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.mallard</groupId>
@@ -96,6 +90,60 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- System tests start nodes as ./mallard does: from the jars, with an AOT cache. -->
+      <id>system</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>prepare-run</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${maven.multiModuleProjectDirectory}/.mvn/prepare-run.sh</executable>
+                  <arguments>
+                    <argument>${project.build.directory}/run</argument>
+                  </arguments>
+                  <environmentVariables>
+                    <JAVA_HOME>${java.home}</JAVA_HOME>
+                  </environmentVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>system-test</id>
+                <phase>integration-test</phase>
+                <configuration>
+                  <systemPropertyVariables>
+                    <mallard.args>${project.build.directory}/run/mallard.args</mallard.args>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>system-test-alone</id>
+                <phase>integration-test</phase>
+                <configuration>
+                  <systemPropertyVariables>
+                    <mallard.args>${project.build.directory}/run/mallard.args</mallard.args>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Tests ask nodes with the client for Java, which ./mallard doesn't need and so doesn't build. -->
       <id>client</id>

@@ -37,8 +37,9 @@
           <skip>${contracts.skipTests}</skip>
           <workingDirectory>${project.basedir}/..</workingDirectory>
           <!-- Not through npm's launcher: that one reports success whatever happened. -->
-          <executable>${project.basedir}/../node_modules/@foundry-rs/forge-linux-amd64/bin/forge</executable>
-          <commandlineArgs>test</commandlineArgs>
+          <commandlineArgs>node_modules/@foundry-rs/forge-linux-amd64/bin/forge test</commandlineArgs>
+          <!-- No module waits for this one, so it takes the time that the others leave. -->
+          <executable>nice</executable>
         </configuration>
         <executions>
           <execution>
@@ -62,6 +63,16 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
+              <execution>
+                <id>check-compiled-contracts</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <commandlineArgs>node compile.mjs --check</commandlineArgs>
+                </configuration>
+              </execution>
               <execution>
                 <id>test-contracts-on-older-evm</id>
                 <phase>verify</phase>

@@ -19,7 +19,9 @@ const LIBRARY_MISSING = 77;
 export async function startBrowser() {
   // As it comes, a second tab finds nobody to draw it, and pages may do what no browser lets them.
   const unwanted = ['--single-process', '--disable-web-security', '--allow-running-insecure-content'];
-  const args = chromium.args.filter((arg) => !unwanted.includes(arg));
+  // The page needs no graphics card, and emulating one takes most of the browser's time.
+  const isForGraphics = (arg) => /gpu|swiftshader|use-gl/.test(arg);
+  const args = [...chromium.args.filter((arg) => !unwanted.includes(arg) && !isForGraphics(arg)), '--disable-gpu'];
   return playwright.launch({ executablePath: await chromium.executablePath(), args }).catch((error) => {
     const [, library] = /error while loading shared libraries: ([^:\s]+)/.exec(error.message) ?? [];
     if (!library) throw error;

@@ -29,7 +29,11 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -64,7 +68,7 @@ public final class Mallard implements Runnable {
 
   /** Parses the arguments, runs the chosen subcommand and exits with its code. */
   public static void main(String[] args) {
-    System.exit(commandLine().execute(args));
+    System.exit(commandLineFor(args).execute(args));
   }
 
   /**
@@ -73,36 +77,62 @@ public final class Mallard implements Runnable {
    * @param more subcommands that help shows first
    */
   public static CommandLine commandLine(Object... more) {
-    Map<String, String> environment = System.getenv();
-    Terminal terminal = Terminal.ofProcess();
+    return commandLineFor(new String[0], more);
+  }
+
+  /**
+   * The same, but with only the subcommand that the arguments name, if they name one: describing
+   * all of them to the parser takes longer than most commands run.
+   */
+  public static CommandLine commandLineFor(String[] arguments, Object... more) {
+    List<Subcommand> all = new ArrayList<>();
+    Arrays.stream(more).map(Subcommand::of).forEach(all::add);
+    all.addAll(subcommands(Terminal.ofProcess(), System.getenv()));
+    List<Subcommand> named =
+        all.stream().filter(one -> arguments.length > 0 && one.isNamed(arguments[0])).toList();
     CommandLine mallard = new CommandLine(new Mallard());
-    for (Object command : more) {
-      mallard.addSubcommand(command);
-    }
+    (named.isEmpty() ? all : named).forEach(one -> mallard.addSubcommand(one.command().get()));
     return mallard
-        .addSubcommand(new InitCommand(terminal))
-        .addSubcommand(ValidatorCommand.commandLine(terminal, environment))
-        .addSubcommand(CouncilCommand.commandLine(terminal))
-        .addSubcommand(RecoverCommand.commandLine(terminal))
-        .addSubcommand(new CheckCommand(new ConfiguredParts(), environment))
-        .addSubcommand(new NodeCommand(MallardNode::start, environment, ExitHook.ofProcess()))
-        .addSubcommand(new StatusCommand(environment))
-        .addSubcommand(new DoctorCommand(environment))
-        .addSubcommand(new TransferCommand(terminal))
-        .addSubcommand(new MessageCommand(environment))
-        .addSubcommand(new AuditCommand())
-        .addSubcommand(new DeliverCommand(terminal, environment))
-        .addSubcommand(new ClaimCommand(terminal))
-        .addSubcommand(new MigrateCommand(terminal))
-        .addSubcommand(new ProbeCommand())
-        .addSubcommand(new DeployCommand(terminal))
-        .addSubcommand(new ConnectCommand(terminal))
-        .addSubcommand(new LedgerCommand())
-        .addSubcommand(new MirrorCommand())
-        .addSubcommand(new ReconcileCommand())
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(Mallard::onWrongArgument)
         .setExecutionExceptionHandler(Mallard::onFailure);
+  }
+
+  private static List<Subcommand> subcommands(Terminal terminal, Map<String, String> environment) {
+    return List.of(
+        Subcommand.of(new InitCommand(terminal)),
+        new Subcommand(
+            ValidatorCommand.class, () -> ValidatorCommand.commandLine(terminal, environment)),
+        new Subcommand(CouncilCommand.class, () -> CouncilCommand.commandLine(terminal)),
+        new Subcommand(RecoverCommand.class, () -> RecoverCommand.commandLine(terminal)),
+        Subcommand.of(new CheckCommand(new ConfiguredParts(), environment)),
+        Subcommand.of(new NodeCommand(MallardNode::start, environment, ExitHook.ofProcess())),
+        Subcommand.of(new StatusCommand(environment)),
+        Subcommand.of(new DoctorCommand(environment)),
+        Subcommand.of(new TransferCommand(terminal)),
+        Subcommand.of(new MessageCommand(environment)),
+        Subcommand.of(new AuditCommand()),
+        Subcommand.of(new DeliverCommand(terminal, environment)),
+        Subcommand.of(new ClaimCommand(terminal)),
+        Subcommand.of(new MigrateCommand(terminal)),
+        Subcommand.of(new ProbeCommand()),
+        Subcommand.of(new DeployCommand(terminal)),
+        Subcommand.of(new ConnectCommand(terminal)),
+        Subcommand.of(new LedgerCommand()),
+        Subcommand.of(new MirrorCommand()),
+        Subcommand.of(new ReconcileCommand()));
+  }
+
+  private record Subcommand(Class<?> type, Supplier<Object> command) {
+    static Subcommand of(Object command) {
+      return new Subcommand(command.getClass(), () -> command);
+    }
+
+    boolean isNamed(String word) {
+      Command about = type.getAnnotation(Command.class);
+      return about != null
+          && (about.name().equals(word) || List.of(about.aliases()).contains(word));
+    }
   }
 
   /** One message; what there is to choose from is a help page away. */

@@ -4,6 +4,8 @@ import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.evm.CredentialsSigner;
 import dev.mallard.chain.evm.TransactionSigner;
 import java.math.BigInteger;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.web3j.crypto.Bip32ECKeyPair;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.ECKeyPair;
@@ -52,10 +54,19 @@ public final class Wallet {
 
   /** The key of a test account. */
   public static Credentials testCredentials(int index) {
-    Bip32ECKeyPair master =
-        Bip32ECKeyPair.generateKeyPair(MnemonicUtils.generateSeed(MNEMONIC, ""));
-    Bip32ECKeyPair account = Bip32ECKeyPair.deriveKeyPair(master, PATH);
-    return Credentials.create(Bip32ECKeyPair.deriveKeyPair(account, new int[] {index}));
+    return TestAccounts.KNOWN.computeIfAbsent(
+        index,
+        unknown ->
+            Credentials.create(
+                Bip32ECKeyPair.deriveKeyPair(TestAccounts.PARENT, new int[] {unknown})));
+  }
+
+  /** Derived on first use, because that is slow. */
+  private static final class TestAccounts {
+    static final Bip32ECKeyPair PARENT =
+        Bip32ECKeyPair.deriveKeyPair(
+            Bip32ECKeyPair.generateKeyPair(MnemonicUtils.generateSeed(MNEMONIC, "")), PATH);
+    static final Map<Integer, Credentials> KNOWN = new ConcurrentHashMap<>();
   }
 
   /** The private key of a test account. */

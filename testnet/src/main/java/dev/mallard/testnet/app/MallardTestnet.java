@@ -11,13 +11,19 @@ public final class MallardTestnet {
 
   /** Parses the arguments, runs the chosen subcommand and exits with its code. */
   public static void main(String[] args) {
-    System.exit(commandLine().execute(args));
+    System.exit(commandLineFor(args).execute(args));
   }
 
   /** The command with all its subcommands. */
   static CommandLine commandLine() {
+    return commandLineFor();
+  }
+
+  /** The command with the subcommand that these arguments need. */
+  static CommandLine commandLineFor(String... arguments) {
     CommandLine mallard =
-        dev.mallard.app.Mallard.commandLine(
+        dev.mallard.app.Mallard.commandLineFor(
+            arguments,
             new DemoCommand(),
             new TestnetCommand(),
             new GasCommand(),

@@ -95,11 +95,8 @@ public final class EtcdNetwork implements AutoCloseable {
   static Errand attempt(Object... arguments) {
     StringWriter said = new StringWriter();
     PrintWriter out = new PrintWriter(said);
-    int code =
-        Mallard.commandLine()
-            .setOut(out)
-            .setErr(out)
-            .execute(Stream.of(arguments).map(String::valueOf).toArray(String[]::new));
+    String[] words = Stream.of(arguments).map(String::valueOf).toArray(String[]::new);
+    int code = Mallard.commandLineFor(words).setOut(out).setErr(out).execute(words);
     return new Errand(code == 0, said.toString());
   }
 

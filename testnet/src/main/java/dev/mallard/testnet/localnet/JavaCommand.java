@@ -28,7 +28,7 @@ public final class JavaCommand {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     String launched = System.getProperty("mallard.args", "");
-    if (launched.isEmpty()) {
+    if (launched.isEmpty() || isOfTests(main)) {
       command.add("--enable-native-access=ALL-UNNAMED");
       command.add("--sun-misc-unsafe-memory-access=allow");
       command.add("-XX:+UseSerialGC");
@@ -40,10 +40,17 @@ public final class JavaCommand {
       command.add("@" + launched);
     }
     command.addAll(nodeOptions());
+    // Many nodes share a machine and few live long, so the optimizing compiler would not pay.
+    command.add("-XX:TieredStopAtLevel=1");
     command.add("-Djava.io.tmpdir=" + temporary);
     command.add("-Dlogback.configurationFile=logback.xml"); // also among the classes of tests
     command.addAll(List.of(main, "node", "--config", config.toString()));
     return command;
+  }
+
+  /** The launcher's class path lacks the tests' classes. */
+  private static boolean isOfTests(String main) {
+    return !main.equals(MAIN);
   }
 
   /** Those that operators run a node with. */

@@ -300,7 +300,10 @@ final class AuditCommandTest {
 
   private void assertSays(int exitCode, String... parts) {
     StringWriter out = new StringWriter();
-    int code = MallardTestnet.commandLine().setOut(new PrintWriter(out)).execute(bridge.command());
+    int code =
+        MallardTestnet.commandLineFor(bridge.command())
+            .setOut(new PrintWriter(out))
+            .execute(bridge.command());
     assertEquals(exitCode, code, out::toString);
     for (String part : parts) {
       assertTrue(out.toString().contains(part), () -> part + " is not in\n" + out);

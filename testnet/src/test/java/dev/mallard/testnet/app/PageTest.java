@@ -77,8 +77,8 @@ final class PageTest {
   private static JsonArray mallard() {
     return JsonArray.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-cp",
-        System.getProperty("java.class.path"),
+        "-XX:TieredStopAtLevel=1",
+        "@" + System.getProperty("mallard.args"),
         MallardTestnet.class.getName());
   }
 

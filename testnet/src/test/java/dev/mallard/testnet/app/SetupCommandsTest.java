@@ -9,12 +9,14 @@ import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.AnvilChain;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.FreePorts;
 import dev.mallard.testnet.localnet.StartFailedException;
 import dev.mallard.testnet.signer.FakeSigner;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,12 +158,8 @@ final class SetupCommandsTest {
   }
 
   private static String address(Path home) throws IOException {
-    return BridgeKeystore.load(
-            home.resolve("bridge-key.json"),
-            home.resolve("bridge-key.password"),
-            SignatureSchemes.fastest())
-        .address()
-        .toHex();
+    JsonObject keystore = new JsonObject(Files.readString(home.resolve("bridge-key.json")));
+    return BridgeAddress.fromHex("0x" + keystore.getString("address")).toHex();
   }
 
   private AnvilChain chain(long id, int port) throws StartFailedException {

@@ -52,7 +52,7 @@ final class Typed {
   }
 
   private static int execute(StringWriter out, String... arguments) {
-    CommandLine command = MallardTestnet.commandLine();
+    CommandLine command = MallardTestnet.commandLineFor(arguments);
     command.setOut(new PrintWriter(out)).setErr(new PrintWriter(out));
     return command.execute(arguments);
   }

@@ -1,0 +1,33 @@
+#!/usr/bin/env bash
+# Usage: .mvn/prepare-run.sh FOLDER
+# Copies the modules' jars into FOLDER, lets the JVM prepare its start (AOT cache), and writes FOLDER/mallard.args, an
+# argument file for java. ./mallard and the system tests start nodes with it. Needs JAVA_HOME.
+set -eu
+
+root=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
+args=$1/mallard.args
+home=$1/$(date +%s)-$$
+
+# Inside the quotes of an argument file a backslash starts an escape.
+quoted() { printf '%s' "${1//\\/\\\\}"; }
+
+version=$(sed -n 's#^  <version>\(.*\)</version>$#\1#p' "$root/pom.xml")
+class_path=''
+mkdir -p "$home"
+for module in contracts-abi stake-registry chain-connectors bridge-node testnet; do
+  cp "$root/$module/target/$module-$version.jar" "$home/"
+  class_path+=$home/$module-$version.jar:
+done
+class_path+=$(<"$root/testnet/target/mallard.classpath")
+{
+  printf '%s\n' '--enable-native-access=ALL-UNNAMED' '--sun-misc-unsafe-memory-access=allow' '-XX:+UseSerialGC'
+  printf '%s\n' '-Dstdout.encoding=UTF-8' '-Dstderr.encoding=UTF-8'
+  printf -- '-Dmallard.args="%s"\n' "$(quoted "$args")"
+  printf -- '-Dmallard.home="%s"\n' "$(quoted "$root")"
+  printf -- '-cp "%s"\n' "$(quoted "$class_path")"
+} >"$home/mallard.args"
+if "$JAVA_HOME/bin/java" "@$home/mallard.args" "-XX:AOTCacheOutput=$home/mallard.aot" -Xlog:disable \
+  dev.mallard.testnet.app.MallardTestnet warm-up && [ -s "$home/mallard.aot" ]; then
+  printf -- '-XX:AOTCache="%s"\n' "$(quoted "$home/mallard.aot")" >>"$home/mallard.args"
+fi
+mv "$home/mallard.args" "$args"
