@@ -67,10 +67,9 @@ public final class BundleBuilder {
   private BuiltBundle bundle(
       long sequence, Epoch present, Hash32 before, BlockEntries block, int from, int to) {
     List<OutboxEntry> entries = block.entries().subList(from, to);
-    Hash32 after = before;
-    for (OutboxEntry entry : entries) {
-      after = accumulator.extend(stream, after, entry);
-    }
+    boolean isHashed = !block.accs().isEmpty() && block.accs().get(from).equals(before);
+    Hash32 after =
+        isHashed ? block.accs().get(to) : accumulator.chain(stream, before, entries).getLast();
     BundleHeader header =
         new BundleHeader(
             stream,

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.c3b.fixture.Tables;
 import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryCost;
+import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.EpochStart;
@@ -93,6 +95,41 @@ class BundleBuilderTest {
       before = header;
     }
     assertEquals(chain.stream().mapToInt(List::size).sum(), bundles.getLast().header().lastIndex());
+  }
+
+  @Property(tries = 50)
+  @net.jqwik.api.Tag("OUT-3")
+  void entriesThatTheConnectorHashedAreNotHashedAgain(@ForAll("chains") List<List<Shape>> chain) {
+    List<BlockEntries> blocks = blocks(chain);
+    Accumulator refusing =
+        (stream, acc, entry) -> {
+          throw new AssertionError("hashed again");
+        };
+    List<BuiltBundle> expected = Blocks.builder(SMALL).build(0, Hash32.ZERO, blocks);
+
+    assertEquals(
+        expected,
+        new BundleBuilder(Blocks.STREAM, Epoch.FIRST, SMALL, refusing)
+            .build(0, Hash32.ZERO, hashed(Hash32.ZERO, blocks)));
+    Hash32 elsewhere = KeccakAccumulator.keccak(new byte[0]);
+    assertEquals(expected, Blocks.builder(SMALL).build(0, Hash32.ZERO, hashed(elsewhere, blocks)));
+  }
+
+  /** Entry by entry, as a connector may put a block together. */
+  private static List<BlockEntries> hashed(Hash32 start, List<BlockEntries> blocks) {
+    List<BlockEntries> hashed = new ArrayList<>();
+    Hash32 acc = start;
+    for (BlockEntries block : blocks) {
+      for (int i = 0; i < block.entries().size(); i++) {
+        List<OutboxEntry> one = block.entries().subList(i, i + 1);
+        List<Hash32> accs = new KeccakAccumulator().chain(Blocks.STREAM, acc, one);
+        BlockEntries part =
+            new BlockEntries(block.block(), one, block.transactions().subList(i, i + 1), accs);
+        hashed.add(i == 0 ? part : hashed.removeLast().and(part));
+        acc = accs.getLast();
+      }
+    }
+    return hashed;
   }
 
   private static boolean isWithin(BundleLimits limits, List<OutboxEntry> entries) {

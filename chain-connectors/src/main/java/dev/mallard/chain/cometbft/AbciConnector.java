@@ -119,8 +119,10 @@ public final class AbciConnector implements ChainConnector, ValidatorList {
         return new OutboxRead.Progress(blocks, new OutboxCursor(parent, count, acc));
       }
       OutboxEntry entry = AbciJson.entry(departure.required("entry"));
-      acc = accumulator.extend(stream, acc, entry);
-      BlockEntries one = new BlockEntries(block, List.of(entry), List.of(hash(departure, "tx")));
+      List<Hash32> accs = accumulator.chain(stream, acc, List.of(entry));
+      acc = accs.getLast();
+      BlockEntries one =
+          new BlockEntries(block, List.of(entry), List.of(hash(departure, "tx")), accs);
       blocks.add(isSameBlock ? blocks.removeLast().and(one) : one);
     }
     return acc.equals(hash(link, "sentAcc"))

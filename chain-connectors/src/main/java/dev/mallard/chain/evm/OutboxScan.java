@@ -205,14 +205,16 @@ final class OutboxScan {
       List<SentLog> inBlock = sent.get(i);
       if (!inBlock.isEmpty()) {
         BlockHead head = candidates.heads().get(i);
-        acc = extended(acc, head, inBlock, count);
+        List<Hash32> accs = extended(acc, head, inBlock, count);
+        acc = accs.getLast();
         count += inBlock.size();
         accAfter.add(acc);
         blocks.add(
             new BlockEntries(
                 head,
                 inBlock.stream().map(SentLog::entry).toList(),
-                inBlock.stream().map(log -> log.log().transaction()).toList()));
+                inBlock.stream().map(log -> log.log().transaction()).toList(),
+                accs));
       }
     }
     if (count != candidates.last()) {
@@ -221,10 +223,12 @@ final class OutboxScan {
     return new Entries(blocks, accAfter);
   }
 
-  /** The accumulator after a block's entries, each of which must give what its event says. */
-  private Hash32 extended(Hash32 before, BlockHead head, List<SentLog> sent, long countBefore)
+  /**
+   * {@link BlockEntries#accs} of a block's entries, each of which must give what its event says.
+   */
+  private List<Hash32> extended(Hash32 before, BlockHead head, List<SentLog> sent, long countBefore)
       throws EndpointFaultException {
-    Hash32 acc = before;
+    List<Hash32> accs = new ArrayList<>(List.of(before));
     long index = countBefore;
     for (SentLog log : sent) {
       index++;
@@ -238,10 +242,10 @@ final class OutboxScan {
                 + index
                 + " must be");
       }
-      acc = accumulator.extend(stream, acc, log.entry());
-      requireAcc(acc, log.acc(), head.ref());
+      accs.add(accumulator.extend(stream, accs.getLast(), log.entry()));
+      requireAcc(accs.getLast(), log.acc(), head.ref());
     }
-    return acc;
+    return accs;
   }
 
   /**

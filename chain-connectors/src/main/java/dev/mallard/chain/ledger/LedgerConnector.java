@@ -146,11 +146,8 @@ public final class LedgerConnector implements ChainConnector {
             ? passOver(stream, parent, sent.before())
             : new OutboxRead.Progress(read, at);
       }
-      at =
-          new OutboxCursor(
-              block.ref(),
-              at.count() + sent.entries().size(),
-              NextBlock.extend(stream, at.acc(), sent.entries()));
+      List<Hash32> accs = NextBlock.ACCUMULATOR.chain(stream, at.acc(), sent.entries());
+      at = new OutboxCursor(block.ref(), at.count() + sent.entries().size(), accs.getLast());
       if (!at.acc().equals(block.sentAfter(stream.destination()).acc())) {
         throw tampered(block.ref());
       } // [OUT-2]
@@ -159,7 +156,8 @@ public final class LedgerConnector implements ChainConnector {
             new BlockEntries(
                 block.head(),
                 sent.entries(),
-                Collections.nCopies(sent.entries().size(), block.ref().hash())));
+                Collections.nCopies(sent.entries().size(), block.ref().hash()),
+                accs));
       }
     }
     return new OutboxRead.Progress(read, at);

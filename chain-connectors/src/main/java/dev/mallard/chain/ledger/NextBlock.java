@@ -36,7 +36,7 @@ final class NextBlock {
   /** Only a ledger that lies lets so many wait and sends on; it gets no more receipts. */
   private static final int UNCONFIRMED_RECEIPTS_MAX = 8 * UNCONFIRMED_MAX;
 
-  private static final Accumulator ACCUMULATOR = new KeccakAccumulator();
+  static final Accumulator ACCUMULATOR = new KeccakAccumulator();
 
   private final RsmId own;
   private final LedgerBlock last;
@@ -79,11 +79,7 @@ final class NextBlock {
 
   /** A stream's accumulator behind more entries ([OUT-1]). */
   static Hash32 extend(StreamId stream, Hash32 before, List<OutboxEntry> entries) {
-    Hash32 acc = before;
-    for (OutboxEntry entry : entries) {
-      acc = ACCUMULATOR.extend(stream, acc, entry);
-    }
-    return acc;
+    return ACCUMULATOR.chain(stream, before, entries).getLast();
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
+import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.OutboxRead;
@@ -229,6 +230,12 @@ public abstract class ConnectorKit {
               reader.readOutbox(chain.outgoing(), cursor, heads.finalized(), blocksMax));
       for (BlockEntries block : progress.blocks()) {
         assertTrue(block.block().ref().number() <= heads.finalized().ref().number());
+        if (!block.accs().isEmpty()) {
+          assertEquals(
+              new KeccakAccumulator()
+                  .chain(chain.outgoing(), block.accs().getFirst(), block.entries()),
+              block.accs());
+        }
         boolean goesOn = !blocks.isEmpty() && blocks.getLast().block().equals(block.block());
         blocks.add(goesOn ? blocks.removeLast().and(block) : block);
       }

@@ -33,14 +33,14 @@ final class BatchLog {
     while (blocks.size() < blocksMax && goal.isWanted(last + 1)) {
       last++;
       List<OutboxEntry> entries = batches.entries(last);
-      for (OutboxEntry entry : entries) {
-        acc = accumulator.extend(Clusters.STREAM, acc, entry);
-      }
+      List<Hash32> accs = accumulator.chain(Clusters.STREAM, acc, entries);
+      acc = accs.getLast();
       blocks.add(
           new BlockEntries(
               new BlockHead(block(last), block(last - 1).hash(), last),
               entries,
-              entries.stream().map(BatchLog::transaction).toList()));
+              entries.stream().map(BatchLog::transaction).toList(),
+              accs));
     }
     return new OutboxRead.Progress(
         blocks, new OutboxCursor(block(last), batches.entriesUpTo(last), acc));
