@@ -1,13 +1,11 @@
 package dev.mallard.store;
 
 import dev.mallard.chain.EntryFact;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +26,9 @@ final class MessageTable implements AutoCloseable {
   /** Messages pruned at once. */
   private static final int PRUNED_MAX = 2_048;
 
+  /** Pruning begins at this fraction beyond the limit: its cost is mostly fixed. */
+  private static final int SLACK_DIVISOR = 1_024;
+
   private static final int RECORD_BYTES_MAX = 64 << 10;
 
   private final StoreDatabase database;
@@ -35,12 +36,12 @@ final class MessageTable implements AutoCloseable {
   private final int messagesMax;
   private final RecordWriter out = new RecordWriter(RECORD_BYTES_MAX);
   private final WriteBatch batch = new WriteBatch();
+  private final MessageEviction eviction;
 
   /** The highest message told of each stream: what lies beyond is new without a look. */
   private final Map<StreamId, Long> told = new HashMap<>();
 
-  /** The same of each kind of stage record. */
-  private final Map<StageTable.StreamKind, Long> reached = new HashMap<>();
+  private final Map<StageTable.StreamKind, ToldRanges> reached = new HashMap<>();
 
   private List<MessageIndex.Change> changes = new ArrayList<>();
   private long arrivalOldest;
@@ -50,6 +51,7 @@ final class MessageTable implements AutoCloseable {
       throws StoreException {
     this.database = database;
     this.metrics = metrics;
+    this.eviction = new MessageEviction(database, batch);
     this.messagesMax = messagesMax;
     this.arrivalNext = highest(Family.MESSAGE_ARRIVAL, StoreKeys.arrival(0)) + 1;
     this.arrivalOldest = firstArrival();
@@ -100,7 +102,7 @@ final class MessageTable implements AutoCloseable {
   void flush() throws StoreException {
     try {
       writeBatch();
-      while (arrivalNext - arrivalOldest > messagesMax) {
+      while (arrivalNext - arrivalOldest - messagesMax > messagesMax / SLACK_DIVISOR) {
         prune();
       }
     } catch (RocksDBException e) {
@@ -130,11 +132,8 @@ final class MessageTable implements AutoCloseable {
       long arrival = arrivalNext++;
       put(Family.MESSAGE, key, MessageCodec.encode(out, arrival, message));
       put(Family.MESSAGE_ARRIVAL, StoreKeys.arrival(arrival), key);
-      put(Family.MESSAGE_SENDER, StoreKeys.sender(message.sender(), arrival), key);
-      if (message.transfer().isPresent()) {
-        for (BridgeAddress account : message.transfer().get().accounts()) {
-          put(Family.MESSAGE_SENDER, StoreKeys.account(account, arrival), key);
-        }
+      for (Bytes account : MessageEviction.accounts(message)) {
+        put(Family.MESSAGE_SENDER, StoreKeys.sender(account, arrival), key);
       }
       if (message.sourceTransaction().isPresent()) {
         list(message.sourceTransaction().get(), stream, index, index);
@@ -160,32 +159,36 @@ final class MessageTable implements AutoCloseable {
   private void reach(StreamId stream, int kind, StageRange range)
       throws RocksDBException, StoreException {
     StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
-    if (range.first() > highestBefore(of, range)) {
-      put(Family.MESSAGE_STAGE, of.key(range.first()), range.encode(out));
-      return;
+    ToldRanges recent = recent(of, range);
+    List<StageRange> untold;
+    if (recent.knows(range)) {
+      untold = recent.untold(range);
+    } else {
+      writeBatch();
+      untold = new StageTable(database).unknown(of, range);
     }
-    writeBatch();
-    for (StageRange unknown : new StageTable(database).unknown(of, range)) {
-      put(Family.MESSAGE_STAGE, of.key(unknown.first()), unknown.encode(out));
+    for (StageRange part : untold) {
+      put(Family.MESSAGE_STAGE, of.key(part.first()), part.encode(out));
     }
+    recent.add(range);
   }
 
-  /** The highest message that records of a kind spoke of before this one. */
-  private long highestBefore(StageTable.StreamKind of, StageRange range) throws StoreException {
+  /** What records of a kind speak of, before a change to a range. */
+  private ToldRanges recent(StageTable.StreamKind of, StageRange range) throws StoreException {
     changes.add(new MessageIndex.Change(of.stream(), range.first(), range.last()));
-    Long highest = reached.get(of);
-    if (highest == null) {
-      highest = new StageTable(database).highest(of);
+    ToldRanges recent = reached.get(of);
+    if (recent == null) {
+      recent = new ToldRanges(new StageTable(database).highest(of));
+      reached.put(of, recent);
     }
-    reached.put(of, Math.max(highest, range.last()));
-    return highest;
+    return recent;
   }
 
   /** What this chain says of a single message; the last word counts. */
   private void note(StreamId stream, int kind, StageRange single)
       throws RocksDBException, StoreException {
     StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
-    long _ = highestBefore(of, single);
+    recent(of, single).add(single);
     put(Family.MESSAGE_STAGE, of.key(single.first()), single.encode(out));
   }
 
@@ -231,15 +234,7 @@ final class MessageTable implements AutoCloseable {
       }
     }
     if (rewound.isIncoming()) {
-      List<byte[]> keys = new ArrayList<>();
-      database.scan(
-          Family.MESSAGE,
-          StoreKeys.numbered(stream, rewound.count() + 1),
-          StoreKeys.streamEnd(stream),
-          row -> keys.add(row.key().clone()));
-      for (byte[] key : keys) {
-        forget(key);
-      }
+      eviction.evictAfter(stream, rewound.count());
       told.remove(stream);
     }
     writeBatch();
@@ -274,45 +269,13 @@ final class MessageTable implements AutoCloseable {
 
   private void prune() throws RocksDBException, StoreException {
     long end = Math.min(arrivalNext - messagesMax, arrivalOldest + PRUNED_MAX);
-    Set<StreamId> streams = new HashSet<>();
-    for (long arrival = arrivalOldest; arrival < end; arrival++) {
-      byte[] arrivalKey = StoreKeys.arrival(arrival);
-      Optional<byte[]> key = database.get(Family.MESSAGE_ARRIVAL, arrivalKey);
-      if (key.isPresent()) {
-        forget(key.get());
-        streams.add(StoreKeys.streamOf(key.get()));
-        delete(Family.MESSAGE_ARRIVAL, arrivalKey);
-      }
-    }
+    Set<StreamId> streams = eviction.evictArrivals(arrivalOldest, end);
     writeBatch();
     for (StreamId stream : streams) {
       forgetStages(stream);
     }
     writeBatch();
     arrivalOldest = end;
-  }
-
-  private void forget(byte[] key) throws RocksDBException, StoreException {
-    Optional<byte[]> record = database.get(Family.MESSAGE, key);
-    if (record.isPresent()) {
-      MessageCodec.Told told =
-          MessageCodec.decode(
-              StoreKeys.streamOf(key),
-              StoreKeys.numberAtEnd(key),
-              new RecordReader(record.get(), database.naming(Family.MESSAGE, key)));
-      MessageRecord message = told.message();
-      delete(Family.MESSAGE, key);
-      delete(Family.MESSAGE_ARRIVAL, StoreKeys.arrival(told.arrival()));
-      delete(Family.MESSAGE_SENDER, StoreKeys.sender(message.sender(), told.arrival()));
-      if (message.transfer().isPresent()) {
-        for (BridgeAddress account : message.transfer().get().accounts()) {
-          delete(Family.MESSAGE_SENDER, StoreKeys.account(account, told.arrival()));
-        }
-      }
-      if (message.sourceTransaction().isPresent()) {
-        unlist(message.sourceTransaction().get(), message.stream(), message.index());
-      }
-    }
   }
 
   /** Of all messages before the first that is kept. */

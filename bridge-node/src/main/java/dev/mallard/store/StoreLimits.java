@@ -13,8 +13,8 @@ import java.util.Locale;
  * @param commitBytesMax bytes of one commit
  * @param indexQueueMessagesMax messages in updates that wait for the message index; updates beyond
  *     it are counted and lost
- * @param messagesMax messages the index keeps, the newest ones; overshoots by one batch while it
- *     prunes
+ * @param messagesMax messages the index keeps, the newest ones; overshoots by a thousandth, and by
+ *     one batch while it prunes
  * @param searchScanMax records one page of a search may look at before it returns what it found
  * @param blockCacheBytes RocksDB's block cache, shared by all column families
  * @param writeBuffersBytes RocksDB's memtables, shared by all column families
