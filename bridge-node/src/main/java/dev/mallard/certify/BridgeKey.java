@@ -54,7 +54,7 @@ public final class BridgeKey implements BridgeSigner {
 
   /** Signs a digest. */
   public Signature sign(Hash32 digest) {
-    return scheme.sign(digest, privateKey);
+    return scheme.sign(digest, privateKey, address);
   }
 
   /** The private key, for an encrypted keystore and a transaction signer only; a copy. */

@@ -23,10 +23,14 @@ final class Secp256k1Native implements SignatureScheme {
 
   @Override
   public Signature sign(Hash32 digest, byte[] privateKey) {
+    return sign(digest, privateKey, address(library.pubkeyCreate(privateKey)));
+  }
+
+  @Override
+  public Signature sign(Hash32 digest, byte[] privateKey, BridgeAddress address) {
     byte[] message = digest.toBytes();
     byte[] compact = library.sign(message, privateKey, null);
-    byte[] key = library.pubkeyCreate(privateKey);
-    if (!Arrays.equals(library.ecdsaRecover(compact, message, 0), key)) {
+    if (!address(library.ecdsaRecover(compact, message, 0)).equals(address)) {
       compact[S_OFFSET] |= (byte) PARITY_BIT;
     }
     return new Signature(Bytes.wrap(compact));

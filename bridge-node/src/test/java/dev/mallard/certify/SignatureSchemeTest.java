@@ -47,6 +47,7 @@ class SignatureSchemeTest {
     byte[] secret = Validators.key(number).exportPrivateKey();
     Signature signature = fast.sign(digest, secret);
     assertEquals(signature, portable.sign(digest, secret));
+    assertEquals(signature, BridgeKey.of(fast, secret).sign(digest));
     assertEquals(Optional.of(fast.addressOf(secret)), fast.recover(digest, signature));
     assertEquals(Optional.of(fast.addressOf(secret)), portable.recover(digest, signature));
   }
