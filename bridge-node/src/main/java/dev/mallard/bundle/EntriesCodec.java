@@ -3,6 +3,7 @@ package dev.mallard.bundle;
 import dev.mallard.c3b.stream.EncodedEntries;
 import dev.mallard.chain.OutboxEntry;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,6 @@ import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.rlp.RLP;
 import org.apache.tuweni.rlp.RLPException;
 import org.apache.tuweni.rlp.RLPReader;
-import org.apache.tuweni.rlp.RLPWriter;
 
 /** Entries as an RLP list of lists, fields in the order of {@link OutboxEntry}. */
 public final class EntriesCodec {
@@ -30,6 +30,9 @@ public final class EntriesCodec {
 
   private static final int SHORT_MAX = 55;
 
+  private static final int VALUE_TAG = 0x80;
+  private static final int LIST_TAG = 0xc0;
+
   private EntriesCodec() {}
 
   /** The bytes that cross, are kept, and come back. */
@@ -37,11 +40,16 @@ public final class EntriesCodec {
     return new EncodedEntries(Bytes.wrap(encoded(entries)));
   }
 
-  /** In one piece: the writer's own answer is a chain of pieces, slow to read and to compare. */
+  /**
+   * Straight into one array: the library's writer makes a chain of small ones, several times
+   * slower.
+   */
   private static byte[] encoded(List<OutboxEntry> entries) {
-    return RLP.encodeList(
-            writer -> entries.forEach(entry -> writer.writeList(w -> write(w, entry))))
-        .toArrayUnsafe();
+    long contentBytes = entriesBytes(entries);
+    ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(listBytes(contentBytes)));
+    putLength(out, LIST_TAG, contentBytes);
+    entries.forEach(entry -> put(out, entry));
+    return out.array();
   }
 
   /**
@@ -107,8 +115,7 @@ public final class EntriesCodec {
 
   /** Of an unsigned number: a small one is its own form. */
   private static long numberBytes(long number) {
-    int bytes = (Long.SIZE - Long.numberOfLeadingZeros(number) + 7) / 8;
-    return number >= 0 && number <= SINGLE_MAX ? 1 : 1 + bytes;
+    return number >= 0 && number <= SINGLE_MAX ? 1 : 1 + digits(number);
   }
 
   private static long valueBytes(Bytes value) {
@@ -117,19 +124,57 @@ public final class EntriesCodec {
 
   /** Of a list, or of a value of more than one byte, with what comes before it. */
   private static long listBytes(long contentBytes) {
-    int lengthBytes = (Long.SIZE - Long.numberOfLeadingZeros(contentBytes) + 7) / 8;
-    return contentBytes <= SHORT_MAX ? 1 + contentBytes : 1 + lengthBytes + contentBytes;
+    return contentBytes <= SHORT_MAX ? 1 + contentBytes : 1 + digits(contentBytes) + contentBytes;
   }
 
-  private static void write(RLPWriter writer, OutboxEntry entry) {
-    writer.writeLong(entry.index());
-    writer.writeValue(entry.sender());
-    writer.writeValue(entry.recipient());
-    writer.writeLong(entry.gasLimit());
-    writer.writeInt(entry.flags());
-    writer.writeBigInteger(new BigInteger(Long.toUnsignedString(entry.deadlineSeconds())));
-    writer.writeBigInteger(entry.fee());
-    writer.writeValue(entry.payload());
+  private static void put(ByteBuffer out, OutboxEntry entry) {
+    putLength(out, LIST_TAG, fieldsBytes(entry));
+    putNumber(out, entry.index());
+    putValue(out, entry.sender());
+    putValue(out, entry.recipient());
+    putNumber(out, entry.gasLimit());
+    putNumber(out, entry.flags());
+    putNumber(out, entry.deadlineSeconds());
+    if (entry.fee().bitLength() < Long.SIZE) {
+      putNumber(out, entry.fee().longValue());
+    } else {
+      putValue(out, Bytes.wrap(entry.fee().toByteArray()).trimLeadingZeros());
+    }
+    putValue(out, entry.payload());
+  }
+
+  private static void putNumber(ByteBuffer out, long number) {
+    if (number < 1 || number > SINGLE_MAX) {
+      putLength(out, VALUE_TAG, digits(number));
+    }
+    putDigits(out, number);
+  }
+
+  private static void putValue(ByteBuffer out, Bytes value) {
+    if (value.size() != 1 || value.get(0) < 0) {
+      putLength(out, VALUE_TAG, value.size());
+    }
+    out.put(value.toArrayUnsafe());
+  }
+
+  private static void putLength(ByteBuffer out, int tag, long length) {
+    if (length <= SHORT_MAX) {
+      out.put((byte) (tag + length));
+    } else {
+      out.put((byte) (tag + SHORT_MAX + digits(length)));
+      putDigits(out, length);
+    }
+  }
+
+  private static void putDigits(ByteBuffer out, long number) {
+    for (int digit = digits(number) - 1; digit >= 0; digit--) {
+      out.put((byte) (number >>> (Byte.SIZE * digit)));
+    }
+  }
+
+  /** Bytes of an unsigned number without leading zeros. */
+  private static int digits(long number) {
+    return (Long.SIZE - Long.numberOfLeadingZeros(number) + 7) / 8;
   }
 
   private static OutboxEntry read(RLPReader reader) {

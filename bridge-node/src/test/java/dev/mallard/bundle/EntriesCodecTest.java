@@ -66,6 +66,33 @@ class EntriesCodecTest {
     assertEquals(
         Optional.of(List.of(entry)),
         EntriesCodec.decode(EntriesCodec.encode(List.of(entry)).encoded(), 1, 1));
+    assertEncodedAsByTheLibrary(List.of(entry, honest));
+  }
+
+  @Test
+  @Tag("G-1")
+  void lengthsAtTheBoundariesOfRlpAreEncodedAsByTheLibrary() {
+    for (int bytes : new int[] {0, 1, 55, 56, 255, 256, 65_535, 65_536}) {
+      assertEncodedAsByTheLibrary(
+          List.of(Blocks.entry(127, bytes, 0), Blocks.entry(128, bytes, 256)));
+    }
+  }
+
+  private static void assertEncodedAsByTheLibrary(List<OutboxEntry> entries) {
+    Bytes expected =
+        RLP.encodeList(all ->
+            entries.forEach(entry ->
+                all.writeList(w -> {
+                  w.writeLong(entry.index());
+                  w.writeValue(entry.sender());
+                  w.writeValue(entry.recipient());
+                  w.writeLong(entry.gasLimit());
+                  w.writeInt(entry.flags());
+                  w.writeBigInteger(new BigInteger(Long.toUnsignedString(entry.deadlineSeconds())));
+                  w.writeBigInteger(entry.fee());
+                  w.writeValue(entry.payload());
+                })));
+    assertEquals(Bytes.wrap(expected.toArray()), EntriesCodec.encode(entries).encoded());
   }
 
   @Test

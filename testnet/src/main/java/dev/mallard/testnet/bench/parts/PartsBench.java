@@ -9,6 +9,9 @@ import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.EncodedEntries;
 import dev.mallard.c3b.stream.Signature;
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.SignatureScheme;
+import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.stake.BridgeAddress;
@@ -31,6 +34,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +81,11 @@ public class PartsBench {
   private final TransmissionSchedule schedule =
       new TransmissionSchedule(source, destination, C3bParameters.defaults().quantum());
   private final QuackTracker quacks = new QuackTracker(destination, 0);
+  private final byte[] payload = new byte[8_192];
+  private final Hash32 digest = KeccakAccumulator.keccak(payload);
+  private final SignatureScheme scheme = SignatureSchemes.fastest();
+  private final BridgeKey key = BridgeKey.generate(scheme, new SecureRandom());
+  private final Signature signed = key.sign(digest);
   private Path folder = Path.of("");
   private Optional<BridgeStore> store = Optional.empty();
   private long sequence;
@@ -158,6 +167,24 @@ public class PartsBench {
       acc = accumulator.extend(STREAM, acc, entry);
     }
     return acc;
+  }
+
+  /** keccak256 of the longest payload that an Outbox takes: 61 permutations. */
+  @Benchmark
+  public Hash32 keccak() {
+    return KeccakAccumulator.keccak(payload);
+  }
+
+  /** An attestation or an ack ([CERT-1]). */
+  @Benchmark
+  public Signature sign() {
+    return key.sign(digest);
+  }
+
+  /** One signature of a certificate ([CERT-2]). */
+  @Benchmark
+  public Optional<BridgeAddress> recover() {
+    return scheme.recover(digest, signed);
   }
 
   /** All replicas acknowledge one more bundle ([QUACK-1]). */
