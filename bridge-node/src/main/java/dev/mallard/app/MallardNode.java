@@ -1,5 +1,8 @@
 package dev.mallard.app;
 
+import dev.mallard.api.NodeView;
+import dev.mallard.net.PeerTraffic;
+import dev.mallard.metrics.TrafficMetrics;
 import dev.mallard.api.ApiServer;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignatureScheme;
@@ -55,7 +58,7 @@ public final class MallardNode implements AutoCloseable {
   private static final int UPKEEP_MILLIS = 15_000;
 
   private final NodeConfig config;
-  private final Consumer<Channel> onPeerSocket;
+  private final NodeEnvironment environment;
   private final SignatureScheme scheme = SignatureSchemes.fastest();
   private final BridgeSigner key;
   private final ChainConnector chain;
@@ -73,13 +76,12 @@ public final class MallardNode implements AutoCloseable {
   private volatile @Nullable RunningNode running;
   private volatile boolean closed;
 
-  private MallardNode(
-      NodeConfig config, UnaryOperator<RecordStore> journalDisk, Consumer<Channel> onPeerSocket)
+  private MallardNode(NodeConfig config, NodeEnvironment environment)
       throws IOException {
     ChainGuide guide = ChainGuide.open(ChainFiles.read(config));
     this.config = config;
-    this.onPeerSocket = onPeerSocket;
-    this.key = config.identity().key().open(scheme);
+    this.environment = environment;
+    this.key = environment.key(config, scheme);
     this.unconnected = new ArrayList<>(config.remotes());
     List<StreamId> streams = new ArrayList<>();
     for (NodeConfig.Remote remote : config.remotes()) {
@@ -90,13 +92,12 @@ public final class MallardNode implements AutoCloseable {
         BridgeStore.open(
             config.dataFolder(),
             new StoreIdentity(config.chain().id(), key.address(), streams),
-            StoreLimits.defaults(),
-            journalDisk,
+            StoreLimits.defaults(), environment::journalDisk,
             config.tokenBridges(),
             config.remoteInboxes());
     try {
       keepProtection(config);
-      this.chain = Connectors.open(config, key);
+      this.chain = environment.chain(config, key);
     } catch (IOException e) {
       store.close();
       throw e;
@@ -134,7 +135,7 @@ public final class MallardNode implements AutoCloseable {
             view,
             List.of(
                 sharing,
-                new EmptyBlocksMetric(chain::hasEmptyBlocks),
+                new EmptyBlocksMetric(chain::hasEmptyBlocks), new TrafficMetrics(this::traffic),
                 new StoreSamples(() -> store.metrics().snapshot()),
                 text ->
                     text.gauge(
@@ -171,7 +172,7 @@ public final class MallardNode implements AutoCloseable {
    * @throws IOException when keys, store or ports of this machine do not allow it; names the remedy
    */
   public static MallardNode start(NodeConfig config) throws IOException {
-    return start(config, UnaryOperator.identity(), socket -> {});
+    return start(config, new NodeEnvironment() {});
   }
 
   /**
@@ -183,7 +184,16 @@ public final class MallardNode implements AutoCloseable {
   public static MallardNode start(
       NodeConfig config, UnaryOperator<RecordStore> journalDisk, Consumer<Channel> onPeerSocket)
       throws IOException {
-    MallardNode node = new MallardNode(config, journalDisk, onPeerSocket);
+    return start(config, new NodeEnvironment() {
+ @Override public RecordStore journalDisk(RecordStore disk) { return journalDisk.apply(disk); }
+
+ @Override public void onPeerSocket(Channel socket) { onPeerSocket.accept(socket); }
+ });
+ }
+
+ /** As above, with any part of its environment replaced. */
+ public static MallardNode start(NodeConfig config, NodeEnvironment environment) throws IOException {
+ MallardNode node = new MallardNode(config, environment);
     try {
       node.api.start();
     } catch (IOException e) {
@@ -197,7 +207,16 @@ public final class MallardNode implements AutoCloseable {
     return node;
   }
 
-  /** A start is no trouble, nor is a stop, in which parts go one after the other. */
+  /** What its REST interface shows. */
+ public NodeView view() { return view; }
+
+ /** Its traffic with peers. */
+ public PeerTraffic traffic() {
+ RunningNode node = running;
+ return node == null ? PeerTraffic.NONE : node.network().traffic();
+ }
+
+ /** A start is no trouble, nor is a stop, in which parts go one after the other. */
   private void log(HealthLog healthLog) {
     if (!closed && !view.isStarting()) {
       healthLog.onLook(view.status().health());
@@ -273,7 +292,7 @@ public final class MallardNode implements AutoCloseable {
     try {
       Registry local = upkeep.local();
       RunningNode node =
-          new RunningNode(config, local, key, scheme, chain, store, board, vertx, onPeerSocket);
+          new RunningNode(config, local, key, scheme, chain, store, board, vertx, environment);
       running = node;
       node.start();
       view.onRunning(node);

@@ -1,5 +1,6 @@
 package dev.mallard.app;
 
+import dev.mallard.net.PeerTransport;
 import dev.mallard.c3b.C3bParameters;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Claimant;
@@ -82,6 +83,7 @@ final class RunningNode implements AutoCloseable {
 
   private final UnfinalFollower unfinal;
   private final PeerNetwork network;
+ private final PeerTransport transport;
   private final PeerRouter router;
   private final AccountWatch accounts;
   private final ChainFollower follower;
@@ -102,7 +104,7 @@ final class RunningNode implements AutoCloseable {
       BridgeStore store,
       ChainBoard board,
       Vertx vertx,
-      Consumer<Channel> onPeerSocket) {
+      NodeEnvironment environment) {
     this.config = config;
     this.validators = local.table();
     this.key = key;
@@ -127,8 +129,8 @@ final class RunningNode implements AutoCloseable {
                 config.dataFolder().resolve("contacts"),
                 NetLimits.defaults(),
                 config.net().protection()),
-            router,
-            onPeerSocket);
+            router, environment::onPeerSocket);
+ this.transport = environment.transport(network);
     router.bind(network);
     network.suggest(local);
     this.accounts = new AccountWatch(chain, key.address(), board);
@@ -207,9 +209,7 @@ final class RunningNode implements AutoCloseable {
             name -> new ThreadLoop(name, pace),
             workers,
             signing,
-            delivery,
-            network,
-            store,
+            delivery, transport, store,
             store.messages(),
             chain.submitter(values.incoming()),
             isSigned ? key : new Claimant(key.address()),

@@ -61,8 +61,7 @@ final class PeerConnection implements FrameIntake.Sink {
       ContactBook contacts,
       Consumer<Runnable> blocking,
       Consumer<PeerLink> onVisit,
-      NetLimits limits,
-      UnfinishedFrames unfinished) {}
+      NetLimits limits, TrafficCounter traffic, UnfinishedFrames unfinished) {}
 
   private final NetSocketInternal socket;
   private final EventLoop loop;
@@ -126,6 +125,7 @@ final class PeerConnection implements FrameIntake.Sink {
   }
 
   void start() {
+ setting.traffic().onHandshake();
     socket.channelHandlerContext().pipeline().addFirst(meter);
     socket.messageHandler(this::onSocketMessage);
   }
@@ -267,7 +267,8 @@ final class PeerConnection implements FrameIntake.Sink {
     switch (codec.decode(content)) {
       case DecodedFrame.Malformed(String reason) -> fault(PeerFault.BAD_FRAME, reason);
       case DecodedFrame.Decoded(List<PeerMessage> messages) -> {
-        switch (state) {
+ setting.traffic().onReceived(messages);
+ switch (state) {
           case GREETING -> onGreeting(messages);
           case VISIT -> onVisited(messages);
           default -> onMessages(messages, content.size());

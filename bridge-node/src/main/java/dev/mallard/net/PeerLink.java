@@ -40,7 +40,8 @@ final class PeerLink {
   private final MessageRate connections;
   private final MessageRate pace;
   private final Supplier<CommonPace> commonPace;
-  private final PeerLog log;
+  private final TrafficCounter traffic;
+ private final PeerLog log;
   private final Map<PeerFault, Long> faults = new EnumMap<>(PeerFault.class);
   private volatile @Nullable PeerConnection connection;
   private volatile Optional<Endpoint> endpoint = Optional.empty();
@@ -74,7 +75,8 @@ final class PeerLink {
       int messageBytesMax,
       Penalty penalty,
       MessageRate pace,
-      Supplier<CommonPace> commonPace) {
+      Supplier<CommonPace> commonPace, TrafficCounter traffic) {
+ this.traffic = traffic;
     this.id = id;
     this.place = place;
     this.hello = hello;
@@ -216,7 +218,9 @@ final class PeerLink {
 
   /** Counts what the peer has said, over all connections; for how long it should say no more. */
   synchronized long takeNanos(int work, long nowNanos) {
-    return Math.max(pace.takeNanos(work, nowNanos), commonPace.get().takeNanos(work, nowNanos));
+    long nanos = Math.max(pace.takeNanos(work, nowNanos), commonPace.get().takeNanos(work, nowNanos));
+ if (nanos > 0) { traffic.onThrottled(); }
+ return nanos;
   }
 
   /** The peer said what it signs for; its signature is genuine. */
@@ -234,7 +238,8 @@ final class PeerLink {
     synchronized (this) {
       faults.merge(fault, 1L, Long::sum);
       if (penalty.onFault(fault, System.nanoTime())) {
-        cutOff = connection;
+        traffic.onBan();
+ cutOff = connection;
       }
     }
     log.onFault(fault, reason, nowMillis());

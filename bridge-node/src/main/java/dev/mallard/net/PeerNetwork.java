@@ -54,6 +54,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private final TlsEngine engine;
   private final Greeting greeting;
   private final PeerTable peers = new PeerTable();
+ private final TrafficCounter traffic = new TrafficCounter();
   private final CommonPace commonPace;
   private final CommonPace formerPace;
   private final ContactFile contactFile;
@@ -132,8 +133,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
                 peers,
                 contacts,
                 this::runBlocking,
-                this::callNow,
-                limits,
+                this::callNow, limits, traffic,
                 new UnfinishedFrames(limits.inbound().totalBytesMax() / 2)));
     gate = new AdmissionGate(limits.admission(), nowNanos);
     hosts =
@@ -202,7 +202,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
         limits.wire().frameBytesMax(),
         new Penalty(limits.retry(), nowNanos),
         new MessageRate(limits.inbound().perSecond(), limits.inbound().burst(), nowNanos),
-        () -> peers.isPresent(id) ? commonPace : formerPace);
+        () -> peers.isPresent(id) ? commonPace : formerPace, traffic);
   }
 
   private void add(PeerLink link) {
@@ -362,8 +362,10 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     return acceptor.refused();
   }
 
-  @Override
-  public boolean send(ReplicaId to, PeerMessage message) {
+  /** Counters since the start. */
+ public PeerTraffic traffic() { return traffic.snapshot(acceptor.refused()); }
+
+ @Override public boolean send(ReplicaId to, PeerMessage message) {
     return peers.find(to).filter(link -> link.send(message)).isPresent();
   }
 

@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
     subcommands = {
       BenchCommand.Quick.class,
       BenchCommand.Full.class,
-      BenchCommand.Etcd.class,
+      ScaleCommand.class,
+ BenchCommand.Etcd.class,
       BenchCommand.Show.class,
       BenchCommand.Compare.class,
       BenchCommand.Parts.class

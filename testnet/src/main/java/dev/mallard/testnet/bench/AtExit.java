@@ -1,11 +1,11 @@
 package dev.mallard.testnet.bench;
 
 /** Tidies up when the process ends before its work does; closed when that is done. */
-final class AtExit implements AutoCloseable {
+public final class AtExit implements AutoCloseable {
   private final Thread hook;
 
   /** From now on. */
-  AtExit(Runnable tidyUp) {
+  public AtExit(Runnable tidyUp) {
     this.hook = new Thread(tidyUp, "bench-exit");
     Runtime.getRuntime().addShutdownHook(hook);
   }

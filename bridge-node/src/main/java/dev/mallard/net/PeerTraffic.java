@@ -1,0 +1,35 @@
+package dev.mallard.net;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+/**
+ * A node's peer traffic since its start.
+ *
+ * @param received messages by kind, such as {@code ack} or {@code version_offer}
+ * @param handshakes completed TLS handshakes, inbound and outbound
+ * @param refused inbound connections that ended without authentication
+ * @param throttled times that a rate limit paused reading from a peer
+ * @param bans times that a peer was banned
+ */
+public record PeerTraffic(
+    Map<String, Long> received, long handshakes, long refused, long throttled, long bans) {
+  /** Before any connection. */
+  public static final PeerTraffic NONE = new PeerTraffic(Map.of(), 0, 0, 0, 0);
+
+  public PeerTraffic {
+    received = Collections.unmodifiableMap(new TreeMap<>(received));
+  }
+
+  /** The sum, as for two nodes. */
+  public PeerTraffic plus(PeerTraffic other) {
+    Map<String, Long> sum = new TreeMap<>(received);
+    other.received.forEach((kind, count) -> sum.merge(kind, count, Long::sum));
+    return new PeerTraffic(
+        sum,
+        handshakes + other.handshakes,
+        refused + other.refused,
+        throttled + other.throttled,
+        bans + other.bans);
+  }
+}

@@ -1,0 +1,106 @@
+package dev.mallard.testnet.app;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+import java.nio.file.Files;
+import java.io.IOException;
+import dev.mallard.config.NodeConfig;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ParameterException;
+import java.nio.file.Path;
+import java.io.PrintWriter;
+import dev.mallard.testnet.bench.scale.ScaleBench;
+import dev.mallard.testnet.bench.scale.ScaleReport;
+import dev.mallard.testnet.bench.scale.ScaleSettings;
+import dev.mallard.testnet.bench.scale.ScaleText;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code mallard bench scale}. */
+@Command(
+    name = "scale",
+    description = {
+      "Run a large network of whole nodes on loopback, over scripted chains, and measure start-up,"
+          + " latency, control messages and CPU: fault-free, with 1/3 silent, and with a backlog.",
+      "One node runs alone with the shipped JVM options. Exits with 1 if it exceeds its memory, or"
+          + " if a correct peer meets a rate limit."
+    },
+    mixinStandardHelpOptions = true)
+final class ScaleCommand implements Callable<Integer> {
+  private static final int VALIDATORS_MIN = 4;
+  private static final int VALIDATORS_MAX = 1_000;
+  private static final int BUNDLES_MAX = 10_000;
+  private static final int BLOCK_MILLIS_MIN = 20;
+  private static final int BLOCK_MILLIS_MAX = 20_000;
+  private static final int BACKLOG_MIB_MAX = 128;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Option(
+      names = "--validators",
+      paramLabel = "N",
+      defaultValue = "4",
+      description = "Validators of each chain, 4 to 1000 (default: ${DEFAULT-VALUE}).")
+  private int validators;
+
+  @Option(
+      names = "--remotes",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Chains connected to the first one, 1 to 31 (default: ${DEFAULT-VALUE}).")
+  private int remotes;
+
+  @Option(
+      names = "--bundles",
+      paramLabel = "N",
+      defaultValue = "30",
+      description = "Bundles without faults, and as many with 1/3 silent; one a block (default: ${DEFAULT-VALUE}).")
+  private int bundles;
+
+  @Option(
+      names = "--block-millis",
+      paramLabel = "N",
+      defaultValue = "1000",
+      description = "Block interval (default: ${DEFAULT-VALUE}).")
+  private int blockMillis;
+
+  @Option(
+      names = "--backlog",
+      paramLabel = "MIB",
+      description = "MiB that each stream gets at once, in full bundles (default: 128 / validators, rounded up).")
+  private @Nullable Integer backlogMiB;
+
+  @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures as JSON.")
+  private @Nullable Path json;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    OutputFile.check(spec, "--json", json);
+    ScaleSettings settings =
+        new ScaleSettings(
+            within("--validators", validators, VALIDATORS_MIN, VALIDATORS_MAX),
+            within("--remotes", remotes, 1, NodeConfig.REMOTES_MAX),
+            within("--bundles", bundles, 1, BUNDLES_MAX),
+            within("--block-millis", blockMillis, BLOCK_MILLIS_MIN, BLOCK_MILLIS_MAX),
+            backlogMiB == null
+                ? Math.ceilDiv(BACKLOG_MIB_MAX, validators)
+                : within("--backlog", backlogMiB, 1, BACKLOG_MIB_MAX));
+    PrintWriter out = spec.commandLine().getOut();
+    ScaleReport report = ScaleBench.run(settings, out);
+    out.print(ScaleText.of(report));
+    out.flush();
+    if (json != null) {
+      Files.writeString(json, report.json());
+    }
+    return report.passes() ? Exit.OK : Exit.FAILED;
+  }
+
+  private int within(String option, int value, int min, int max) {
+    if (value < min || value > max) {
+      throw new ParameterException(
+          spec.commandLine(), option + " " + value + " is not between " + min + " and " + max);
+    }
+    return value;
+  }
+}

@@ -1,0 +1,91 @@
+package dev.mallard.testnet.bench.scale;
+
+import java.util.ArrayList;
+import dev.mallard.testnet.bench.AtExit;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.nio.file.Files;
+import dev.mallard.testnet.localnet.FreePorts;
+import java.io.IOException;
+import java.util.List;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import java.nio.file.Path;
+import java.io.UncheckedIOException;
+/** The processes of a run, and their folder. Closing, or the end of this JVM, removes both. */
+final class Fleet implements AutoCloseable {
+  private final Path folder;
+  private final List<HostProcess> processes = new CopyOnWriteArrayList<>();
+  private final AtExit atExit;
+  private boolean isStopped;
+
+  Fleet() throws IOException {
+    this.folder = Files.createTempDirectory("mallard-scale-");
+ this.atExit = new AtExit(this::stop);
+  }
+
+  /** Starts the node that runs alone, with the shipped JVM options, and hosts for the others. */
+  synchronized void start(ScaleSettings settings) throws IOException {
+    List<List<Integer>> hosts = Machine.of(folder).spread(settings);
+    Layout.Plan plan = new Layout.Plan(settings, 1, FreePorts.range(settings.nodes()));
+    launch("alone", List.of(), new Host.Job(plan, List.of(settings.alone())));
+    for (List<Integer> nodes : hosts) {
+      long heapMiB = 256 + 2 * Machine.memoryOf(settings, nodes);
+      List<String> options =
+          List.of(
+              "-Xms" + heapMiB / 4 + "m",
+              "-Xmx" + heapMiB + "m",
+              "-XX:MaxDirectMemorySize=" + heapMiB + "m");
+      launch("host-" + processes.size(), options, new Host.Job(plan, nodes));
+    }
+  }
+
+  private void launch(String name, List<String> options, Host.Job job) throws IOException {
+    if (isStopped) {
+      throw new IOException("the benchmark was stopped");
+    }
+    processes.add(new HostProcess(name, options, folder));
+    processes.getLast().send(job);
+  }
+
+  HostProcess alone() {
+    return processes.getFirst();
+  }
+
+  int size() {
+    return processes.size();
+  }
+
+  /** Of all processes. */
+  double cpuSeconds() {
+    return processes.stream().mapToDouble(process -> process.usage().cpuSeconds()).sum();
+  }
+
+  /** Tells all processes; the replies, if any are due, start with that of the lone node. */
+  List<HostStatus> order(Order order) throws IOException, InterruptedException {
+    for (HostProcess process : processes) {
+      process.send(order);
+    }
+    List<HostStatus> replies = new ArrayList<>();
+    if (order.reply() != Order.Reply.NONE) {
+      for (HostProcess process : processes) {
+        replies.add(process.awaitReply());
+      }
+    }
+    return replies;
+  }
+
+  private synchronized void stop() {
+    isStopped = true;
+    processes.forEach(HostProcess::close);
+    try {
+      NetworkFolder.deleteTree(folder);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    stop();
+    atExit.close();
+  }
+}

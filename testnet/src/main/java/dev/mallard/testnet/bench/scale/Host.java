@@ -1,0 +1,179 @@
+package dev.mallard.testnet.bench.scale;
+
+import java.util.ArrayList;
+import java.io.BufferedReader;
+import java.util.Collections;
+import java.util.concurrent.CopyOnWriteArrayList;
+import dev.mallard.replica.DestinationStatus;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import tools.jackson.databind.json.JsonMapper;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+import dev.mallard.app.MallardNode;
+import dev.mallard.store.MessageStage;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.api.NodeStatus;
+import dev.mallard.api.NodeView;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import dev.mallard.net.PeerTraffic;
+import java.util.Set;
+import java.nio.charset.StandardCharsets;
+import dev.mallard.store.StoreException;
+import dev.mallard.stake.StreamId;
+import java.util.TreeSet;
+/**
+ * The program of a process that runs nodes for the benchmark. It reads a {@link Job}, then {@link
+ * Order}s, and ends with its standard input: so it never outlives the benchmark.
+ */
+final class Host {
+  /** Starts a reply; the JVM may write other lines. */
+  static final String REPLY = "reply ";
+
+  static final JsonMapper JSON = JsonMapper.builder().build();
+
+  private final Job job;
+  private final Layout layout;
+  private final List<StreamId> streams;
+  private final ScriptedBlocks blocks;
+  private final List<Running> nodes = new CopyOnWriteArrayList<>();
+
+  /** Of each stream, the last bundle whose time was reported. */
+  private final long[] timed;
+
+  private volatile boolean isSilence;
+
+  /** The first line: which nodes to run, with their data below the working directory. */
+  record Job(Layout.Plan plan, List<Integer> nodes) {}
+
+  private record Running(HostedNode environment, MallardNode node) {}
+
+  private Host(Job job) {
+    this.job = job;
+    this.layout = new Layout(job.plan());
+    this.streams = Layout.streams(job.plan().settings());
+    this.blocks = new ScriptedBlocks(streams);
+    this.timed = new long[streams.size()];
+  }
+
+  /** Takes no arguments. */
+  public static void main(String[] arguments) {
+    Thread.UncaughtExceptionHandler fatal = (thread, failure) -> fail(failure);
+    Thread.currentThread().setUncaughtExceptionHandler(fatal);
+    try (BufferedReader in =
+            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        OutputStream out = new FileOutputStream(FileDescriptor.out)) {
+      String line = in.readLine();
+      if (line != null) {
+        Host host = new Host(JSON.readValue(line, Job.class));
+        Thread.ofPlatform().name("start").uncaughtExceptionHandler(fatal).start(host::start);
+        host.serve(in, out);
+      }
+    } catch (IOException e) {
+      fail(e);
+    }
+    Runtime.getRuntime().halt(0);
+  }
+
+  private static void fail(Throwable failure) {
+    LoggerFactory.getLogger(Host.class).error("this process stops: {}", failure.toString());
+    Runtime.getRuntime().halt(1);
+  }
+
+  private void start() {
+    for (int number : job.nodes()) {
+      HostedNode environment = new HostedNode(number, layout, blocks, () -> isSilence);
+      NodeConfig config = layout.config(number, Path.of("node-" + number).toAbsolutePath());
+      try {
+        nodes.add(new Running(environment, MallardNode.start(config, environment)));
+      } catch (IOException e) {
+        fail(e);
+      }
+    }
+  }
+
+  private void serve(BufferedReader in, OutputStream out) throws IOException {
+    for (String line = in.readLine(); line != null; line = in.readLine()) {
+      Order order = JSON.readValue(line, Order.class);
+      isSilence = order.isSilence();
+      blocks.append(order.blocks(), order.executed());
+      if (order.reply() != Order.Reply.NONE) {
+        String status = JSON.writeValueAsString(status(order.reply() == Order.Reply.TIMES));
+        out.write((REPLY + status + "\n").getBytes(StandardCharsets.UTF_8));
+      }
+    }
+  }
+
+  private HostStatus status(boolean hasTimes) throws StoreException {
+    List<Running> running = List.copyOf(nodes);
+    List<Long> held = new ArrayList<>(Collections.nCopies(streams.size(), Long.MAX_VALUE));
+    PeerTraffic traffic = PeerTraffic.NONE;
+    Set<String> halted = new TreeSet<>();
+    long connected = 0;
+    int ready = 0;
+    for (Running one : running) {
+      NodeView view = one.node().view();
+      NodeStatus status = view.status();
+      traffic = traffic.plus(one.node().traffic());
+      connected += view.peers().stream().filter(peer -> peer.status().connected()).count();
+      ready += status.health().stream().allMatch(NodeStatus.Health::ok) ? 1 : 0;
+      status.sources().forEach(source -> halted.add(source.halted()));
+      for (DestinationStatus destination : status.destinations()) {
+        halted.add(destination.halted());
+        if (!one.environment().isMute()) {
+          int stream = streams.indexOf(destination.stream());
+          held.set(stream, Math.min(held.get(stream), destination.held()));
+        }
+      }
+    }
+    halted.remove("");
+    return new HostStatus(
+        running.size(),
+        connected,
+        ready,
+        held,
+        hasTimes ? times(held) : List.of(),
+        traffic,
+        String.join("; ", halted));
+  }
+
+  /** From the nodes' message indexes, up to the first bundle that one has yet to record. */
+  private List<HostStatus.Held> times(List<Long> held) throws StoreException {
+    List<HostStatus.Held> times = new ArrayList<>();
+    for (int stream = 0; stream < streams.size(); stream++) {
+      while (held.get(stream) != Long.MAX_VALUE && timed[stream] < held.get(stream)) {
+        OptionalLong last = lastHeld(streams.get(stream), timed[stream] + 1);
+ if (last.isEmpty()) { break; }
+ timed[stream]++;
+ times.add(new HostStatus.Held(stream, timed[stream], last.getAsLong()));
+      }
+    }
+    return times;
+  }
+
+  private OptionalLong lastHeld(StreamId stream, long sequence) throws StoreException {
+    long index = blocks.outbox(stream).count(sequence);
+    long last = 0;
+    for (Running one : nodes) {
+      HostedNode node = one.environment();
+      if (!node.isMute() && layout.chainOf(node.number()).equals(stream.destination())) {
+        Optional<Long> millis =
+            one.node()
+                .view()
+                .messages()
+                .find(stream, index)
+                .map(message -> message.fate().times().get(MessageStage.HELD));
+        if (millis.isEmpty()) {
+          return OptionalLong.empty();
+        }
+        last = Math.max(last, millis.get());
+      }
+    }
+    return OptionalLong.of(last);
+  }
+}

@@ -1,0 +1,108 @@
+package dev.mallard.testnet.bench.scale;
+
+import java.util.concurrent.BlockingQueue;
+import java.io.BufferedReader;
+import java.time.Duration;
+import java.nio.file.Files;
+import java.io.IOException;
+import dev.mallard.testnet.localnet.JavaCommand;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.List;
+import java.nio.file.Path;
+import dev.mallard.testnet.demo.ProcessUsage;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import java.io.Writer;
+/** A running {@link Host}, as the benchmark sees it. */
+final class HostProcess implements AutoCloseable {
+  private static final Duration REPLY_TIMEOUT = Duration.ofMinutes(2);
+  private static final int LOG_LINES = 3;
+
+  private final String name;
+  private final Path log;
+  private final Process process;
+  private final Writer orders;
+
+  /** Each request has one reply; an empty one means that the process ended. */
+  private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
+
+  private volatile String jvmOutput = "";
+
+  /**
+   * Starts it.
+   *
+   * @param options of the JVM, which override those of a node
+   */
+  HostProcess(String name, List<String> options, Path folder) throws IOException {
+    this.name = name;
+    Path home = Files.createDirectory(folder.resolve(name));
+    this.log = home.resolve("log");
+    List<String> command = JavaCommand.shippedJvm(home);
+    command.addAll(options);
+    command.add(Host.class.getName());
+    this.process =
+        new ProcessBuilder(command).directory(home.toFile()).redirectError(log.toFile()).start();
+    this.orders = process.outputWriter(StandardCharsets.UTF_8);
+    Thread.ofPlatform().daemon().name(name).start(this::readReplies);
+  }
+
+  private void readReplies() {
+    try (BufferedReader in = process.inputReader(StandardCharsets.UTF_8)) {
+      for (String line = in.readLine(); line != null; line = in.readLine()) {
+        if (line.startsWith(Host.REPLY)) {
+          replies.add(line.substring(Host.REPLY.length()));
+        } else {
+          jvmOutput = line;
+        }
+      }
+    } catch (IOException killed) {
+      jvmOutput = String.valueOf(killed.getMessage());
+    }
+    replies.add("");
+  }
+
+  /** A {@link Host.Job} or an {@link Order}. */
+  void send(Record message) throws IOException {
+    try {
+      orders.write(Host.JSON.writeValueAsString(message) + "\n");
+      orders.flush();
+    } catch (IOException e) {
+      throw new IOException(ended(), e);
+    }
+  }
+
+  HostStatus awaitReply() throws IOException, InterruptedException {
+    String reply = replies.poll(REPLY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    if (reply == null) {
+      throw new IOException(
+          "process " + name + " did not reply within " + REPLY_TIMEOUT.toSeconds()
+              + " s: this machine is overloaded; use fewer validators or a longer --block-millis");
+    }
+    if (reply.isEmpty()) {
+      throw new IOException(ended());
+    }
+    return Host.JSON.readValue(reply, HostStatus.class);
+  }
+
+  private String ended() throws IOException {
+    List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
+    List<String> last = lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size());
+    return ("process " + name + " ended; its last output:\n" + String.join("\n", last) + "\n" + jvmOutput)
+        .strip();
+  }
+
+  ProcessUsage usage() {
+    return ProcessUsage.of(process.pid());
+  }
+
+  /** The most resident memory that it has had; −1 if the system does not tell. */
+  long peakMiB() {
+    return Machine.procNumber(process.pid() + "/status", "VmHWM:").orElse(-1_024) / 1_024;
+  }
+
+  /** Kills it, which is safe for nodes, and waits until it is gone. */
+  @Override
+  public void close() {
+    process.destroyForcibly().onExit().join();
+  }
+}

@@ -1,0 +1,44 @@
+package dev.mallard.testnet.bench.scale;
+
+import java.util.function.BooleanSupplier;
+import dev.mallard.certify.BridgeSigner;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.app.NodeEnvironment;
+import dev.mallard.net.PeerTransport;
+import java.lang.reflect.Proxy;
+import dev.mallard.certify.SignatureScheme;
+/** The environment of one node: its key, a scripted chain, and a switch that mutes its streams. */
+record HostedNode(int number, Layout layout, ScriptedBlocks blocks, BooleanSupplier isSilence)
+    implements NodeEnvironment {
+  /** A mute node keeps its connections and reads, but its streams send nothing. */
+  boolean isMute() {
+    return isSilence.getAsBoolean() && layout.isSilent(number);
+  }
+
+  @Override
+  public BridgeSigner key(NodeConfig config, SignatureScheme scheme) {
+    return layout.key(number);
+  }
+
+  @Override
+  public ChainConnector chain(NodeConfig config, BridgeSigner key) {
+    return new ScriptedChain(layout.chainOf(number), layout, blocks);
+  }
+
+  /** A proxy, so that every other method reaches the network, those with defaults included. */
+  @Override
+  public PeerTransport transport(PeerTransport network) {
+    if (!layout.isSilent(number)) {
+      return network;
+    }
+    return (PeerTransport)
+        Proxy.newProxyInstance(
+            PeerTransport.class.getClassLoader(),
+            new Class<?>[] {PeerTransport.class},
+            (proxy, method, arguments) ->
+                "send".equals(method.getName()) && isMute()
+                    ? Boolean.TRUE
+                    : method.invoke(network, arguments));
+  }
+}

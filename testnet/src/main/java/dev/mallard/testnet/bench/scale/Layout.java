@@ -1,0 +1,155 @@
+package dev.mallard.testnet.bench.scale;
+
+import java.util.ArrayList;
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.c3b.C3bParameters;
+import java.util.Collections;
+import java.util.Comparator;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.FaultModel;
+import java.util.HashSet;
+import java.util.stream.IntStream;
+import dev.mallard.config.KeyPlace;
+import java.util.List;
+import dev.mallard.config.NodeConfig;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.mallard.certify.Protection;
+import java.util.Random;
+import dev.mallard.stake.registry.Registry;
+import dev.mallard.stake.registry.RegistryEntry;
+import dev.mallard.stake.RsmId;
+import java.util.Set;
+import dev.mallard.certify.SignatureScheme;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.stake.Stake;
+import java.util.stream.Stream;
+import dev.mallard.stake.StreamId;
+import dev.mallard.stake.Validator;
+/**
+ * Chains, keys and ports of a run; every process derives the same from the seed. Nodes are numbered
+ * chain by chain, in the order of the validator sets.
+ */
+final class Layout {
+  static final String HOST = "127.0.0.1";
+  private static final RsmId HUB = new RsmId(1);
+
+  /** Of each remote chain a node is configured with so many addresses, and discovers the rest. */
+  private static final int CONTACTS = 3;
+
+  private static final int POLL_MILLIS = 1_000;
+  private static final int HEAD_AGE_SECONDS_MAX = 600;
+  private static final NodeConfig.Delivery DELIVERY =
+      new NodeConfig.Delivery(12, 12_000_000, 10_000, 1_800);
+
+  private final Plan plan;
+  private final int validators;
+  private final List<BridgeKey> keys = new ArrayList<>();
+  private final List<Registry> registries = new ArrayList<>();
+  private final Set<Integer> silent = new HashSet<>();
+
+  /** All that a process needs to derive the layout. */
+  record Plan(ScaleSettings settings, long seed, int firstPort) {}
+
+  Layout(Plan plan) {
+    this.plan = plan;
+    this.validators = plan.settings().validators();
+    SignatureScheme scheme = SignatureSchemes.fastest();
+    Random random = new Random(plan.seed());
+    for (int chain = 0; chain <= plan.settings().remotes(); chain++) {
+      List<BridgeKey> own = new ArrayList<>();
+      while (own.size() < validators) {
+        byte[] secret = new byte[BridgeKey.BYTES];
+        random.nextBytes(secret);
+        own.add(BridgeKey.of(scheme, secret));
+      }
+      own.sort(Comparator.comparing(BridgeKey::address));
+      keys.addAll(own);
+      registries.add(newRegistry(chain * validators));
+      List<Integer> candidates = new ArrayList<>(nodesOf(chainOf(chain * validators)));
+      candidates.removeIf(node -> node == plan.settings().alone());
+      Collections.shuffle(candidates, random);
+      silent.addAll(candidates.subList(0, plan.settings().silent()));
+    }
+  }
+
+  private Registry newRegistry(int first) {
+    List<RegistryEntry> entries = new ArrayList<>();
+    for (int i = 0; i < validators; i++) {
+      Validator validator = new Validator(i, key(first + i).address(), Stake.of(1));
+      entries.add(new RegistryEntry(validator, endpoint(first + i).toString()));
+    }
+    return Registry.of(chainOf(first), Epoch.FIRST, entries, FaultModel.bft(Stake.of(validators)));
+  }
+
+  /** Both directions between the hub and each remote chain. */
+  static List<StreamId> streams(ScaleSettings settings) {
+    return IntStream.rangeClosed(1, settings.remotes())
+        .mapToObj(remote -> new StreamId(HUB, new RsmId(HUB.value() + remote)))
+        .flatMap(stream -> Stream.of(stream, stream.reverse()))
+        .toList();
+  }
+
+  RsmId chainOf(int node) {
+    return new RsmId(HUB.value() + node / validators);
+  }
+
+  private static int place(RsmId chain) {
+    return (int) (chain.value() - HUB.value());
+  }
+
+  private List<Integer> nodesOf(RsmId chain) {
+    int first = place(chain) * validators;
+    return IntStream.range(first, first + validators).boxed().toList();
+  }
+
+  Registry registry(RsmId chain) {
+    return registries.get(place(chain));
+  }
+
+  BridgeKey key(int node) {
+    return keys.get(node);
+  }
+
+  /** Whether a node sends nothing in the phase with faults. */
+  boolean isSilent(int node) {
+    return silent.contains(node);
+  }
+
+  private Endpoint endpoint(int node) {
+    return new Endpoint(HOST, plan.firstPort() + node);
+  }
+
+  /** With the defaults of an operator's file; {@link HostedNode} supplies key and chain. */
+  NodeConfig config(int node, Path folder) {
+    RsmId own = chainOf(node);
+    List<NodeConfig.Remote> remotes =
+        streams(plan.settings()).stream()
+            .filter(stream -> stream.source().equals(own))
+            .map(stream -> remote(stream.destination(), node))
+            .toList();
+    return new NodeConfig(
+        new NodeConfig.Identity(new KeyPlace.Keystore(folder, folder)),
+        new NodeConfig.Chain(
+            own,
+            new NodeConfig.Ledger(folder.toUri(), own.asAddress()),
+            POLL_MILLIS,
+            HEAD_AGE_SECONDS_MAX),
+        remotes,
+        new NodeConfig.Net(Optional.empty(), HOST, endpoint(node).port(), Protection.SIGNED),
+        new NodeConfig.Api(HOST, 0, Optional.empty()),
+        folder,
+        C3bParameters.defaults(),
+        DELIVERY);
+  }
+
+  private NodeConfig.Remote remote(RsmId chain, int node) {
+    List<Endpoint> contacts =
+        IntStream.range(node, node + CONTACTS)
+            .mapToObj(i -> endpoint(place(chain) * validators + i % validators))
+            .toList();
+    return new NodeConfig.Remote(
+        chain, chain.asAddress(), Optional.empty(), contacts, Optional.empty());
+  }
+}

@@ -1,0 +1,267 @@
+package dev.mallard.testnet.bench.scale;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.time.Duration;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import dev.mallard.testnet.demo.Latencies;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.LongStream;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import dev.mallard.net.PeerTraffic;
+import java.io.PrintWriter;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import java.util.TreeMap;
+/**
+ * Starts a network and produces its blocks: idle, paced, a backlog, and paced with silent
+ * validators. A bundle is executed once all correct destination nodes hold it, so execution hides
+ * no loss.
+ */
+public final class ScaleBench {
+  private static final int IDLE_BLOCKS = 10;
+  private static final int SMALL_PAYLOAD_BYTES = 100;
+
+  /** A full bundle of the largest messages that the Outbox takes. */
+  private static final int FULL_MESSAGES = 8;
+
+  private static final int FULL_PAYLOAD_BYTES = 8_192;
+  private static final int FULL_BUNDLES_PER_MIB = 16;
+  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
+
+  private final ScaleSettings settings;
+  private final Fleet fleet;
+  private final PrintWriter progress;
+  private final int streams;
+
+  /** When each bundle of each stream became final. */
+  private final List<List<Long>> finalMillis = new ArrayList<>();
+
+  /** When the last node held a bundle, and how many processes have reported it. */
+  private final Map<BundleId, LongSummaryStatistics> heldMillis = new HashMap<>();
+
+  private List<HostStatus> statuses = List.of();
+  private List<Long> held;
+  private boolean isSilence;
+  private long toldNanos = System.nanoTime();
+  private long movedNanos = System.nanoTime();
+  private String lastState = "";
+
+  private record BundleId(int stream, long sequence) {}
+
+  private ScaleBench(ScaleSettings settings, Fleet fleet, PrintWriter progress) {
+    this.settings = settings;
+    this.fleet = fleet;
+    this.progress = progress;
+    this.streams = Layout.streams(settings).size();
+    this.held = Collections.nCopies(streams, 0L);
+    IntStream.range(0, streams).forEach(stream -> finalMillis.add(new ArrayList<>()));
+  }
+
+  /**
+   * Runs all phases, and stops everything that it started.
+   *
+   * @throws IOException if the machine is too small, a process ends, or the network stalls
+   */
+  public static ScaleReport run(ScaleSettings settings, PrintWriter progress)
+      throws IOException, InterruptedException {
+    try (Fleet fleet = new Fleet()) {
+      return new ScaleBench(settings, fleet, progress).run();
+    }
+  }
+
+  private ScaleReport run() throws IOException, InterruptedException {
+    ScaleReport.Startup startup = start();
+    ScaleReport.Phase idle = phase("idle", Collections.nCopies(IDLE_BLOCKS, List.of(Order.Block.EMPTY)));
+    long idleMiB = fleet.alone().usage().rssMiB();
+    phase("warm-up", paced(Math.max(streams, settings.bundles() / 3)));
+    ScaleReport.Phase faultFree = phase("fault-free", paced(settings.bundles()));
+    ScaleReport.Phase load = phase("backlog", List.of(backlog()));
+    isSilence = true;
+    ScaleReport.Phase silent = phase("1/3 silent", paced(settings.bundles()));
+    ScaleReport.Alone alone =
+        new ScaleReport.Alone(
+            settings.peers(settings.alone()),
+            idleMiB,
+            fleet.alone().peakMiB(),
+            statuses.getFirst().traffic());
+    return new ScaleReport(
+        settings,
+        fleet.size(),
+        Runtime.getRuntime().availableProcessors(),
+        startup,
+        List.of(idle, faultFree, silent, load),
+        alone,
+        traffic(),
+        ScaleChecks.of(alone, traffic()));
+  }
+
+  private ScaleReport.Startup start() throws IOException, InterruptedException {
+    long began = System.nanoTime();
+    fleet.start(settings);
+    tell(
+        String.format(
+            Locale.ROOT,
+            "%d chains of %d validators: %,d connections, %d processes",
+            settings.remotes() + 1,
+            settings.validators(),
+            settings.connections(),
+            fleet.size()));
+    double started = awaitStartup(HostStatus::started, settings.nodes(), began);
+    double ready = awaitStartup(HostStatus::ready, settings.nodes(), began);
+    double connected = awaitStartup(HostStatus::connected, 2 * settings.connections(), began);
+    return new ScaleReport.Startup(
+        started, ready, connected, fleet.cpuSeconds() / settings.nodes(), traffic());
+  }
+
+  private double awaitStartup(ToLongFunction<HostStatus> count, long goal, long beganNanos)
+      throws IOException, InterruptedException {
+    while (sum(count) < goal) {
+      block(List.of(Order.Block.EMPTY), Order.Reply.PROGRESS);
+      onState(
+          String.format(
+              Locale.ROOT,
+              "start-up: %d nodes run, %d are ready, %,d connections",
+              sum(HostStatus::started),
+              sum(HostStatus::ready),
+              sum(HostStatus::connected) / 2));
+    }
+    return secondsSince(beganNanos);
+  }
+
+  /** One small bundle a block, on one stream after the other. */
+  private List<List<Order.Block>> paced(int bundles) {
+    return IntStream.range(0, bundles)
+        .mapToObj(i -> List.of(new Order.Block(List.of(i % streams), 1, SMALL_PAYLOAD_BYTES)))
+        .toList();
+  }
+
+  private List<Order.Block> backlog() {
+    List<Integer> all = IntStream.range(0, streams).boxed().toList();
+    return Collections.nCopies(
+        settings.backlogMiB() * FULL_BUNDLES_PER_MIB,
+        new Order.Block(all, FULL_MESSAGES, FULL_PAYLOAD_BYTES));
+  }
+
+  /** Produces the blocks of one step after the other, then waits for all their bundles. */
+  private ScaleReport.Phase phase(String name, List<List<Order.Block>> steps)
+      throws IOException, InterruptedException {
+    tell(name);
+    List<Long> before = held;
+    Map<String, Long> messagesBefore = traffic().received();
+    double cpuBefore = fleet.cpuSeconds();
+    double aloneBefore = fleet.alone().usage().cpuSeconds();
+    long began = System.nanoTime();
+    for (int step = 0; step < steps.size() || outstanding() > 0; step++) {
+      block(step < steps.size() ? steps.get(step) : List.of(Order.Block.EMPTY), Order.Reply.PROGRESS);
+      onState(name + ": " + (total(held) - total(before)) + " bundles held, " + outstanding() + " in flight");
+    }
+    double seconds = secondsSince(began);
+    double cpu = fleet.cpuSeconds() - cpuBefore;
+    double alone = fleet.alone().usage().cpuSeconds() - aloneBefore;
+    Map<String, Long> messages = new TreeMap<>(traffic().received());
+    messagesBefore.forEach((kind, count) -> messages.merge(kind, -count, Long::sum));
+    messages.values().removeIf(count -> count == 0);
+    return new ScaleReport.Phase(
+        name,
+        isSilence ? settings.silent() : 0,
+        (int) (total(held) - total(before)),
+        seconds,
+        latencies(name, before),
+        messages,
+        cpu / settings.nodes(),
+        alone);
+  }
+
+  /** Waits until the nodes' indexes, which are written in the background, have all times. */
+  private Latencies latencies(String name, List<Long> before)
+      throws IOException, InterruptedException {
+    LongStream.Builder millis = LongStream.builder();
+    for (int stream = 0; stream < streams; stream++) {
+      int place = stream;
+      long reporters = sum(host -> host.held().get(place) == Long.MAX_VALUE ? 0 : 1);
+      for (long sequence = before.get(stream) + 1; sequence <= held.get(stream); sequence++) {
+        LongSummaryStatistics times = times(new BundleId(stream, sequence));
+        while (times.getCount() < reporters) {
+          block(List.of(Order.Block.EMPTY), Order.Reply.TIMES);
+          onState(name + ": reading the times of bundle " + sequence);
+        }
+        millis.add(times.getMax() - finalMillis.get(stream).get((int) sequence - 1));
+      }
+    }
+    return Latencies.of(millis.build());
+  }
+
+  private LongSummaryStatistics times(BundleId bundle) {
+    return heldMillis.computeIfAbsent(bundle, any -> new LongSummaryStatistics());
+  }
+
+  /** Takes one block interval; asks late in it, so as not to delay the block's bundles. */
+  private void block(List<Order.Block> blocks, Order.Reply reply)
+      throws IOException, InterruptedException {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.blockMillis());
+    long now = System.currentTimeMillis();
+    blocks.forEach(block -> block.streams().forEach(stream -> finalMillis.get(stream).add(now)));
+    fleet.order(new Order(isSilence, held, blocks, Order.Reply.NONE));
+    TimeUnit.MILLISECONDS.sleep(settings.blockMillis() * 3L / 4);
+    statuses = fleet.order(new Order(isSilence, held, List.of(), reply));
+    for (HostStatus host : statuses) {
+      if (!host.halted().isEmpty()) {
+        throw new IOException("a stream halted: " + host.halted());
+      }
+      host.times().forEach(one -> times(new BundleId(one.stream(), one.sequence())).accept(one.millis()));
+    }
+    held = IntStream.range(0, streams).mapToObj(this::heldByAll).toList();
+    TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
+  }
+
+  private long heldByAll(int stream) {
+    long sent = finalMillis.get(stream).size();
+    return statuses.stream().mapToLong(host -> host.held().get(stream)).reduce(sent, Math::min);
+  }
+
+  private long outstanding() {
+    return finalMillis.stream().mapToLong(List::size).sum() - total(held);
+  }
+
+  private static long total(List<Long> values) {
+    return values.stream().mapToLong(Long::longValue).sum();
+  }
+
+  private long sum(ToLongFunction<HostStatus> count) {
+    return statuses.stream().mapToLong(count).sum();
+  }
+
+  private PeerTraffic traffic() {
+    return statuses.stream().map(HostStatus::traffic).reduce(PeerTraffic.NONE, PeerTraffic::plus);
+  }
+
+  /** Prints it now and then, and gives up if it no longer changes. */
+  private void onState(String state) throws IOException {
+    long now = System.nanoTime();
+    if (!state.equals(lastState)) {
+      lastState = state;
+      movedNanos = now;
+    } else if (now - movedNanos > STALL_TIMEOUT.toNanos()) {
+      throw new IOException("no progress for " + STALL_TIMEOUT.toMinutes() + " minutes at " + state);
+    }
+    if (now - toldNanos > PROGRESS_INTERVAL.toNanos()) {
+      tell("  " + state);
+    }
+  }
+
+  private void tell(String line) {
+    toldNanos = System.nanoTime();
+    progress.println(line);
+    progress.flush();
+  }
+
+  private static double secondsSince(long nanos) {
+    return (System.nanoTime() - nanos) / 1e9;
+  }
+}

@@ -1,0 +1,29 @@
+package dev.mallard.testnet.bench.scale;
+
+import java.util.ArrayList;
+import java.util.List;
+import dev.mallard.net.PeerTraffic;
+/** What a run must show. */
+final class ScaleChecks {
+  private static final int IDLE_MIB_MAX = 250;
+  private static final int PEAK_MIB_MAX = 512;
+
+  private ScaleChecks() {}
+
+  /** Memory is checked only where the system tells it. */
+  static List<ScaleReport.Check> of(ScaleReport.Alone alone, PeerTraffic all) {
+    List<ScaleReport.Check> checks = new ArrayList<>();
+    if (alone.peakMiB() >= 0) {
+      checks.add(atMost("idle memory of the lone node, MiB", alone.idleMiB(), IDLE_MIB_MAX));
+      checks.add(atMost("peak memory of the lone node, MiB", alone.peakMiB(), PEAK_MIB_MAX));
+    }
+    checks.add(atMost("reads paused by a rate limit, all nodes", all.throttled(), 0));
+    checks.add(atMost("peers banned, all nodes", all.bans(), 0));
+    checks.add(atMost("handshakes refused by the lone node", alone.traffic().refused(), 0));
+    return checks;
+  }
+
+  private static ScaleReport.Check atMost(String what, long value, long limit) {
+    return new ScaleReport.Check(what + ": " + value + ", limit " + limit, value <= limit);
+  }
+}

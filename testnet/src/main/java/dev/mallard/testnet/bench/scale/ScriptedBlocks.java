@@ -1,0 +1,58 @@
+package dev.mallard.testnet.bench.scale;
+
+import java.util.Collections;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import dev.mallard.stake.StreamId;
+/** The blocks of all chains, as one process knows them. Any thread. */
+final class ScriptedBlocks {
+  private final List<StreamId> streams;
+  private final List<ScriptedOutbox> outboxes;
+  private final List<Runnable> hints = new CopyOnWriteArrayList<>();
+
+  /** Executed bundles of each stream, from a block on. */
+  private final NavigableMap<Long, List<Long>> executed = new ConcurrentSkipListMap<>();
+
+  private volatile long newest = 1;
+
+  ScriptedBlocks(List<StreamId> streams) {
+    this.streams = streams;
+    this.outboxes = streams.stream().map(ScriptedOutbox::new).toList();
+    executed.put(0L, Collections.nCopies(streams.size(), 0L));
+  }
+
+  /** From one thread. */
+  void append(List<Order.Block> blocks, List<Long> executedNow) {
+    if (blocks.isEmpty()) {
+      return;
+    }
+    long number = newest;
+    executed.put(number + 1, executedNow);
+    for (Order.Block block : blocks) {
+      number++;
+      for (int stream : block.streams()) {
+        outboxes.get(stream).append(number, block.messages(), block.payloadBytes());
+      }
+    }
+    newest = number;
+    hints.forEach(Runnable::run);
+  }
+
+  long newest() {
+    return newest;
+  }
+
+  ScriptedOutbox outbox(StreamId stream) {
+    return outboxes.get(streams.indexOf(stream));
+  }
+
+  long executed(StreamId stream, long block) {
+    return executed.floorEntry(block).getValue().get(streams.indexOf(stream));
+  }
+
+  void onBlock(Runnable hint) {
+    hints.add(hint);
+  }
+}

@@ -1,0 +1,124 @@
+package dev.mallard.testnet.bench.scale;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.stake.BridgeAddress;
+import java.nio.ByteBuffer;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxState;
+import java.util.List;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.stake.registry.Registry;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.ValidatorList;
+/**
+ * A node's view of {@link ScriptedBlocks}. Blocks are final at once. The benchmark decides when a
+ * bundle is executed, so deliveries are assembled and change nothing.
+ */
+record ScriptedChain(RsmId rsm, Layout layout, ScriptedBlocks blocks)
+    implements ChainConnector, ValidatorList, DeliverySubmitter {
+  /** The same in every process. */
+  static BlockHead head(long number) {
+    return new BlockHead(new BlockRef(number, hash(number)), hash(number - 1), number);
+  }
+
+  private static Hash32 hash(long number) {
+    return Hash32.of(ByteBuffer.allocate(Hash32.HASH_BYTES).putLong(number).array());
+  }
+
+  @Override
+  public ChainHeads heads() {
+    BlockHead newest = head(blocks.newest());
+    return new ChainHeads(newest, newest);
+  }
+
+  @Override
+  public OutboxCursor start(StreamId stream) {
+    return new OutboxCursor(head(0).ref(), 0, Hash32.ZERO);
+  }
+
+  @Override
+  public OutboxRead readOutbox(
+      StreamId stream, OutboxCursor cursor, BlockHead finalized, int blocksMax) {
+    return blocks.outbox(stream).read(cursor, finalized.ref().number(), blocksMax);
+  }
+
+  @Override
+  public InboxState inbox(StreamId stream, BlockRef at) {
+    long sequence = blocks.executed(stream, at.number());
+    ScriptedOutbox sent = blocks.outbox(stream);
+    return new InboxState(at, sent.count(sequence), sequence, Epoch.FIRST, sent.acc(sequence));
+  }
+
+  @Override
+  public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock) {
+    return List.of();
+  }
+
+  @Override
+  public StakeTable remoteStakeTable(RsmId source, Epoch epoch) {
+    return layout.registry(source).table();
+  }
+
+  @Override
+  public DeliverySubmitter submitter(StreamId incoming) {
+    return this;
+  }
+
+  @Override
+  public Submission submit(Delivery delivery) {
+    return new Submission.AlreadyDelivered();
+  }
+
+  @Override
+  public SubmissionStatus check(Submission.Sent sent) {
+    return new SubmissionStatus.Dropped();
+  }
+
+  @Override
+  public boolean hasEmptyBlocks() {
+    return false;
+  }
+
+  @Override
+  public void onHeadHint(Runnable hint) {
+    blocks.onBlock(hint);
+  }
+
+  @Override
+  public ChainHealth health() {
+    return new ChainHealth(List.of(), 0);
+  }
+
+  @Override
+  public Registry read() {
+    return layout.registry(rsm);
+  }
+
+  @Override
+  public StakeTable table(Epoch epoch) {
+    return read().table();
+  }
+
+  @Override
+  public boolean isBonded(BridgeAddress key) {
+    return read().table().indexOf(key).isPresent();
+  }
+
+  @Override
+  public void close() {
+    // the blocks belong to the process
+  }
+}

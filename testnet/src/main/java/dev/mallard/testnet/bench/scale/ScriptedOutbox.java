@@ -1,0 +1,101 @@
+package dev.mallard.testnet.bench.scale;
+
+import dev.mallard.chain.Accumulator;
+import java.util.ArrayList;
+import java.math.BigInteger;
+import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.BlockHead;
+import org.apache.tuweni.bytes.Bytes;
+import java.util.Collections;
+import dev.mallard.stake.Hash32;
+import dev.mallard.chain.KeccakAccumulator;
+import java.util.List;
+import java.util.NavigableMap;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.OutboxRead;
+import java.util.SplittableRandom;
+import dev.mallard.stake.StreamId;
+import java.util.TreeMap;
+/**
+ * The messages of one stream, as the benchmark orders them: at most one bundle a block. Payloads
+ * are generated when read, so they take no memory. Any thread.
+ */
+final class ScriptedOutbox {
+  /** As many as the EVM connector reads at once. */
+  private static final int READ_MESSAGES_MAX = 128;
+
+  private static final Bytes ACCOUNT = Bytes.repeat((byte) 1, 20);
+  private static final long GAS_LIMIT = 100_000;
+
+  private final StreamId stream;
+  private final Accumulator accumulator = new KeccakAccumulator();
+  private final List<Bundle> bundles = new ArrayList<>();
+  private final NavigableMap<Long, Integer> placeByBlock = new TreeMap<>();
+
+  /** After each bundle, so far as it was needed. */
+  private final List<Hash32> accs = new ArrayList<>(List.of(Hash32.ZERO));
+
+  private record Bundle(long block, long countBefore, int messages, int payloadBytes) {}
+
+  ScriptedOutbox(StreamId stream) {
+    this.stream = stream;
+  }
+
+  synchronized void append(long block, int messages, int payloadBytes) {
+    placeByBlock.put(block, bundles.size());
+    bundles.add(new Bundle(block, count(bundles.size()), messages, payloadBytes));
+  }
+
+  /** Messages up to the end of a bundle. */
+  synchronized long count(long sequence) {
+    if (sequence == 0) {
+      return 0;
+    }
+    Bundle bundle = bundles.get((int) sequence - 1);
+    return bundle.countBefore() + bundle.messages();
+  }
+
+  /** The accumulator after a bundle. */
+  synchronized Hash32 acc(long sequence) {
+    while (accs.size() <= sequence) {
+      Hash32 acc = accs.getLast();
+      for (OutboxEntry entry : entries(bundles.get(accs.size() - 1))) {
+        acc = accumulator.extend(stream, acc, entry);
+      }
+      accs.add(acc);
+    }
+    return accs.get((int) sequence);
+  }
+
+  synchronized OutboxRead.Progress read(OutboxCursor cursor, long lastBlock, int blocksMax) {
+    List<BlockEntries> read = new ArrayList<>();
+    OutboxCursor at = cursor;
+    for (int place : placeByBlock.subMap(at.block().number(), false, lastBlock, true).values()) {
+      if (read.size() == blocksMax || at.count() - cursor.count() >= READ_MESSAGES_MAX) {
+        return new OutboxRead.Progress(read, at);
+      }
+      Bundle bundle = bundles.get(place);
+      BlockHead head = ScriptedChain.head(bundle.block());
+      read.add(
+          new BlockEntries(
+              head, entries(bundle), Collections.nCopies(bundle.messages(), head.ref().hash())));
+      at = new OutboxCursor(head.ref(), count(place + 1L), acc(place + 1L));
+    }
+    return new OutboxRead.Progress(
+        read, new OutboxCursor(ScriptedChain.head(lastBlock).ref(), at.count(), at.acc()));
+  }
+
+  private static List<OutboxEntry> entries(Bundle bundle) {
+    List<OutboxEntry> entries = new ArrayList<>();
+    for (int i = 1; i <= bundle.messages(); i++) {
+      long index = bundle.countBefore() + i;
+      byte[] payload = new byte[bundle.payloadBytes()];
+      new SplittableRandom(index).nextBytes(payload);
+      entries.add(
+          new OutboxEntry(
+              index, ACCOUNT, ACCOUNT, GAS_LIMIT, 0, 0, BigInteger.ZERO, Bytes.wrap(payload)));
+    }
+    return entries;
+  }
+}

@@ -1,0 +1,5 @@
+/** Large networks of whole nodes on real sockets: {@code mallard bench scale}. */
+@NullMarked
+package dev.mallard.testnet.bench.scale;
+
+import org.jspecify.annotations.NullMarked;
