@@ -1,9 +1,7 @@
 package dev.mallard.app;
 
-import dev.mallard.api.NodeView;
-import dev.mallard.net.PeerTraffic;
-import dev.mallard.metrics.TrafficMetrics;
 import dev.mallard.api.ApiServer;
+import dev.mallard.api.NodeView;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
@@ -13,7 +11,9 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.metrics.EmptyBlocksMetric;
 import dev.mallard.metrics.NodeMetrics;
 import dev.mallard.metrics.StoreSamples;
+import dev.mallard.metrics.TrafficMetrics;
 import dev.mallard.net.PeerNetwork;
+import dev.mallard.net.PeerTraffic;
 import dev.mallard.setup.ChainFiles;
 import dev.mallard.setup.ChainGuide;
 import dev.mallard.setup.GovernanceSource;
@@ -22,7 +22,6 @@ import dev.mallard.stake.registry.Registry;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.RecordStore;
 import dev.mallard.store.StoreIdentity;
-import dev.mallard.store.StoreLimits;
 import dev.mallard.wire.Release;
 import io.netty.channel.Channel;
 import io.vertx.core.Vertx;
@@ -76,8 +75,7 @@ public final class MallardNode implements AutoCloseable {
   private volatile @Nullable RunningNode running;
   private volatile boolean closed;
 
-  private MallardNode(NodeConfig config, NodeEnvironment environment)
-      throws IOException {
+  private MallardNode(NodeConfig config, NodeEnvironment environment) throws IOException {
     ChainGuide guide = ChainGuide.open(ChainFiles.read(config));
     this.config = config;
     this.environment = environment;
@@ -92,7 +90,8 @@ public final class MallardNode implements AutoCloseable {
         BridgeStore.open(
             config.dataFolder(),
             new StoreIdentity(config.chain().id(), key.address(), streams),
-            StoreLimits.defaults(), environment::journalDisk,
+            MemoryBudget.ofThisJvm().store(),
+            environment::journalDisk,
             config.tokenBridges(),
             config.remoteInboxes());
     try {
@@ -135,7 +134,8 @@ public final class MallardNode implements AutoCloseable {
             view,
             List.of(
                 sharing,
-                new EmptyBlocksMetric(chain::hasEmptyBlocks), new TrafficMetrics(this::traffic),
+                new EmptyBlocksMetric(chain::hasEmptyBlocks),
+                new TrafficMetrics(this::traffic),
                 new StoreSamples(() -> store.metrics().snapshot()),
                 text ->
                     text.gauge(
@@ -184,16 +184,25 @@ public final class MallardNode implements AutoCloseable {
   public static MallardNode start(
       NodeConfig config, UnaryOperator<RecordStore> journalDisk, Consumer<Channel> onPeerSocket)
       throws IOException {
-    return start(config, new NodeEnvironment() {
- @Override public RecordStore journalDisk(RecordStore disk) { return journalDisk.apply(disk); }
+    return start(
+        config,
+        new NodeEnvironment() {
+          @Override
+          public RecordStore journalDisk(RecordStore disk) {
+            return journalDisk.apply(disk);
+          }
 
- @Override public void onPeerSocket(Channel socket) { onPeerSocket.accept(socket); }
- });
- }
+          @Override
+          public void onPeerSocket(Channel socket) {
+            onPeerSocket.accept(socket);
+          }
+        });
+  }
 
- /** As above, with any part of its environment replaced. */
- public static MallardNode start(NodeConfig config, NodeEnvironment environment) throws IOException {
- MallardNode node = new MallardNode(config, environment);
+  /** As above, with any part of its environment replaced. */
+  public static MallardNode start(NodeConfig config, NodeEnvironment environment)
+      throws IOException {
+    MallardNode node = new MallardNode(config, environment);
     try {
       node.api.start();
     } catch (IOException e) {
@@ -208,15 +217,17 @@ public final class MallardNode implements AutoCloseable {
   }
 
   /** What its REST interface shows. */
- public NodeView view() { return view; }
+  public NodeView view() {
+    return view;
+  }
 
- /** Its traffic with peers. */
- public PeerTraffic traffic() {
- RunningNode node = running;
- return node == null ? PeerTraffic.NONE : node.network().traffic();
- }
+  /** Its traffic with peers. */
+  public PeerTraffic traffic() {
+    RunningNode node = running;
+    return node == null ? PeerTraffic.NONE : node.network().traffic();
+  }
 
- /** A start is no trouble, nor is a stop, in which parts go one after the other. */
+  /** A start is no trouble, nor is a stop, in which parts go one after the other. */
   private void log(HealthLog healthLog) {
     if (!closed && !view.isStarting()) {
       healthLog.onLook(view.status().health());

@@ -1,13 +1,14 @@
 package dev.mallard.app;
 
 import dev.mallard.certify.BridgeSigner;
+import dev.mallard.certify.SignatureScheme;
 import dev.mallard.chain.ChainConnector;
-import io.netty.channel.Channel;
-import java.io.IOException;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.store.RecordStore;
-import dev.mallard.certify.SignatureScheme;
+import io.netty.channel.Channel;
+import java.io.IOException;
+
 /**
  * What a node takes from outside. The defaults follow the configuration; test networks and
  * benchmarks replace or observe single parts.

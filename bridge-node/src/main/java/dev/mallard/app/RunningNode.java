@@ -1,6 +1,5 @@
 package dev.mallard.app;
 
-import dev.mallard.net.PeerTransport;
 import dev.mallard.c3b.C3bParameters;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Claimant;
@@ -16,14 +15,15 @@ import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.LinkFollower;
 import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.follow.UnfinalFollower;
-import dev.mallard.net.NetLimits;
 import dev.mallard.net.PeerNetwork;
 import dev.mallard.net.PeerNetworkOptions;
+import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.CheckpointSync;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.replica.ReplicaValues;
+import dev.mallard.replica.StreamMemory;
 import dev.mallard.replica.Topology;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
@@ -36,7 +36,6 @@ import dev.mallard.store.BridgeStore;
 import dev.mallard.store.FinalizedState;
 import dev.mallard.store.MessageRecord;
 import dev.mallard.store.StoreException;
-import io.netty.channel.Channel;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.Comparator;
@@ -44,7 +43,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -75,6 +73,7 @@ final class RunningNode implements AutoCloseable {
   private final ChainConnector chain;
   private final BridgeStore store;
   private final ChainBoard board;
+  private final StreamMemory memory;
   private final ThreadWorkers workers = new ThreadWorkers("worker", WORKER_THREADS, WORK_MAX);
   private final ThreadWorkers signing = new ThreadWorkers("signer", SIGNING_THREADS, SIGNING_MAX);
 
@@ -83,7 +82,7 @@ final class RunningNode implements AutoCloseable {
 
   private final UnfinalFollower unfinal;
   private final PeerNetwork network;
- private final PeerTransport transport;
+  private final PeerTransport transport;
   private final PeerRouter router;
   private final AccountWatch accounts;
   private final ChainFollower follower;
@@ -112,6 +111,8 @@ final class RunningNode implements AutoCloseable {
     this.chain = chain;
     this.store = store;
     this.board = board;
+    MemoryBudget budget = MemoryBudget.ofThisJvm();
+    this.memory = budget.streams(config.remotes().size());
     this.router =
         new PeerRouter(
             validators.rsm(),
@@ -127,10 +128,11 @@ final class RunningNode implements AutoCloseable {
                 config.net().listenHost(),
                 config.net().port(),
                 config.dataFolder().resolve("contacts"),
-                NetLimits.defaults(),
+                budget.net(),
                 config.net().protection()),
-            router, environment::onPeerSocket);
- this.transport = environment.transport(network);
+            router,
+            environment::onPeerSocket);
+    this.transport = environment.transport(network);
     router.bind(network);
     network.suggest(local);
     this.accounts = new AccountWatch(chain, key.address(), board);
@@ -209,12 +211,15 @@ final class RunningNode implements AutoCloseable {
             name -> new ThreadLoop(name, pace),
             workers,
             signing,
-            delivery, transport, store,
+            delivery,
+            transport,
+            store,
             store.messages(),
             chain.submitter(values.incoming()),
             isSigned ? key : new Claimant(key.address()),
             isSigned ? scheme : Claimant.BELIEVED,
-            followerThread::wake);
+            followerThread::wake,
+            memory);
     BridgeReplica replica;
     Optional<CheckpointSync> checkpoints;
     PruningHealth pruning;

@@ -2,20 +2,20 @@ package dev.mallard.metrics;
 
 import dev.mallard.net.PeerTraffic;
 import java.util.function.Supplier;
+
 /** Samples of the traffic with all peers. */
 public record TrafficMetrics(Supplier<PeerTraffic> traffic) implements MetricSource {
   @Override
   public void writeTo(PrometheusText text) {
     PeerTraffic now = traffic.get();
     now.received()
-        .forEach(
-            (kind, count) ->
-                text.counter(
-                    "mallard_peers_received_messages_total",
-                    "Messages received from peers.",
-                    count.longValue(),
-                    "kind",
-                    kind));
+        .forEach((kind, count) ->
+            text.counter(
+                "mallard_peers_received_messages_total",
+                "Messages received from peers.",
+                count.longValue(),
+                "kind",
+                kind));
     text.counter("mallard_peers_handshakes_total", "Completed TLS handshakes.", now.handshakes());
     text.counter(
         "mallard_peers_throttled_total",

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Where validators are, in their own words ([EPOCH-6]). What one of them has signed the others pass
@@ -171,7 +172,7 @@ final class ContactBook {
     List<SignedContact> told =
         of.stream()
             .filter(replica -> replica.equals(self) || isPeer.test(replica))
-            .map(contacts::get)
+            .flatMap(replica -> Stream.ofNullable(contacts.get(replica)))
             .toList();
     List<PeerMessage> messages = new ArrayList<>();
     int from = 0;

@@ -3,11 +3,13 @@ package dev.mallard.net;
 import dev.mallard.wire.EncodedFrame;
 import dev.mallard.wire.FrameCodec;
 import dev.mallard.wire.PeerMessage;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.vertx.core.internal.net.NetSocketInternal;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,16 +26,27 @@ final class FrameOutlet {
   private final FrameCodec codec;
   private final NetLimits.Outbound limits;
   private final AtomicBoolean scheduled = new AtomicBoolean();
+  private final IntSupplier inFlightShare;
+  private int inFlightBytes;
+
+  /** What is left of the frame being written. */
+  private ByteBuf rest = Unpooled.EMPTY_BUFFER;
+
   private @Nullable OutboundQueue queue;
   private boolean closed;
   private long wroteNanos = System.nanoTime();
 
-  FrameOutlet(NetSocketInternal socket, FrameCodec codec, NetLimits.Outbound limits) {
+  /** {@code inFlightShare} may change with the number of peers. */
+  FrameOutlet(
+      NetSocketInternal socket,
+      FrameCodec codec,
+      NetLimits.Outbound limits,
+      IntSupplier inFlightShare) {
     this.socket = socket;
     this.loop = socket.channelHandlerContext().channel().eventLoop();
     this.codec = codec;
     this.limits = limits;
-    socket.setWriteQueueMaxSize(limits.inFlightBytes());
+    this.inFlightShare = inFlightShare;
     // Not at once: what is written while the socket reports itself drained isn't flushed, and so
     // never fills it.
     socket.drainHandler(ignored -> sendSoon());
@@ -53,38 +66,60 @@ final class FrameOutlet {
 
   /** Past the queue, in one frame: what is said before messages flow. */
   void sendFirst(List<PeerMessage> messages) {
-    write(messages);
+    write(encode(messages));
   }
 
   void close() {
     closed = true;
+    rest = Unpooled.EMPTY_BUFFER;
   }
 
   long idleNanos(long nowNanos) {
     return nowNanos - wroteNanos;
   }
 
+  /** In slices: TLS copies all that it is given, and a broadcast is given to every socket. */
   private void drain() {
     scheduled.set(false);
+    int share = inFlightShare.getAsInt();
+    if (share != inFlightBytes) {
+      inFlightBytes = share;
+      socket.setWriteQueueMaxSize(share);
+    }
     for (int frames = 0; queue != null && !closed && !socket.writeQueueFull(); frames++) {
       if (frames == FRAMES_PER_TURN_MAX) {
         sendSoon();
         return;
       }
-      List<PeerMessage> messages =
-          queue.takeFrame(limits.frameBytes(), codec.limits().frameMessagesMax());
-      if (messages.isEmpty()) {
-        return;
+      if (!rest.isReadable()) {
+        List<PeerMessage> messages =
+            queue.takeFrame(limits.frameBytes(), codec.limits().frameMessagesMax());
+        if (messages.isEmpty()) {
+          return;
+        }
+        rest = encode(messages);
       }
-      write(messages);
+      write(nextSlice());
     }
   }
 
-  private void write(List<PeerMessage> messages) {
+  private ByteBuf nextSlice() {
+    if (rest.readableBytes() > inFlightBytes) {
+      return rest.readRetainedSlice(inFlightBytes);
+    }
+    ByteBuf last = rest;
+    rest = Unpooled.EMPTY_BUFFER;
+    return last;
+  }
+
+  private ByteBuf encode(List<PeerMessage> messages) {
     EncodedFrame frame = codec.encode(messages);
-    byte[][] parts = frame.parts().toArray(byte[][]::new);
+    return Unpooled.wrappedBuffer(frame.parts().toArray(byte[][]::new));
+  }
+
+  private void write(ByteBuf bytes) {
     // A failure shows as the end of the connection.
-    var _ = socket.writeMessage(Unpooled.wrappedBuffer(parts));
+    var _ = socket.writeMessage(bytes);
     wroteNanos = System.nanoTime();
   }
 }

@@ -9,6 +9,7 @@ final class InboundPressure {
   static final int MESSAGE_BYTES = 2048;
 
   private final long bytesMax;
+  private final ReceiveBudget budget;
   private final Runnable onRelieved;
   private final AtomicLong outstanding = new AtomicLong();
 
@@ -17,7 +18,8 @@ final class InboundPressure {
    *
    * @param onRelieved called, perhaps in vain, when the pressure has sunk to half the limit
    */
-  InboundPressure(long bytesMax, Runnable onRelieved) {
+  InboundPressure(long bytesMax, ReceiveBudget budget, Runnable onRelieved) {
+    this.budget = budget;
     this.bytesMax = bytesMax;
     this.onRelieved = onRelieved;
   }
@@ -26,10 +28,12 @@ final class InboundPressure {
   Runnable add(int frameBytes, int messages) {
     long bytes = frameBytes + (long) messages * MESSAGE_BYTES;
     outstanding.addAndGet(bytes);
+    budget.take(bytes);
     AtomicBoolean done = new AtomicBoolean();
     return () -> {
       if (done.compareAndSet(false, true)) {
         long before = outstanding.getAndAdd(-bytes);
+        budget.release(bytes, onRelieved);
         if (before > bytesMax / 2 && before - bytes <= bytesMax / 2) {
           onRelieved.run();
         }
@@ -37,11 +41,23 @@ final class InboundPressure {
     };
   }
 
-  boolean isHigh() {
-    return outstanding.get() > bytesMax;
+  /** Whether reading must pause, with so many bytes of a partial frame. */
+  boolean isHigh(int partialBytes) {
+    return outstanding.get() > bytesMax || !isAdmitted(partialBytes);
   }
 
-  boolean isRelieved() {
-    return outstanding.get() <= bytesMax / 2;
+  boolean isRelieved(int partialBytes) {
+    return outstanding.get() <= bytesMax / 2 && isAdmitted(partialBytes);
+  }
+
+  /** Under the budget's monitor, or a release between the two looks would wake nobody. */
+  private boolean isAdmitted(int partialBytes) {
+    synchronized (budget) {
+      return budget.admits(outstanding.get() + partialBytes, onRelieved);
+    }
+  }
+
+  void close() {
+    budget.forget(onRelieved);
   }
 }

@@ -9,6 +9,9 @@ final class InboundWork {
   /** To read and decrypt so many bytes costs about as much as a signature. */
   private static final int BYTES_LIKE_A_MESSAGE = 16 << 10;
 
+  /** To decode known contacts; a new one has a signature to check, which its taker counts. */
+  private static final int CONTACTS_LIKE_A_MESSAGE = 16;
+
   private InboundWork() {}
 
   /** Most messages have one signature to check; certificates and large ones cost more. */
@@ -18,7 +21,7 @@ final class InboundWork {
       if (message instanceof PeerMessage.CertificateMessage(Certificate certificate)) {
         work += certificate.signatures().size();
       } else if (message instanceof PeerMessage.ContactsMessage(var told)) {
-        work += told.size();
+        work += told.size() / CONTACTS_LIKE_A_MESSAGE;
       }
     }
     return work;

@@ -11,7 +11,10 @@ public record NetLimits(
     Inbound inbound,
     Retry retry) {
 
-  /** Good for tens of peers a side, and for as many nodes on one machine. */
+  /** A TLS record. */
+  private static final int RECORD_BYTES = 16 << 10;
+
+  /** Good for hundreds of peers, and for as many nodes on one machine. */
   public static NetLimits defaults() {
     return new NetLimits(
         WireLimits.defaults(),
@@ -49,6 +52,35 @@ public record NetLimits(
   /** Bytes that may be worked on for one of so many peers before its socket is paused. */
   int inboundBytes(int peers) {
     return share(inbound.peerBytesMax, inbound.totalBytesMax, peers);
+  }
+
+  /**
+   * Encrypted bytes that may wait in one of so many sockets: whole records, in all about a quarter
+   * of the send queues' total.
+   */
+  int inFlightBytes(int peers) {
+    long records = Math.max(1, outbound.totalBytesMax / 4 / Math.max(1, peers) / RECORD_BYTES);
+    return (int) Math.min(outbound.inFlightBytes, records * RECORD_BYTES);
+  }
+
+  /** With at most so many bytes for all send queues, and as many for unprocessed messages. */
+  public NetLimits within(long bytes) {
+    return new NetLimits(
+        wire,
+        deadlines,
+        admission,
+        new Outbound(
+            outbound.peerBytesMax,
+            Math.min(bytes, outbound.totalBytesMax),
+            outbound.peerMessagesMax,
+            outbound.frameBytes,
+            outbound.inFlightBytes),
+        new Inbound(
+            inbound.peerBytesMax,
+            Math.min(bytes, inbound.totalBytesMax),
+            inbound.perSecond,
+            inbound.burst),
+        retry);
   }
 
   private int share(int peerMax, long totalMax, int peers) {
@@ -115,7 +147,7 @@ public record NetLimits(
    * What waits to be sent.
    *
    * @param peerBytesMax for one peer; further messages are dropped
-   * @param totalBytesMax for all peers: each has an equal share
+   * @param totalBytesMax for all peers: see {@link SendBudget}
    * @param peerMessagesMax for one peer
    * @param frameBytes frames are filled up to this; a larger message has its own
    * @param inFlightBytes handed to one socket and not yet taken by the kernel; then filling frames
@@ -138,7 +170,7 @@ public record NetLimits(
    * What was received and not yet worked off.
    *
    * @param peerBytesMax of one peer; then its socket is paused
-   * @param totalBytesMax of all peers: each has an equal share
+   * @param totalBytesMax of all peers: see {@link ReceiveBudget}
    * @param perSecond messages of one peer, each signature of a certificate for one; reading pauses
    *     for as long as there are more
    * @param burst so many at once are read without a pause

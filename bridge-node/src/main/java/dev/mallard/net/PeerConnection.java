@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,19 +55,10 @@ final class PeerConnection implements FrameIntake.Sink {
     CLOSED
   }
 
-  /** What all connections of a node share. */
-  record Setting(
-      Greeting greeting,
-      PeerTable peers,
-      ContactBook contacts,
-      Consumer<Runnable> blocking,
-      Consumer<PeerLink> onVisit,
-      NetLimits limits, TrafficCounter traffic, UnfinishedFrames unfinished) {}
-
   private final NetSocketInternal socket;
   private final EventLoop loop;
   private final Hash32 tlsKey;
-  private final Setting setting;
+  private final ConnectionContext setting;
   private FrameCodec codec;
   private final RecordMeter meter = new RecordMeter();
   private final FrameIntake intake = new FrameIntake(this);
@@ -109,7 +101,7 @@ final class PeerConnection implements FrameIntake.Sink {
   PeerConnection(
       NetSocketInternal socket,
       Hash32 tlsKey,
-      Setting setting,
+      ConnectionContext setting,
       Optional<PeerLink> called,
       Consumer<ReplicaId> onGreeted) {
     this.socket = socket;
@@ -120,12 +112,14 @@ final class PeerConnection implements FrameIntake.Sink {
     this.onGreeted = onGreeted;
     NetLimits limits = setting.limits();
     codec = new FrameCodec(limits.wire().withSigners(setting.peers().largestChain()));
-    outlet = new FrameOutlet(socket, codec, limits.outbound());
-    pressure = new InboundPressure(limits.inboundBytes(setting.peers().size()), this::resumeSoon);
+    IntSupplier inFlight = () -> limits.inFlightBytes(setting.peers().size());
+    outlet = new FrameOutlet(socket, codec, limits.outbound(), inFlight);
+    int bytesMax = limits.inboundBytes(setting.peers().size());
+    pressure = new InboundPressure(bytesMax, setting.unprocessed(), this::resumeSoon);
   }
 
   void start() {
- setting.traffic().onHandshake();
+    setting.traffic().onHandshake();
     socket.channelHandlerContext().pipeline().addFirst(meter);
     socket.messageHandler(this::onSocketMessage);
   }
@@ -234,6 +228,9 @@ final class PeerConnection implements FrameIntake.Sink {
         records %= RECORDS_LIKE_A_MESSAGE;
         pauseIfBusy();
       }
+      if (state == State.UP && !intake.isPaused() && pressure.isHigh(unfinishedBytes)) {
+        pause();
+      }
       intake.onBytes(bytes, readNanos);
       tellUnfinished();
     } else {
@@ -267,8 +264,8 @@ final class PeerConnection implements FrameIntake.Sink {
     switch (codec.decode(content)) {
       case DecodedFrame.Malformed(String reason) -> fault(PeerFault.BAD_FRAME, reason);
       case DecodedFrame.Decoded(List<PeerMessage> messages) -> {
- setting.traffic().onReceived(messages);
- switch (state) {
+        setting.traffic().onReceived(messages);
+        switch (state) {
           case GREETING -> onGreeting(messages);
           case VISIT -> onVisited(messages);
           default -> onMessages(messages, content.size());
@@ -349,7 +346,7 @@ final class PeerConnection implements FrameIntake.Sink {
       }
       contacts.addAll(told);
     }
-    take(contacts, () -> {});
+    take(setting.contacts().newest(contacts), () -> {});
     close("");
   }
 
@@ -360,13 +357,12 @@ final class PeerConnection implements FrameIntake.Sink {
     link().onSeen();
     onGreeted.accept(link().id());
     link().onUp(this, agreed);
-    setting.contacts().all().forEach(link()::send);
+    setting.gossip().onConnected(link().id(), readNanos);
     quietUntilNanos = readNanos + link().takeNanos(0, readNanos);
     pauseIfBusy();
   }
 
-  private void take(List<SignedContact> told, Runnable processed) {
-    List<SignedContact> contacts = setting.contacts().newest(told);
+  private void take(List<SignedContact> contacts, Runnable processed) {
     if (contacts.isEmpty()) {
       processed.run();
       return;
@@ -389,7 +385,7 @@ final class PeerConnection implements FrameIntake.Sink {
       return;
     }
     link().onSeen();
-    quietUntilNanos = readNanos + link().takeNanos(InboundWork.of(messages, sizeBytes), readNanos);
+    int work = InboundWork.of(messages, sizeBytes);
     List<PeerMessage> content = new ArrayList<>(messages.size());
     for (PeerMessage message : messages) {
       switch (message) {
@@ -401,11 +397,15 @@ final class PeerConnection implements FrameIntake.Sink {
             return;
           }
         }
-        case PeerMessage.ContactsMessage(var told) ->
-            take(told, pressure.add(MessageSize.bytes(message), told.size()));
+        case PeerMessage.ContactsMessage(var told) -> {
+          List<SignedContact> news = setting.contacts().newest(told);
+          work += news.size();
+          take(news, pressure.add(MessageSize.bytes(message), news.size()));
+        }
         default -> content.add(message);
       }
     }
+    quietUntilNanos = readNanos + link().takeNanos(work, readNanos);
     if (!content.isEmpty()) {
       handOver(content, sizeBytes);
     }
@@ -413,11 +413,15 @@ final class PeerConnection implements FrameIntake.Sink {
   }
 
   private void pauseIfBusy() {
-    if (quietUntilNanos != readNanos || pressure.isHigh()) {
-      intake.pause();
-      socket.pause();
+    if (quietUntilNanos != readNanos || pressure.isHigh(intake.unfinishedBytes())) {
+      pause();
       var _ = loop.schedule(this::resume, quietUntilNanos - readNanos, TimeUnit.NANOSECONDS);
     }
+  }
+
+  private void pause() {
+    intake.pause();
+    socket.pause();
   }
 
   private static boolean isHello(PeerMessage message) {
@@ -445,8 +449,8 @@ final class PeerConnection implements FrameIntake.Sink {
     long nowNanos = System.nanoTime();
     if (state == State.CLOSED
         || !intake.isPaused()
-        || !pressure.isRelieved()
-        || nowNanos - quietUntilNanos < 0) {
+        || nowNanos - quietUntilNanos < 0
+        || !pressure.isRelieved(unfinishedBytes)) {
       return;
     }
     readNanos = nowNanos;
@@ -471,6 +475,7 @@ final class PeerConnection implements FrameIntake.Sink {
     state = State.CLOSED;
     intake.close();
     outlet.close();
+    pressure.close();
     setting.unfinished().onSize(this, 0);
     if (peer != null) {
       peer.onDown(this);

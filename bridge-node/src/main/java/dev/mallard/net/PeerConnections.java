@@ -11,10 +11,10 @@ import java.util.function.Consumer;
 
 /** The connections of a node on which TLS is up. Any thread. */
 final class PeerConnections {
-  private final PeerConnection.Setting setting;
+  private final ConnectionContext setting;
   private final Set<PeerConnection> open = ConcurrentHashMap.newKeySet();
 
-  PeerConnections(PeerConnection.Setting setting) {
+  PeerConnections(ConnectionContext setting) {
     this.setting = setting;
   }
 

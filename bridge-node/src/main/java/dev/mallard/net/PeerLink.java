@@ -41,7 +41,7 @@ final class PeerLink {
   private final MessageRate pace;
   private final Supplier<CommonPace> commonPace;
   private final TrafficCounter traffic;
- private final PeerLog log;
+  private final PeerLog log;
   private final Map<PeerFault, Long> faults = new EnumMap<>(PeerFault.class);
   private volatile @Nullable PeerConnection connection;
   private volatile Optional<Endpoint> endpoint = Optional.empty();
@@ -75,8 +75,9 @@ final class PeerLink {
       int messageBytesMax,
       Penalty penalty,
       MessageRate pace,
-      Supplier<CommonPace> commonPace, TrafficCounter traffic) {
- this.traffic = traffic;
+      Supplier<CommonPace> commonPace,
+      TrafficCounter traffic) {
+    this.traffic = traffic;
     this.id = id;
     this.place = place;
     this.hello = hello;
@@ -174,7 +175,7 @@ final class PeerLink {
     agreed = both;
     wireVersion = WireFormat.VERSION_MIN;
     release = "";
-    queue.open();
+    queue.open(() -> up.closeSoon("it does not read, and other peers needed the memory"));
     connection = up;
     lastError = "";
     log.onUp(nowMillis());
@@ -218,9 +219,12 @@ final class PeerLink {
 
   /** Counts what the peer has said, over all connections; for how long it should say no more. */
   synchronized long takeNanos(int work, long nowNanos) {
-    long nanos = Math.max(pace.takeNanos(work, nowNanos), commonPace.get().takeNanos(work, nowNanos));
- if (nanos > 0) { traffic.onThrottled(); }
- return nanos;
+    long nanos =
+        Math.max(pace.takeNanos(work, nowNanos), commonPace.get().takeNanos(work, nowNanos));
+    if (nanos > 0) {
+      traffic.onThrottled();
+    }
+    return nanos;
   }
 
   /** The peer said what it signs for; its signature is genuine. */
@@ -239,7 +243,7 @@ final class PeerLink {
       faults.merge(fault, 1L, Long::sum);
       if (penalty.onFault(fault, System.nanoTime())) {
         traffic.onBan();
- cutOff = connection;
+        cutOff = connection;
       }
     }
     log.onFault(fault, reason, nowMillis());
@@ -297,7 +301,7 @@ final class PeerLink {
         connection != null,
         lastSeenMillis,
         queue.queuedBytes(),
-        dropped,
+        dropped + queue.evicted(),
         faults,
         signsFor,
         lastError,

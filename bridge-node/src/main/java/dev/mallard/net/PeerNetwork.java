@@ -45,6 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);
   private static final int CLOSE_SECONDS_MAX = 5;
+  private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final VertxInternal vertx;
   private final PeerNetworkOptions options;
@@ -54,11 +55,13 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private final TlsEngine engine;
   private final Greeting greeting;
   private final PeerTable peers = new PeerTable();
- private final TrafficCounter traffic = new TrafficCounter();
+  private final TrafficCounter traffic = new TrafficCounter();
   private final CommonPace commonPace;
   private final CommonPace formerPace;
   private final ContactFile contactFile;
   private final ContactBook contacts;
+  private final ContactGossip gossip;
+  private final SendBudget sendBudget;
   private final PeerConnections connections;
   private final Map<ReplicaId, PeerDialer> dialers = new ConcurrentHashMap<>();
   private final PeerCaller caller;
@@ -119,6 +122,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
         new CommonPace(limits.inbound(), CommonPace.FORMER_AT_ONCE, peers::formerSize, nowNanos);
     contactFile = new ContactFile(options.contactsFile());
     contacts = new ContactBook(self, options.key(), scheme, id -> peers.find(id).isPresent());
+    gossip = new ContactGossip(self, contacts, this::send, new SplittableRandom(), nowNanos);
+    sendBudget = new SendBudget(limits.outbound().totalBytesMax(), STALL_NANOS);
     TlsSockets tls =
         new TlsSockets(
             options.protection().isEncrypted()
@@ -128,12 +133,16 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
             onSocket);
     connections =
         new PeerConnections(
-            new PeerConnection.Setting(
+            new ConnectionContext(
                 greeting,
                 peers,
                 contacts,
+                gossip,
                 this::runBlocking,
-                this::callNow, limits, traffic,
+                this::callNow,
+                limits,
+                traffic,
+                new ReceiveBudget(limits.inbound().totalBytesMax(), peers::size),
                 new UnfinishedFrames(limits.inbound().totalBytesMax() / 2)));
     gate = new AdmissionGate(limits.admission(), nowNanos);
     hosts =
@@ -198,11 +207,14 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
         greeting.hello(id),
         listener,
         new OutboundQueue(
-            limits.outbound().peerMessagesMax(), () -> limits.outboundBytes(peers.size())),
+            limits.outbound().peerMessagesMax(),
+            () -> limits.outboundBytes(peers.size()),
+            sendBudget),
         limits.wire().frameBytesMax(),
         new Penalty(limits.retry(), nowNanos),
         new MessageRate(limits.inbound().perSecond(), limits.inbound().burst(), nowNanos),
-        () -> peers.isPresent(id) ? commonPace : formerPace, traffic);
+        () -> peers.isPresent(id) ? commonPace : formerPace,
+        traffic);
   }
 
   private void add(PeerLink link) {
@@ -319,10 +331,11 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     List<ReplicaId> moved = contacts.takeNews(System.nanoTime());
     if (!moved.isEmpty()) {
       moved.forEach(id -> peers.find(id).ifPresent(this::onMoved));
-      List<PeerMessage> news = contacts.messages(moved);
-      peers.all().forEach(link -> news.forEach(link::send));
       runBlocking(this::keepContacts);
     }
+    List<ReplicaId> connected =
+        peers.all().stream().filter(PeerLink::isConnected).map(PeerLink::id).toList();
+    gossip.onSweep(moved, connected, System.nanoTime());
   }
 
   private synchronized void keepContacts() {
@@ -363,9 +376,12 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   }
 
   /** Counters since the start. */
- public PeerTraffic traffic() { return traffic.snapshot(acceptor.refused()); }
+  public PeerTraffic traffic() {
+    return traffic.snapshot(acceptor.refused());
+  }
 
- @Override public boolean send(ReplicaId to, PeerMessage message) {
+  @Override
+  public boolean send(ReplicaId to, PeerMessage message) {
     return peers.find(to).filter(link -> link.send(message)).isPresent();
   }
 

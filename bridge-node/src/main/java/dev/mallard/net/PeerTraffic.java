@@ -3,6 +3,7 @@ package dev.mallard.net;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+
 /**
  * A node's peer traffic since its start.
  *

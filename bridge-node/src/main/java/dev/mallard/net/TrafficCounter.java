@@ -1,12 +1,13 @@
 package dev.mallard.net;
 
-import java.util.concurrent.ConcurrentHashMap;
+import dev.mallard.wire.PeerMessage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.Map;
-import dev.mallard.wire.PeerMessage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+
 /** Counts for {@link PeerTraffic}. Any thread. */
 final class TrafficCounter {
   private final Map<Class<?>, LongAdder> received = new ConcurrentHashMap<>();

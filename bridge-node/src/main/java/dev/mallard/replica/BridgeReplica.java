@@ -117,7 +117,7 @@ public final class BridgeReplica implements AutoCloseable {
         new EpochNews(stream, topology.locals(), ports.peers(), ports.signing()),
         new RenewalServer(
             stream, ports.journal(), digests, ports.key(), ports.signing(), ports.peers()),
-        values.c3b().windowBytes(),
+        new SendWindow(values.c3b().windowBytes(), ports.memory().outgoing().open()),
         ports.workers(),
         ports.wakeReader());
   }
@@ -160,6 +160,7 @@ public final class BridgeReplica implements AutoCloseable {
         topology,
         new EpochNews(stream, topology.remotes(), ports.peers(), ports.signing()),
         new InboxCheck(held.held()),
+        ports.memory().incoming().open(),
         values.retentionBundles());
   }
 

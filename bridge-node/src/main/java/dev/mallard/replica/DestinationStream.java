@@ -53,6 +53,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   private final BundleServer server;
 
   private final InboxCheck inbox;
+  private final SharedBytes.Account memory;
   private final Retreat retreat = new Retreat();
   private boolean isProbing;
   private long crossed;
@@ -78,6 +79,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
       Topology topology,
       EpochNews epochs,
       InboxCheck inbox,
+      SharedBytes.Account memory,
       int retentionBundles) {
     this.stream = stream;
     this.loop = loop;
@@ -96,6 +98,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     this.topology = topology;
     this.epochs = epochs;
     this.inbox = inbox;
+    this.memory = memory;
     this.tables = new TableWatch(topology);
     this.watch = new PeerWatch(topology, peers);
     this.retentionBundles = Math.max(1, retentionBundles); // the last one is a checkpoint
@@ -126,8 +129,9 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   // --- inputs from other threads ---
 
   /**
-   * While the disk is behind the bundle itself is passed over; it comes again ([LOSS-1], [GC-2]).
-   * Room is left for what is read of the chain, or a busy stream could keep all others from it.
+   * While the disk is behind or memory is short, the bundle itself is passed over; it comes again
+   * ([LOSS-1], [GC-2]). Room is left for what is read of the chain, or a busy stream could keep all
+   * others from it.
    */
   boolean onBundle(ReplicaId from, PeerMessage.BundleMessage message, Runnable done) {
     return loop.offer(
@@ -139,7 +143,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
           }
           probe(message.bundle());
           long bytes = message.bundle().body().sizeBytes();
-          if (journal.hasRoom(bytes + BundleIntake.COMMIT_BYTES_MAX)) {
+          if (memory.hasRoom(bytes) && journal.hasRoom(bytes + BundleIntake.COMMIT_BYTES_MAX)) {
             step(new Input.BundleOffered(from, message.bundle()));
           }
         },
@@ -217,6 +221,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
 
   private void step(Input.Receiver input) {
     core.step(loop.nowMillis(), input, this::carryOut);
+    memory.set(core.unverifiedBytes());
   }
 
   @Override

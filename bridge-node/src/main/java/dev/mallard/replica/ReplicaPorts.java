@@ -17,6 +17,7 @@ import dev.mallard.store.MessageIndex;
  * @param deliveryWorkers for calls to the chain that bring deliveries in
  * @param index for people; no guarantee depends on it
  * @param wakeReader run when there is room to read the Outbox again ([SEND-2])
+ * @param memory shared with the node's other streams
  */
 public record ReplicaPorts(
     StreamLoop.Factory loops,
@@ -29,4 +30,33 @@ public record ReplicaPorts(
     DeliverySubmitter submitter,
     BridgeSigner key,
     SignerRecovery scheme,
-    Runnable wakeReader) {}
+    Runnable wakeReader,
+    StreamMemory memory) {
+  /** For a pair of streams that shares no memory with others. */
+  public ReplicaPorts(
+      StreamLoop.Factory loops,
+      Workers workers,
+      Workers signing,
+      Workers deliveryWorkers,
+      PeerTransport peers,
+      Journal journal,
+      MessageIndex index,
+      DeliverySubmitter submitter,
+      BridgeSigner key,
+      SignerRecovery scheme,
+      Runnable wakeReader) {
+    this(
+        loops,
+        workers,
+        signing,
+        deliveryWorkers,
+        peers,
+        journal,
+        index,
+        submitter,
+        key,
+        scheme,
+        wakeReader,
+        StreamMemory.unshared());
+  }
+}

@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,11 +64,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   /** Bundles beyond the quack frontier: which entries a number stands for. */
   private final NavigableMap<Long, Unquacked> unquacked = new TreeMap<>();
 
-  /** Their bytes, which are kept in memory until the other side holds them ([G-4]). */
-  private final AtomicLong unquackedBytes = new AtomicLong();
-
+  private final SendWindow window;
   private final RenewalServer renewals;
-  private final long windowBytes;
 
   private final EpochTables remotes;
   private final Retreat retreat = new Retreat();
@@ -98,7 +94,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
       Topology topology,
       EpochNews epochs,
       RenewalServer renewals,
-      long windowBytes,
+      SendWindow window,
       Workers workers,
       Runnable wakeReader) {
     this.stream = stream;
@@ -116,7 +112,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     this.renewals = renewals;
     this.tables = new TableWatch(topology);
     this.watch = new PeerWatch(topology, peers);
-    this.windowBytes = windowBytes;
+    this.window = window;
     this.wakeReader = wakeReader;
     this.workers = workers;
     this.server = new BundleServer(stream, loop, peers, journal::readOutbound);
@@ -149,7 +145,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   /** Whether reading the Outbox may go on; asked by the chain's follower ([SEND-2]). */
   public boolean isReadWanted() {
     return halted.isEmpty()
-        && unquackedBytes.get() < windowBytes
+        && window.isOpen()
         && intake.hasRoom(quacked)
         && journal.hasRoom(BundleIntake.COMMIT_BYTES_MAX);
   }
@@ -185,6 +181,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   /** The follower read on; after {@link #isReadWanted} said so. */
   public void onOutbox(OutboxRead.Progress progress) {
     intake.onHandedOver();
+    window.onRead(progress);
     loop.post(() -> build(progress));
   }
 
@@ -252,6 +249,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private void build(OutboxRead.Progress progress) {
     boolean isReaderPaused = intake.isFullOfReadings();
     BundleIntake.Built built = intake.build(progress);
+    window.onBuilt(progress);
     if (isReaderPaused) {
       wakeReader.run();
     }
@@ -303,7 +301,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
 
   private void keep(BundleHeader header, EncodedEntries body) {
     Unquacked before = unquacked.put(header.sequence(), new Unquacked(header, body.sizeBytes()));
-    unquackedBytes.addAndGet(body.sizeBytes() - (before == null ? 0 : before.bytes()));
+    window.add(body.sizeBytes() - (before == null ? 0 : before.bytes()));
   }
 
   private void onCertified(CertifiedBundle bundle, boolean fresh) {
@@ -394,7 +392,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
       bytes += bundle.bytes();
     }
     done.clear();
-    unquackedBytes.addAndGet(-bytes);
+    window.add(-bytes);
     certification.onQuacked(frontier);
     disk.commitNewest(List.of(new StoreWrite.QuackFrontier(stream, frontier, proofs)));
     epochs.onSettled(frontier, disk);

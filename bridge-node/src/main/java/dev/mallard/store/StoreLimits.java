@@ -71,6 +71,23 @@ public record StoreLimits(
         128);
   }
 
+  /** With a journal queue of at most so many bytes. */
+  public StoreLimits within(long queueBytes) {
+    return new StoreLimits(
+        journalQueueCommitsMax,
+        Math.min(queueBytes, journalQueueBytesMax),
+        groupCommitsMax,
+        groupBytesMax,
+        commitBytesMax,
+        indexQueueMessagesMax,
+        messagesMax,
+        searchScanMax,
+        blockCacheBytes,
+        writeBuffersBytes,
+        walBytesMax,
+        openFilesMax);
+  }
+
   private static void checkPositive(String name, long value) {
     checkOrder("1", 1, name, value);
   }

@@ -1,6 +1,7 @@
 package dev.mallard.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.Blocks;
@@ -33,7 +34,9 @@ import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.replica.ReplicaValues;
+import dev.mallard.replica.SharedBytes;
 import dev.mallard.replica.SourceStatus;
+import dev.mallard.replica.StreamMemory;
 import dev.mallard.replica.Topology;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -118,6 +121,10 @@ class SourceStreamTest {
     private final PeerRouter router = new PeerRouter(STREAM.source(), Set.of(STREAM.destination()));
 
     Running(BridgeStore store) throws StoreException {
+      this(store, StreamMemory.unshared());
+    }
+
+    Running(BridgeStore store, StreamMemory memory) throws StoreException {
       C3bParameters c3b =
           new C3bParameters(WINDOW, 1 << 20, WINDOW, 8, 20, 3_000, 1_000, 30_000, 100, 3_000, 8);
       this.replica =
@@ -140,7 +147,8 @@ class SourceStreamTest {
                   new NoSubmitter(),
                   key,
                   scheme,
-                  () -> {}));
+                  () -> {},
+                  memory));
       router.add(replica);
       replica.start();
     }
@@ -262,6 +270,26 @@ class SourceStreamTest {
       Await.until("it pauses again", () -> !source.replica.source().isReadWanted());
       source.onAck(ack(6));
       Await.until("it goes on", () -> source.replica.source().isReadWanted());
+    }
+  }
+
+  @Test
+  @Tag("G-4")
+  void readingPausesWhileAnotherStreamHoldsTheSharedMemory(@TempDir Path folder) throws Exception {
+    SharedBytes outgoing = new SharedBytes(2_000, 100_000, 2);
+    SharedBytes.Account other = outgoing.open();
+    other.add(98_000);
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store, new StreamMemory(outgoing, outgoing))) {
+      assertTrue(source.replica.source().isReadWanted());
+      source.replica.source().onOutbox(reading(3, 2_000));
+      Await.until("crossed", () -> crossed() == 3);
+      assertFalse(source.replica.source().isReadWanted());
+
+      source.onAck(ack(3));
+
+      Await.until("it goes on", () -> source.replica.source().isReadWanted());
+      assertTrue(other.hasRoom(3_000), "all was returned");
     }
   }
 

@@ -24,8 +24,8 @@ class NetBoundsTest {
 
   @Test
   void aQueueTakesNoMoreMessagesThanItsLimit() {
-    OutboundQueue queue = new OutboundQueue(2, () -> 1000);
-    queue.open();
+    OutboundQueue queue = new OutboundQueue(2, () -> 1000, new SendBudget(1 << 20, 0));
+    queue.open(() -> {});
     assertTrue(queue.offer(PING, 1));
     assertTrue(queue.offer(PING, 1));
     assertFalse(queue.offer(PING, 1));
@@ -35,8 +35,8 @@ class NetBoundsTest {
 
   @Test
   void aQueueTakesNoMoreBytesThanItsLimit() {
-    OutboundQueue queue = new OutboundQueue(100, () -> 10);
-    queue.open();
+    OutboundQueue queue = new OutboundQueue(100, () -> 10, new SendBudget(1 << 20, 0));
+    queue.open(() -> {});
     assertTrue(queue.offer(PING, 6));
     assertFalse(queue.offer(PING, 5));
     assertTrue(queue.offer(PING, 4));
@@ -45,21 +45,21 @@ class NetBoundsTest {
 
   @Test
   void aClosedQueueTakesNothingAndForgets() {
-    OutboundQueue queue = new OutboundQueue(100, () -> 100);
+    OutboundQueue queue = new OutboundQueue(100, () -> 100, new SendBudget(1 << 20, 0));
     assertFalse(queue.offer(PING, 1));
-    queue.open();
+    queue.open(() -> {});
     assertTrue(queue.offer(PING, 1));
     assertEquals(1, queue.close());
     assertEquals(0, queue.queuedBytes());
-    queue.open();
+    queue.open(() -> {});
     assertEquals(List.of(), queue.takeFrame(100, 100));
   }
 
   @Test
   @Tag("SEND-1")
   void framesAreFilledUpToTheirSizeAndALargerMessageTravelsAlone() {
-    OutboundQueue queue = new OutboundQueue(100, () -> 10_000);
-    queue.open();
+    OutboundQueue queue = new OutboundQueue(100, () -> 10_000, new SendBudget(1 << 20, 0));
+    queue.open(() -> {});
     for (int size : new int[] {40, 40, 40, 500, 10}) {
       assertTrue(queue.offer(PING, size));
     }
@@ -188,18 +188,19 @@ class NetBoundsTest {
   @Test
   void pressureIsRelievedOnceHalfIsWorkedOffAndNoFrameCountsTwice() {
     AtomicInteger relieved = new AtomicInteger();
-    InboundPressure pressure = new InboundPressure(100, relieved::incrementAndGet);
+    InboundPressure pressure =
+        new InboundPressure(100, new ReceiveBudget(1_000, () -> 1), relieved::incrementAndGet);
     Runnable first = pressure.add(60, 0);
-    assertFalse(pressure.isHigh());
+    assertFalse(pressure.isHigh(0));
     Runnable second = pressure.add(60, 0);
-    assertTrue(pressure.isHigh());
+    assertTrue(pressure.isHigh(0));
     first.run();
     first.run();
-    assertFalse(pressure.isHigh());
-    assertFalse(pressure.isRelieved());
+    assertFalse(pressure.isHigh(0));
+    assertFalse(pressure.isRelieved(0));
     assertEquals(0, relieved.get());
     second.run();
-    assertTrue(pressure.isRelieved());
+    assertTrue(pressure.isRelieved(0));
     assertEquals(1, relieved.get());
   }
 

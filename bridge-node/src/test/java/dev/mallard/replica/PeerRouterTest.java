@@ -74,6 +74,7 @@ class PeerRouterTest {
   private final List<String> faults = new ArrayList<>();
   private final AtomicInteger processed = new AtomicInteger();
   private final AtomicInteger readerWoken = new AtomicInteger();
+  private final SharedBytes incoming = new SharedBytes(0, 1 << 20, 2);
   private final BridgeReplica replica;
   private final PeerRouter router =
       new PeerRouter(OUT.source(), Set.of(OUT.destination(), NOT_BEGUN));
@@ -101,7 +102,8 @@ class PeerRouterTest {
                 new NoSubmitter(),
                 signer,
                 scheme,
-                readerWoken::incrementAndGet));
+                readerWoken::incrementAndGet,
+                new StreamMemory(StreamMemory.unshared().outgoing(), incoming)));
     router.bind(nobody);
     router.add(replica);
     replica.start();
@@ -219,6 +221,37 @@ class PeerRouterTest {
       workers.work();
       loops.forEach(HandLoop::turn);
     } while (workers.waiting() > 0);
+  }
+
+  /** Hands the incoming stream a bundle, which no worker verifies yet. */
+  private void offer(long sequence) {
+    OfferedBundle other = bundle().bundle();
+    Hash32 hash = Hash32.ZERO;
+    BundleHeader header =
+        new BundleHeader(
+            OUT.reverse(), sequence, Epoch.FIRST, 1, hash, sequence, sequence, hash, hash);
+    say(
+        localPeer,
+        new PeerMessage.BundleMessage(
+            new OfferedBundle(header, other.body(), other.proof()), 0, 0));
+    loops.forEach(HandLoop::turn);
+  }
+
+  @Test
+  @Tag("G-4")
+  void aSecondBundleIsDroppedWhileAnotherStreamHoldsTheSharedMemory() {
+    SharedBytes.Account other = incoming.open();
+    other.set(1 << 20);
+    offer(1);
+    offer(2);
+    assertEquals(1, replica.destination().core().pendingBundles());
+
+    other.set(1);
+    offer(2);
+    assertEquals(2, replica.destination().core().pendingBundles());
+    assertFalse(other.hasRoom((1 << 20) - 1));
+    settle();
+    assertTrue(other.hasRoom((1 << 20) - 1), "the verdicts returned it");
   }
 
   @Test

@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
       BenchCommand.Quick.class,
       BenchCommand.Full.class,
       ScaleCommand.class,
- BenchCommand.Etcd.class,
+      BenchCommand.Etcd.class,
       BenchCommand.Show.class,
       BenchCommand.Compare.class,
       BenchCommand.Parts.class

@@ -1,21 +1,21 @@
 package dev.mallard.testnet.app;
 
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
-import java.nio.file.Files;
-import java.io.IOException;
 import dev.mallard.config.NodeConfig;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ParameterException;
-import java.nio.file.Path;
-import java.io.PrintWriter;
 import dev.mallard.testnet.bench.scale.ScaleBench;
 import dev.mallard.testnet.bench.scale.ScaleReport;
 import dev.mallard.testnet.bench.scale.ScaleSettings;
 import dev.mallard.testnet.bench.scale.ScaleText;
-import picocli.CommandLine.Spec;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code mallard bench scale}. */
 @Command(
@@ -55,7 +55,8 @@ final class ScaleCommand implements Callable<Integer> {
       names = "--bundles",
       paramLabel = "N",
       defaultValue = "30",
-      description = "Bundles without faults, and as many with 1/3 silent; one a block (default: ${DEFAULT-VALUE}).")
+      description =
+          "Bundles without faults, and as many with 1/3 silent; one a block (default: ${DEFAULT-VALUE}).")
   private int bundles;
 
   @Option(
@@ -68,7 +69,8 @@ final class ScaleCommand implements Callable<Integer> {
   @Option(
       names = "--backlog",
       paramLabel = "MIB",
-      description = "MiB that each stream gets at once, in full bundles (default: 128 / validators, rounded up).")
+      description =
+          "MiB that each stream gets at once, in full bundles (default: 128 / validators, rounded up).")
   private @Nullable Integer backlogMiB;
 
   @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures as JSON.")

@@ -25,17 +25,19 @@ public final class JavaCommand {
    * @param temporary where it unpacks libraries and the like
    */
   public static List<String> node(String main, Path config, Path temporary) {
- List<String> command = shippedJvm(temporary, isOfTests(main));
+    List<String> command = shippedJvm(temporary, isOfTests(main));
     // Many nodes share a machine and few live long, so the optimizing compiler would not pay.
     command.add("-XX:TieredStopAtLevel=1");
- command.addAll(List.of(main, "node", "--config", config.toString()));
- return command;
- }
+    command.addAll(List.of(main, "node", "--config", config.toString()));
+    return command;
+  }
 
- /** Java with the options of an operator's node, in a list that the caller completes. */
- public static List<String> shippedJvm(Path temporary) { return shippedJvm(temporary, false); }
+  /** Java with the options of an operator's node, in a list that the caller completes. */
+  public static List<String> shippedJvm(Path temporary) {
+    return shippedJvm(temporary, false);
+  }
 
- private static List<String> shippedJvm(Path temporary, boolean isOfTests) {
+  private static List<String> shippedJvm(Path temporary, boolean isOfTests) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     String launched = System.getProperty("mallard.args", "");

@@ -1,20 +1,21 @@
 package dev.mallard.testnet.app;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import tools.jackson.databind.json.JsonMapper;
-import java.util.List;
-import java.nio.file.Path;
-import java.io.PrintWriter;
-import java.util.stream.Stream;
-import java.io.StringWriter;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.mallard.testnet.bench.scale.ScaleReport;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code mallard bench scale} at its smallest. */
 final class ScaleCommandTest {
@@ -36,18 +37,20 @@ final class ScaleCommandTest {
     Path file = folder.resolve("scale.json");
     List<ProcessHandle> before = ProcessHandle.current().children().toList();
 
-    int exit =
-        run("--remotes 2 --bundles 4 --block-millis 50 --backlog 1 --json", file.toString());
+    int exit = run("--remotes 2 --bundles 4 --block-millis 50 --backlog 1 --json", file.toString());
 
     assertEquals(Exit.OK, exit, out + "\n" + err);
     assertEquals(before, ProcessHandle.current().children().toList());
     assertFalse(out.toString().contains("\u001b"));
     assertTrue(out.toString().contains("3 chains of 4 validators: 50 connections, 2 processes"));
-    ScaleReport report = JsonMapper.builder().build().readValue(Files.readString(file), ScaleReport.class);
+    ScaleReport report =
+        JsonMapper.builder().build().readValue(Files.readString(file), ScaleReport.class);
     assertEquals(11, report.alone().peers());
     assertTrue(report.startup().traffic().handshakes() >= 2 * 50);
-    assertEquals(List.of(0, 4, 4, 64), report.phases().stream().map(ScaleReport.Phase::bundles).toList());
-    assertEquals(List.of(0, 0, 1, 0), report.phases().stream().map(ScaleReport.Phase::silent).toList());
+    assertEquals(
+        List.of(0, 4, 4, 64), report.phases().stream().map(ScaleReport.Phase::bundles).toList());
+    assertEquals(
+        List.of(0, 0, 1, 0), report.phases().stream().map(ScaleReport.Phase::silent).toList());
     for (ScaleReport.Phase phase : report.phases().subList(1, 4)) {
       assertEquals(phase.bundles(), phase.latency().samples(), phase.name());
       int correct = 4 - phase.silent();

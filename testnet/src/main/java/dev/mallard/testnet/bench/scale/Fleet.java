@@ -1,15 +1,16 @@
 package dev.mallard.testnet.bench.scale;
 
-import java.util.ArrayList;
 import dev.mallard.testnet.bench.AtExit;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.nio.file.Files;
 import dev.mallard.testnet.localnet.FreePorts;
-import java.io.IOException;
-import java.util.List;
 import dev.mallard.testnet.localnet.NetworkFolder;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
 /** The processes of a run, and their folder. Closing, or the end of this JVM, removes both. */
 final class Fleet implements AutoCloseable {
   private final Path folder;
@@ -19,7 +20,7 @@ final class Fleet implements AutoCloseable {
 
   Fleet() throws IOException {
     this.folder = Files.createTempDirectory("mallard-scale-");
- this.atExit = new AtExit(this::stop);
+    this.atExit = new AtExit(this::stop);
   }
 
   /** Starts the node that runs alone, with the shipped JVM options, and hosts for the others. */

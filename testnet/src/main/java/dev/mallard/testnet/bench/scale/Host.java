@@ -1,32 +1,33 @@
 package dev.mallard.testnet.bench.scale;
 
-import java.util.ArrayList;
-import java.io.BufferedReader;
-import java.util.Collections;
-import java.util.concurrent.CopyOnWriteArrayList;
+import dev.mallard.api.NodeStatus;
+import dev.mallard.api.NodeView;
+import dev.mallard.app.MallardNode;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.net.PeerTraffic;
 import dev.mallard.replica.DestinationStatus;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.MessageStage;
+import dev.mallard.store.StoreException;
+import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import tools.jackson.databind.json.JsonMapper;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import org.slf4j.LoggerFactory;
-import dev.mallard.app.MallardNode;
-import dev.mallard.store.MessageStage;
-import dev.mallard.config.NodeConfig;
-import dev.mallard.api.NodeStatus;
-import dev.mallard.api.NodeView;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import dev.mallard.net.PeerTraffic;
 import java.util.Set;
-import java.nio.charset.StandardCharsets;
-import dev.mallard.store.StoreException;
-import dev.mallard.stake.StreamId;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
 /**
  * The program of a process that runs nodes for the benchmark. It reads a {@link Job}, then {@link
  * Order}s, and ends with its standard input: so it never outlives the benchmark.
@@ -148,9 +149,11 @@ final class Host {
     for (int stream = 0; stream < streams.size(); stream++) {
       while (held.get(stream) != Long.MAX_VALUE && timed[stream] < held.get(stream)) {
         OptionalLong last = lastHeld(streams.get(stream), timed[stream] + 1);
- if (last.isEmpty()) { break; }
- timed[stream]++;
- times.add(new HostStatus.Held(stream, timed[stream], last.getAsLong()));
+        if (last.isEmpty()) {
+          break;
+        }
+        timed[stream]++;
+        times.add(new HostStatus.Held(stream, timed[stream], last.getAsLong()));
       }
     }
     return times;

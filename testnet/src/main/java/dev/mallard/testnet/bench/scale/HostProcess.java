@@ -1,18 +1,19 @@
 package dev.mallard.testnet.bench.scale;
 
-import java.util.concurrent.BlockingQueue;
-import java.io.BufferedReader;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.mallard.testnet.localnet.JavaCommand;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.List;
-import java.nio.file.Path;
 import dev.mallard.testnet.demo.ProcessUsage;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
+import dev.mallard.testnet.localnet.JavaCommand;
+import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
 /** A running {@link Host}, as the benchmark sees it. */
 final class HostProcess implements AutoCloseable {
   private static final Duration REPLY_TIMEOUT = Duration.ofMinutes(2);
@@ -75,7 +76,10 @@ final class HostProcess implements AutoCloseable {
     String reply = replies.poll(REPLY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     if (reply == null) {
       throw new IOException(
-          "process " + name + " did not reply within " + REPLY_TIMEOUT.toSeconds()
+          "process "
+              + name
+              + " did not reply within "
+              + REPLY_TIMEOUT.toSeconds()
               + " s: this machine is overloaded; use fewer validators or a longer --block-millis");
     }
     if (reply.isEmpty()) {
@@ -87,7 +91,12 @@ final class HostProcess implements AutoCloseable {
   private String ended() throws IOException {
     List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
     List<String> last = lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size());
-    return ("process " + name + " ended; its last output:\n" + String.join("\n", last) + "\n" + jvmOutput)
+    return ("process "
+            + name
+            + " ended; its last output:\n"
+            + String.join("\n", last)
+            + "\n"
+            + jvmOutput)
         .strip();
   }
 

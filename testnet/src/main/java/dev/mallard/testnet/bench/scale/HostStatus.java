@@ -1,7 +1,8 @@
 package dev.mallard.testnet.bench.scale;
 
-import java.util.List;
 import dev.mallard.net.PeerTraffic;
+import java.util.List;
+
 /**
  * What a host process reports of its nodes. Silent nodes count only for traffic.
  *

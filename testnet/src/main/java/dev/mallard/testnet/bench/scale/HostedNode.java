@@ -1,13 +1,14 @@
 package dev.mallard.testnet.bench.scale;
 
-import java.util.function.BooleanSupplier;
+import dev.mallard.app.NodeEnvironment;
 import dev.mallard.certify.BridgeSigner;
+import dev.mallard.certify.SignatureScheme;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.app.NodeEnvironment;
 import dev.mallard.net.PeerTransport;
 import java.lang.reflect.Proxy;
-import dev.mallard.certify.SignatureScheme;
+import java.util.function.BooleanSupplier;
+
 /** The environment of one node: its key, a scripted chain, and a switch that mutes its streams. */
 record HostedNode(int number, Layout layout, ScriptedBlocks blocks, BooleanSupplier isSilence)
     implements NodeEnvironment {

@@ -1,32 +1,33 @@
 package dev.mallard.testnet.bench.scale;
 
-import java.util.ArrayList;
-import dev.mallard.certify.BridgeKey;
 import dev.mallard.c3b.C3bParameters;
-import java.util.Collections;
-import java.util.Comparator;
-import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.stake.Epoch;
-import dev.mallard.stake.FaultModel;
-import java.util.HashSet;
-import java.util.stream.IntStream;
-import dev.mallard.config.KeyPlace;
-import java.util.List;
-import dev.mallard.config.NodeConfig;
-import java.util.Optional;
-import java.nio.file.Path;
+import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.Protection;
-import java.util.Random;
-import dev.mallard.stake.registry.Registry;
-import dev.mallard.stake.registry.RegistryEntry;
-import dev.mallard.stake.RsmId;
-import java.util.Set;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.config.KeyPlace;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.FaultModel;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
-import java.util.stream.Stream;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.Validator;
+import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.stake.registry.Registry;
+import dev.mallard.stake.registry.RegistryEntry;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * Chains, keys and ports of a run; every process derives the same from the seed. Nodes are numbered
  * chain by chain, in the order of the validator sets.

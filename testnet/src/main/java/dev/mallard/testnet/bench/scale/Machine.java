@@ -1,16 +1,17 @@
 package dev.mallard.testnet.bench.scale;
 
-import java.nio.file.Files;
+import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
-import java.util.stream.IntStream;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.lang.management.ManagementFactory;
 import java.util.OptionalLong;
-import java.nio.file.Path;
 import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
-import com.sun.management.UnixOperatingSystemMXBean;
+import java.util.stream.IntStream;
+
 /**
  * What a machine can carry, and how nodes are spread over processes on it.
  *
@@ -110,12 +111,11 @@ record Machine(long descriptors, long systemDescriptors, long ports, long memory
 
   private static List<List<Integer>> deal(List<Integer> nodes, int count) {
     return IntStream.range(0, count)
-        .mapToObj(
-            host ->
-                IntStream.range(0, nodes.size())
-                    .filter(place -> place % count == host)
-                    .mapToObj(nodes::get)
-                    .toList())
+        .mapToObj(host ->
+            IntStream.range(0, nodes.size())
+                .filter(place -> place % count == host)
+                .mapToObj(nodes::get)
+                .toList())
         .toList();
   }
 
@@ -145,7 +145,11 @@ record Machine(long descriptors, long systemDescriptors, long ports, long memory
           String.format(
               Locale.ROOT,
               "%,d nodes need %,d %s, and this machine has %,d: %s, or use fewer validators",
-              settings.nodes(), needed, what, available, remedy));
+              settings.nodes(),
+              needed,
+              what,
+              available,
+              remedy));
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.bench.scale;
 
 import java.util.List;
+
 /**
  * What the benchmark tells a host process: one line of JSON. Streams are numbered as in {@link
  * Layout#streams}, and lists with a value for each stream have that order.

@@ -1,22 +1,23 @@
 package dev.mallard.testnet.bench.scale;
 
+import dev.mallard.net.PeerTraffic;
+import dev.mallard.testnet.demo.Latencies;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.time.Duration;
 import java.util.HashMap;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import dev.mallard.testnet.demo.Latencies;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.LongStream;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import dev.mallard.net.PeerTraffic;
-import java.io.PrintWriter;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
 /**
  * Starts a network and produces its blocks: idle, paced, a backlog, and paced with silent
  * validators. A bundle is executed once all correct destination nodes hold it, so execution hides
@@ -77,7 +78,8 @@ public final class ScaleBench {
 
   private ScaleReport run() throws IOException, InterruptedException {
     ScaleReport.Startup startup = start();
-    ScaleReport.Phase idle = phase("idle", Collections.nCopies(IDLE_BLOCKS, List.of(Order.Block.EMPTY)));
+    ScaleReport.Phase idle =
+        phase("idle", Collections.nCopies(IDLE_BLOCKS, List.of(Order.Block.EMPTY)));
     long idleMiB = fleet.alone().usage().rssMiB();
     phase("warm-up", paced(Math.max(streams, settings.bundles() / 3)));
     ScaleReport.Phase faultFree = phase("fault-free", paced(settings.bundles()));
@@ -158,8 +160,15 @@ public final class ScaleBench {
     double aloneBefore = fleet.alone().usage().cpuSeconds();
     long began = System.nanoTime();
     for (int step = 0; step < steps.size() || outstanding() > 0; step++) {
-      block(step < steps.size() ? steps.get(step) : List.of(Order.Block.EMPTY), Order.Reply.PROGRESS);
-      onState(name + ": " + (total(held) - total(before)) + " bundles held, " + outstanding() + " in flight");
+      block(
+          step < steps.size() ? steps.get(step) : List.of(Order.Block.EMPTY), Order.Reply.PROGRESS);
+      onState(
+          name
+              + ": "
+              + (total(held) - total(before))
+              + " bundles held, "
+              + outstanding()
+              + " in flight");
     }
     double seconds = secondsSince(began);
     double cpu = fleet.cpuSeconds() - cpuBefore;
@@ -214,7 +223,8 @@ public final class ScaleBench {
       if (!host.halted().isEmpty()) {
         throw new IOException("a stream halted: " + host.halted());
       }
-      host.times().forEach(one -> times(new BundleId(one.stream(), one.sequence())).accept(one.millis()));
+      host.times()
+          .forEach(one -> times(new BundleId(one.stream(), one.sequence())).accept(one.millis()));
     }
     held = IntStream.range(0, streams).mapToObj(this::heldByAll).toList();
     TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
@@ -248,7 +258,8 @@ public final class ScaleBench {
       lastState = state;
       movedNanos = now;
     } else if (now - movedNanos > STALL_TIMEOUT.toNanos()) {
-      throw new IOException("no progress for " + STALL_TIMEOUT.toMinutes() + " minutes at " + state);
+      throw new IOException(
+          "no progress for " + STALL_TIMEOUT.toMinutes() + " minutes at " + state);
     }
     if (now - toldNanos > PROGRESS_INTERVAL.toNanos()) {
       tell("  " + state);

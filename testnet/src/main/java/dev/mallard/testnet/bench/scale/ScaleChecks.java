@@ -1,8 +1,9 @@
 package dev.mallard.testnet.bench.scale;
 
+import dev.mallard.net.PeerTraffic;
 import java.util.ArrayList;
 import java.util.List;
-import dev.mallard.net.PeerTraffic;
+
 /** What a run must show. */
 final class ScaleChecks {
   private static final int IDLE_MIB_MAX = 250;

@@ -1,9 +1,10 @@
 package dev.mallard.testnet.bench.scale;
 
+import dev.mallard.net.PeerTraffic;
 import dev.mallard.testnet.demo.Latencies;
 import java.util.List;
 import java.util.Map;
-import dev.mallard.net.PeerTraffic;
+
 /**
  * The figures of a run; {@code --json} writes them under these names.
  *

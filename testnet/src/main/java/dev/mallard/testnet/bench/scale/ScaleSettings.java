@@ -1,6 +1,7 @@
 package dev.mallard.testnet.bench.scale;
 
 import java.util.stream.IntStream;
+
 /**
  * What one run does.
  *

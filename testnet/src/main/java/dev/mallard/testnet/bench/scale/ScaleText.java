@@ -1,11 +1,12 @@
 package dev.mallard.testnet.bench.scale;
 
-import java.util.function.Function;
+import dev.mallard.api.TextTable;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
-import dev.mallard.api.TextTable;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
 /** A report as plain text. */
 public final class ScaleText {
   private ScaleText() {}

@@ -1,11 +1,12 @@
 package dev.mallard.testnet.bench.scale;
 
+import dev.mallard.stake.StreamId;
 import java.util.Collections;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.List;
 import java.util.NavigableMap;
-import dev.mallard.stake.StreamId;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
 /** The blocks of all chains, as one process knows them. Any thread. */
 final class ScriptedBlocks {
   private final List<StreamId> streams;

@@ -2,27 +2,28 @@ package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
-import dev.mallard.stake.BridgeAddress;
-import java.nio.ByteBuffer;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliverySubmitter;
-import dev.mallard.stake.Epoch;
-import dev.mallard.stake.Hash32;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
-import java.util.List;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
-import dev.mallard.stake.registry.Registry;
-import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StakeTable;
-import dev.mallard.stake.StreamId;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.ValidatorList;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.stake.registry.Registry;
+import java.nio.ByteBuffer;
+import java.util.List;
+
 /**
  * A node's view of {@link ScriptedBlocks}. Blocks are final at once. The benchmark decides when a
  * bundle is executed, so deliveries are assembled and change nothing.

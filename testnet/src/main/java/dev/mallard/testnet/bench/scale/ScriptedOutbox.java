@@ -1,22 +1,23 @@
 package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.chain.Accumulator;
-import java.util.ArrayList;
-import java.math.BigInteger;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
-import org.apache.tuweni.bytes.Bytes;
-import java.util.Collections;
-import dev.mallard.stake.Hash32;
 import dev.mallard.chain.KeccakAccumulator;
-import java.util.List;
-import java.util.NavigableMap;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.OutboxRead;
-import java.util.SplittableRandom;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.apache.tuweni.bytes.Bytes;
+
 /**
  * The messages of one stream, as the benchmark orders them: at most one bundle a block. Payloads
  * are generated when read, so they take no memory. Any thread.

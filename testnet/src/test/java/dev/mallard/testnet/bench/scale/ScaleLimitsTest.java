@@ -1,21 +1,23 @@
 package dev.mallard.testnet.bench.scale;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.Collections;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import dev.mallard.wire.PeerMessage;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.mallard.net.PeerTraffic;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.ReplicaId;
+import dev.mallard.wire.PeerMessage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
 /** What the benchmark asks of the machine, and of the nodes. */
 final class ScaleLimitsTest {
   private static final ScaleSettings HUNDRED = new ScaleSettings(100, 1, 30, 1_000, 2);
@@ -40,11 +42,10 @@ final class ScaleLimitsTest {
             "199 outgoing ports", new Machine(PLENTY, PLENTY, 100, PLENTY, PLENTY),
             "MiB of memory", new Machine(PLENTY, PLENTY, PLENTY, 2_000, PLENTY),
             "MiB of disk", new Machine(PLENTY, PLENTY, PLENTY, PLENTY, 100))
-        .forEach(
-            (remedy, machine) -> {
-              String said = assertThrows(IOException.class, () -> machine.spread(HUNDRED)).toString();
-              assertTrue(said.contains(remedy), said);
-            });
+        .forEach((remedy, machine) -> {
+          String said = assertThrows(IOException.class, () -> machine.spread(HUNDRED)).toString();
+          assertTrue(said.contains(remedy), said);
+        });
   }
 
   @Test

@@ -1,0 +1,79 @@
+package dev.mallard.net;
+
+import dev.mallard.wire.PeerMessage;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Set;
+
+/**
+ * The memory of all send queues ([G-4]). A message in several queues, such as a broadcast, counts
+ * once. When the memory is used up the longest queue loses its newest messages, so peers that do
+ * not read cannot block those that do. Its monitor guards all queues.
+ */
+final class SendBudget {
+  /** A queue may always hold so much: acks pass while bundles use up the memory. */
+  static final int RESERVE_BYTES = 16 << 10;
+
+  private final long bytesMax;
+  private final long stallNanos;
+  private final Set<OutboundQueue> queues = new HashSet<>();
+  private final IdentityHashMap<PeerMessage, Integer> references = new IdentityHashMap<>();
+  private long bytes;
+
+  /**
+   * An unused one.
+   *
+   * @param stallNanos a frame may be half written so long before its connection gives way
+   */
+  SendBudget(long bytesMax, long stallNanos) {
+    this.bytesMax = bytesMax;
+    this.stallNanos = stallNanos;
+  }
+
+  synchronized void join(OutboundQueue queue) {
+    queues.add(queue);
+  }
+
+  synchronized void leave(OutboundQueue queue) {
+    queues.remove(queue);
+  }
+
+  /** Counts a message for a queue, if there is room or room can be made. */
+  synchronized boolean take(OutboundQueue taker, PeerMessage message, int sizeBytes) {
+    if (!references.containsKey(message)) {
+      if (taker.queuedBytes() + sizeBytes > RESERVE_BYTES && !makeRoom(taker, sizeBytes)) {
+        return false;
+      }
+      bytes += sizeBytes;
+    }
+    references.merge(message, 1, Integer::sum);
+    return true;
+  }
+
+  synchronized void release(PeerMessage message, int sizeBytes) {
+    if (references.computeIfPresent(message, (same, count) -> count == 1 ? null : count - 1)
+        == null) {
+      bytes -= sizeBytes;
+    }
+  }
+
+  private boolean makeRoom(OutboundQueue taker, int sizeBytes) {
+    while (bytes + sizeBytes > bytesMax) {
+      OutboundQueue longest =
+          Collections.max(queues, Comparator.comparingLong(OutboundQueue::queuedBytes));
+      if (longest.queuedBytes() <= Math.max(RESERVE_BYTES, taker.queuedBytes())) {
+        long stalledSince = System.nanoTime() - stallNanos;
+        queues.forEach(queue -> queue.giveWayIfStalled(stalledSince));
+        return false;
+      }
+      longest.dropNewest();
+    }
+    return true;
+  }
+
+  synchronized long bytes() {
+    return bytes;
+  }
+}
