@@ -43,6 +43,8 @@
     <nullaway.options>-XepOpt:NullAway:AnnotatedPackages=dev.mallard -XepOpt:NullAway:JSpecifyMode=true</nullaway.options>
     <!-- JVMs for tests, many of which mostly wait. -->
     <tests.forks>3</tests.forks>
+    <!-- Bounded, so that several forks and the processes they start fit on a small machine. -->
+    <tests.jvm>-Xmx768m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</tests.jvm>
     <!-- Most tests end before the optimizing compiler has paid for itself. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <!-- -Psystem measures coverage and tests the packages. -->
@@ -420,8 +422,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <!-- Bounded, so that several forks and the processes they start fit on a small machine. -->
-            <argLine>@{jacoco.agent} -Xmx768m -XX:+UseSerialGC ${tests.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>@{jacoco.agent} ${tests.jvm} ${tests.compiler}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>
@@ -433,7 +434,7 @@
             <execution>
               <id>default-test</id>
               <configuration>
-                <excludedGroups>system,long</excludedGroups>
+                <excludedGroups>system,long,compute</excludedGroups>
                 <forkCount>${tests.forks}</forkCount>
               </configuration>
             </execution>
@@ -704,7 +705,7 @@
                 </goals>
                 <configuration>
                   <groups>system</groups>
-                  <excludedGroups>alone</excludedGroups>
+                  <excludedGroups>alone,compute</excludedGroups>
                   <forkCount>${tests.forks}</forkCount>
                   <!-- The longest start early then. -->
                   <runOrder>reversealphabetical</runOrder>
@@ -740,6 +741,7 @@
                 </goals>
                 <configuration>
                   <groups>long</groups>
+                  <argLine>${tests.jvm}</argLine>
                 </configuration>
               </execution>
             </executions>

@@ -13,6 +13,10 @@
   <name>Mallard testnet</name>
   <description>Local networks of real chains and real nodes, the demo, and the mallard command.</description>
 
+  <properties>
+    <compute.excludedGroups>system,long</compute.excludedGroups>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.mallard</groupId>
@@ -69,6 +73,25 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The simulator computes for long: it gets the optimizing compiler, and no coverage agent. -->
+            <id>compute-test</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>compute</groups>
+              <excludedGroups>${compute.excludedGroups}</excludedGroups>
+              <argLine>${tests.jvm}</argLine>
+              <forkCount>2</forkCount>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -93,6 +116,9 @@
     <profile>
       <!-- System tests start nodes as ./mallard does: from the jars, with an AOT cache. -->
       <id>system</id>
+      <properties>
+        <compute.excludedGroups>long</compute.excludedGroups>
+      </properties>
       <build>
         <plugins>
           <plugin>

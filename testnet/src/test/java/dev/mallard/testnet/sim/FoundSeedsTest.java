@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans of seeds that once failed, each with what was wrong. */
+@Tag("compute")
 class FoundSeedsTest {
   /** Two paid for one bundle: T blocks were over before the one whose turn it was held it. */
   @Test

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Named runs on chains that produce no block for a while. Nodes 4 to 7 validate chain b. */
 @Tag("DLV-2")
 @Tag("G-2")
+@Tag("compute")
 final class IdleChainsTest {
   private static SimPlan plan(ChainProfile chain, Consumer<PlanDraft> more) {
     return Reduction.with(

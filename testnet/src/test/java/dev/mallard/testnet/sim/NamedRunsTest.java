@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs written by hand, one fault each: how often bundles cross. */
 @Tag("system")
+@Tag("compute")
 final class NamedRunsTest {
   private static final int TRANSFERS = 400;
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("system")
+@Tag("compute")
 class ShrinkerTest {
   private static final int RUNS_MAX = 600;
 

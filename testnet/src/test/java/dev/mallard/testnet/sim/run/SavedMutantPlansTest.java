@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** Each mutant is caught by one saved plan, which the unchanged code passes. */
+@Tag("compute")
 final class SavedMutantPlansTest {
   private static final Path PLANS = Path.of("src/test/resources/sim/mutants");
 

@@ -18,6 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A fixed part of what {@code ./mallard sim} does for long. */
+@Tag("compute")
 class SeedRunsTest {
   private static final int SEEDS = 400;
   private static final int JOBS = 2;

@@ -14,6 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @Tag("system")
+@Tag("compute")
 final class ScaleRunTest {
   private static final List<ScaleStakes> ALL = List.of(ScaleStakes.values());
   private static final int TRANSFERS = 20;

@@ -21,6 +21,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 @Tag("system")
+@Tag("compute")
 class StoryPictureTest {
   private static final Simulation.Result RUN = Runs.traced(Runs.plan());
 

@@ -16,8 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("compute")
 class StoryTextTest {
   private static final Simulation.Result RUN = Runs.traced(Runs.plan());
   private static final String FOLDED = StoryText.of(RUN, StoryText.Detail.FOLDED);
