@@ -47,8 +47,9 @@
     <tests.jvm>-Xmx768m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</tests.jvm>
     <!-- Most tests end before the optimizing compiler has paid for itself. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
-    <!-- -Psystem measures coverage and tests the packages. -->
+    <!-- -Djacoco.skip=false measures coverage. -->
     <jacoco.skip>true</jacoco.skip>
+    <!-- -Psystem tests the packages. -->
     <skipITs>true</skipITs>
     <!-- The coverage agent; empty where JaCoCo doesn't run. -->
     <jacoco.agent/>
@@ -671,7 +672,6 @@
       <!-- Adds the demos, the Go chains, the browser and Kafka. -->
       <id>system</id>
       <properties>
-        <jacoco.skip>false</jacoco.skip>
         <skipITs>false</skipITs>
       </properties>
       <build>

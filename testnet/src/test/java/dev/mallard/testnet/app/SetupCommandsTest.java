@@ -9,6 +9,7 @@ import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
+import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.AnvilChain;
@@ -20,6 +21,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +73,10 @@ final class SetupCommandsTest {
       int side = node % 2;
       Path home = folder.resolve("node" + node);
       Path config = home.resolve("node.toml");
+      if (node > 0) { // init keeps a key that is there, and this one is quick to open
+        BridgeKey _ =
+            new NodeFolder(home, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 12);
+      }
       Typed.run(
           "init",
           "--chain",

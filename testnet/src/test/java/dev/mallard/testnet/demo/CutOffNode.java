@@ -12,6 +12,7 @@ import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -80,11 +81,19 @@ final class CutOffNode {
     return nodes.get(number);
   }
 
+  /** A busy node may miss a request's timeout, so it is asked until it answers. */
   private NodeFigures.Source figures(int number) {
-    return network
-        .api(node(number))
-        .figures()
-        .flatMap(figures -> figures.source(outgoing.toString()))
-        .orElseThrow(() -> new AssertionError(node(number).process().name() + " is away"));
+    List<NodeFigures.Source> answer = new ArrayList<>();
+    await(
+        node(number).process().name() + " answers",
+        () -> {
+          network
+              .api(node(number))
+              .figures()
+              .flatMap(figures -> figures.source(outgoing.toString()))
+              .ifPresent(answer::add);
+          return !answer.isEmpty();
+        });
+    return answer.getFirst();
   }
 }
