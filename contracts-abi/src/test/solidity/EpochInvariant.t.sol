@@ -117,6 +117,17 @@ contract EpochInvariant is TokenWorld {
         }
     }
 
+    /// Below the floor no epoch begins, so a set that has expired is replaced only after somebody has bonded more.
+    function restoreFloor(StakeRegistry registry) private {
+        StakeRegistry.Validator[] memory all = registry.candidates();
+        uint256 total = 0;
+        for (uint256 i = 0; i < all.length; i++) total += all[i].stake;
+        if (total >= registry.stakeFloor()) return;
+        uint256 missing = registry.stakeFloor() - total;
+        hoax(owner, owner.balance + missing);
+        registry.addStake{value: missing}(all[0].bridgeKey);
+    }
+
     /// A month's notice for one stream would let the other one's validators expire.
     function noticeSeconds() internal pure override returns (uint64) {
         return 0;
@@ -140,6 +151,7 @@ contract EpochInvariant is TokenWorld {
 
     /// Validators with Δ − u, from a place in the table on, none of whom can be missed at the end.
     function fewest(uint64 source, uint256 first) private returns (uint256 mask) {
+        if (time() > inboxFor(source).tableEnd(source)) restoreFloor(sideOf(source).registry);
         renewIfEnded(source);
         (StakeRegistry.Validator[] memory v, uint256 u,) = sideOf(source).registry.table(epochs[source]);
         uint256 missing = 0;
