@@ -38,8 +38,7 @@ final class MessageTable implements AutoCloseable {
   private final WriteBatch batch = new WriteBatch();
   private final MessageEviction eviction;
 
-  /** The highest message told of each stream: what lies beyond is new without a look. */
-  private final Map<StreamId, Long> told = new HashMap<>();
+  private final Map<StreamId, ToldRanges> told = new HashMap<>();
 
   private final Map<StageTable.StreamKind, ToldRanges> reached = new HashMap<>();
 
@@ -119,7 +118,7 @@ final class MessageTable implements AutoCloseable {
 
   /** Those of one bundle, in order: if the last one is there, all are. */
   private void tell(List<MessageRecord> messages) throws RocksDBException, StoreException {
-    if (messages.isEmpty() || isTold(messages.getLast())) {
+    if (messages.isEmpty() || isTold(messages)) {
       return;
     }
     MessageRecord newest = messages.getLast();
@@ -141,18 +140,21 @@ final class MessageTable implements AutoCloseable {
     }
   }
 
-  private boolean isTold(MessageRecord message) throws StoreException {
-    StreamId stream = message.stream();
-    Long highest = told.get(stream);
-    if (highest == null) {
-      highest = highest(Family.MESSAGE, StoreKeys.numbered(stream, 0));
+  private boolean isTold(List<MessageRecord> messages) throws StoreException {
+    StreamId stream = messages.getLast().stream();
+    long last = messages.getLast().index();
+    ToldRanges recent = told.get(stream);
+    if (recent == null) {
+      recent = new ToldRanges(highest(Family.MESSAGE, StoreKeys.numbered(stream, 0)));
+      told.put(stream, recent);
     }
-    told.put(stream, Math.max(highest, message.index()));
-    if (message.index() > highest) {
+    boolean isNew = recent.knows(last) && !recent.contains(last);
+    recent.add(messages.getFirst().index(), last);
+    if (isNew) {
       return false;
     }
     writeBatch();
-    return database.get(Family.MESSAGE, StoreKeys.numbered(stream, message.index())).isPresent();
+    return database.get(Family.MESSAGE, StoreKeys.numbered(stream, last)).isPresent();
   }
 
   /** What was told first stays. */
@@ -161,7 +163,7 @@ final class MessageTable implements AutoCloseable {
     StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
     ToldRanges recent = recent(of, range);
     List<StageRange> untold;
-    if (recent.knows(range)) {
+    if (recent.knows(range.first())) {
       untold = recent.untold(range);
     } else {
       writeBatch();
@@ -170,7 +172,7 @@ final class MessageTable implements AutoCloseable {
     for (StageRange part : untold) {
       put(Family.MESSAGE_STAGE, of.key(part.first()), part.encode(out));
     }
-    recent.add(range);
+    recent.add(range.first(), range.last());
   }
 
   /** What records of a kind speak of, before a change to a range. */
@@ -188,7 +190,7 @@ final class MessageTable implements AutoCloseable {
   private void note(StreamId stream, int kind, StageRange single)
       throws RocksDBException, StoreException {
     StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
-    recent(of, single).add(single);
+    recent(of, single).add(single.first(), single.last());
     put(Family.MESSAGE_STAGE, of.key(single.first()), single.encode(out));
   }
 

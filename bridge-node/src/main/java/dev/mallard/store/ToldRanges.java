@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Which of a stream's newest messages have a stage record of one kind. Bundles reach stages out of
- * order and repeatedly; this saves reading the records back each time. Index thread only.
+ * Which of a stream's newest messages have a record of one kind. Bundles arrive and reach stages
+ * out of order and repeatedly; this saves reading the records back each time. Index thread only.
  */
 final class ToldRanges {
   /** Then the oldest is forgotten ([G-4]). */
@@ -25,9 +25,14 @@ final class ToldRanges {
     this.floor = floor;
   }
 
-  /** Whether {@link #untold} is exact for a range; for older ones, ask the database. */
-  boolean knows(StageRange range) {
-    return range.first() > floor;
+  /** Whether answers are exact from this message on; for older ones, ask the database. */
+  boolean knows(long first) {
+    return first > floor;
+  }
+
+  boolean contains(long index) {
+    Map.Entry<Long, Long> before = ranges.floorEntry(index);
+    return before != null && before.getValue() >= index;
   }
 
   /** The parts of a range that have not been added. */
@@ -47,12 +52,12 @@ final class ToldRanges {
     return untold;
   }
 
-  void add(StageRange range) {
-    if (range.last() < range.first()) {
+  void add(long from, long to) {
+    if (to < from) {
       return;
     }
-    long first = range.first();
-    long last = range.last();
+    long first = from;
+    long last = to;
     for (Map.Entry<Long, Long> told = ranges.floorEntry(last + 1);
         told != null && told.getValue() >= first - 1;
         told = ranges.floorEntry(last + 1)) {

@@ -35,7 +35,8 @@ class ToldRangesTest {
           untold.set((int) part.first(), (int) part.last() + 1);
         }
         assertEquals(expected, untold);
-        ranges.add(range(first, last));
+        assertEquals(told.get(last), ranges.contains(last));
+        ranges.add(first, last);
         told.or(expected);
       }
     }
@@ -45,15 +46,15 @@ class ToldRangesTest {
   @Tag("G-4")
   void whatIsStoredOrForgottenIsLeftToTheDatabase() {
     ToldRanges ranges = new ToldRanges(10);
-    assertFalse(ranges.knows(range(10, 12)));
+    assertFalse(ranges.knows(10));
 
     for (int i = 0; i < ToldRanges.RANGES_MAX; i++) {
-      ranges.add(range(20 + 3L * i, 21 + 3L * i));
+      ranges.add(20 + 3L * i, 21 + 3L * i);
     }
-    assertTrue(ranges.knows(range(11, 12)));
+    assertTrue(ranges.knows(11));
 
-    ranges.add(range(9_000, 9_000));
-    assertFalse(ranges.knows(range(21, 22)));
-    assertTrue(ranges.knows(range(22, 22)));
+    ranges.add(9_000, 9_000);
+    assertFalse(ranges.knows(21));
+    assertTrue(ranges.knows(22));
   }
 }
