@@ -22,6 +22,7 @@ public final class Bench {
   /** Where the network is slow a second has few messages, and the JVM does not matter. */
   private static final int MILLIS_SLOW = 20_000;
 
+  private static final int MILLIS_SETTLING = 10_000;
   private static final int STEPS = 50;
   private static final int COURSE_MILLIS = 10_000;
 
@@ -215,7 +216,10 @@ public final class Bench {
   /** One that fails is told of, and costs nothing but its own figures. */
   private Optional<Figures> measured(
       Experiment experiment, Experiment.Step step, Contender contender) {
-    int millis = step.scene().network().isSlow() ? MILLIS_SLOW : MILLIS;
+    int millis =
+        step.scene().network().isSlow()
+            ? MILLIS_SLOW
+            : contender.isSlowToSettle() ? MILLIS_SETTLING : MILLIS;
     try {
       return Optional.of(new Measurement(contender, step.scene(), millis).run());
     } catch (IOException | IllegalStateException failed) {

@@ -40,6 +40,11 @@ interface Contender {
     return 1_500;
   }
 
+  /** Whether it needs a long measurement, and as long again before that. */
+  default boolean isSlowToSettle() {
+    return false;
+  }
+
   /** Messages that have been delivered: what the median replica has without a gap. */
   default long delivered(Clusters clusters) {
     long[] messages =

@@ -71,7 +71,6 @@ enum MallardContender implements Contender {
   private static final int WORKER_QUEUE = 4_096;
   private static final int READ_BATCHES = 4;
   private static final int WAIT_MILLIS = 10;
-  private static final int VALIDATOR_WARM_MILLIS = 4_000;
 
   /** Whatever is taken is with all replicas. */
   private static final int RETENTION_BATCHES = 8;
@@ -125,10 +124,10 @@ enum MallardContender implements Contender {
     return this == VALIDATOR ? new OutboxBatches(messageBytes) : new Batches(messageBytes);
   }
 
-  /** A validator's path is long, and the JVM compiles it for some seconds. */
+  /** Its window holds seconds of work. */
   @Override
-  public int warmMillis() {
-    return this == VALIDATOR ? VALIDATOR_WARM_MILLIS : Contender.super.warmMillis();
+  public boolean isSlowToSettle() {
+    return this == VALIDATOR;
   }
 
   @Override

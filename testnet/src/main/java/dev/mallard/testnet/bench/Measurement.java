@@ -144,7 +144,9 @@ record Measurement(Contender contender, Scene scene, int millis) {
     try (AtExit _ = new AtExit(() -> Await.until(TIDY_UP, () -> isDeleted(folder)));
         Clusters clusters = Clusters.connected(scene, contender, batches, folder);
         Contender.Running running = contender.start(clusters, scene, batches, goal, folder)) {
-      TimeUnit.MILLISECONDS.sleep(contender.warmMillis() + scene.network().fillMillis());
+      int settleMillis = contender.isSlowToSettle() ? millis : 0;
+      TimeUnit.MILLISECONDS.sleep(
+          contender.warmMillis() + settleMillis + scene.network().fillMillis());
       awaitMoreThan(0, clusters, running);
       course.take(new Run(clusters, running, batches, goal));
       running.check();
