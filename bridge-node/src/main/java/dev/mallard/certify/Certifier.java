@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
  *
  * <p>It never asks for a signature before the high-water mark is durable, because {@link
  * CertifyInput.BundleDurable} is the only way to one. Attestations of peers that are ahead wait
- * here until this replica has built the bundle itself; it counts only what equals its own.
+ * here until this replica has built the bundle itself; it counts only what equals its own. In a
+ * large set, attestations go to {@link Collectors}, who share the certificate ([CERT-4]).
  */
 public final class Certifier {
   /** Certificates kept for peers that still ask, behind the newest. */
@@ -36,7 +38,9 @@ public final class Certifier {
   private final ReplicaId self;
   private final int windowBundles;
   private final NavigableMap<Long, PendingCertificate> pending = new TreeMap<>();
-  private final CountStatements counts = new CountStatements();
+  private final Collectors collectors;
+  private final Conflicts conflicts;
+  private long quacked;
   private long builtUpTo;
   private long certified;
   private long retellAtMillis;
@@ -53,11 +57,15 @@ public final class Certifier {
    * @param windowBundles how far ahead of this replica peers' attestations are kept
    * @param quacked the durable quack frontier: nothing up to it needs a certificate
    */
-  public Certifier(StakeTables tables, ReplicaId self, int windowBundles, long quacked) {
+  public Certifier(
+      StakeTables tables, ReplicaId self, int windowBundles, long quacked, Routing routing) {
     this.tables = tables;
     this.self = self;
     this.windowBundles = windowBundles;
     this.certified = quacked;
+    this.quacked = quacked;
+    this.collectors = new Collectors(self, routing, tables.newest());
+    this.conflicts = new Conflicts(pending, collectors, this::peers);
     this.signers = new EpochSigners(tables.newest());
   }
 
@@ -65,12 +73,15 @@ public final class Certifier {
   public void step(long nowMillis, CertifyInput input, Consumer<CertifyEffect> out) {
     switch (input) {
       case CertifyInput.BundleDurable built -> onBuilt(nowMillis, built, out);
-      case CertifyInput.Signed signed -> onSigned(signed.signed(), out);
+      case CertifyInput.Signed signed -> onSigned(nowMillis, signed.signed(), out);
       case CertifyInput.AttestationArrived said ->
-          onAttestation(said.replica(), said.signed(), out);
-      case CertifyInput.CertificateArrived made -> onCertificate(made.certificate(), out);
-      case CertifyInput.PeerConnected peer -> tellAll(peer.replica(), out);
-      case CertifyInput.Quacked quacked -> onQuacked(quacked.sequence(), out);
+          onAttestation(nowMillis, said.replica(), said.signed(), out);
+      case CertifyInput.CertificateArrived made ->
+          onCertificate(nowMillis, made.replica(), made.certificate(), out);
+      case CertifyInput.ConflictArrived relayed ->
+          onConflict(relayed.signer(), relayed.statements(), out);
+      case CertifyInput.PeerConnected peer -> tellAll(peer.replica(), bundle -> true, out);
+      case CertifyInput.Quacked frontier -> onQuacked(frontier.sequence(), out);
       case CertifyInput.Tick tick -> onTick(nowMillis, out);
     }
   }
@@ -90,11 +101,15 @@ public final class Certifier {
     return pending.size();
   }
 
-  /** Who has not attested the oldest bundle that waits, for people. */
+  /** Who has not attested the oldest bundle that waits, or the collectors asked; for people. */
   public List<ReplicaId> missingForOldest() {
     PendingCertificate oldest = pending.get(certified + 1);
     if (oldest == null || !oldest.isBuilt()) {
       return List.of();
+    }
+    Route route = oldest.route();
+    if (route.stage != Route.Stage.EVERYBODY) {
+      return route.collectors.subList(0, Math.max(1, route.asked));
     }
     return tables.newest().replicas().stream().filter(i -> oldest.said(i).isEmpty()).toList();
   }
@@ -129,35 +144,53 @@ public final class Certifier {
     }
     builtUpTo = header.sequence();
     if (!signers.epoch().equals(header.epoch())) {
-      signers = new EpochSigners(tables.of(header.epoch()).orElseThrow());
+      StakeTable table = tables.of(header.epoch()).orElseThrow();
+      signers = new EpochSigners(table);
+      collectors.onEpoch(table);
     }
     PendingCertificate bundle = at(header.sequence());
-    bundle.onBuilt(header, built.body(), signers);
+    bundle.onBuilt(header, built.body(), signers, collectors.newRoute(header.sequence()));
     built.certificate().ifPresent(bundle::onCertificate);
     Attestation own = bundle.attestation().orElseThrow();
-    counts.onBuilt(own);
+    conflicts.onBuilt(own);
     bundle
         .disagreeing()
-        .forEach(
-            (replica, theirs) -> out.accept(new CertifyEffect.Disagreement(replica, own, theirs)));
+        .forEach((replica, theirs) -> {
+          out.accept(new CertifyEffect.Disagreement(replica, own, theirs));
+          if (!bundle.isMine(theirs)) {
+            conflicts.relay(replica, bundle, bundle.said(replica).orElseThrow(), out);
+          }
+        });
     bundle.certificate().ifPresent(made -> contradict(own, made, out));
     if (bundle.matchingCertificate().isEmpty()) {
       out.accept(new CertifyEffect.Sign(own));
     }
+    collect(nowMillis, bundle, out);
     advance(built.certificate().isEmpty(), out);
   }
 
-  private void onSigned(SignedAttestation signed, Consumer<CertifyEffect> out) {
+  private void onSigned(long nowMillis, SignedAttestation signed, Consumer<CertifyEffect> out) {
     PendingCertificate bundle = pending.get(signed.attestation().sequence());
     if (bundle == null || !bundle.onOwn(signed)) {
       return;
     }
-    peers().forEach(peer -> out.accept(new CertifyEffect.SendAttestation(peer, signed)));
-    onAttestation(self, signed, out);
+    Route route = bundle.route();
+    if (!route.hasCollectors() || bundle.isRenewal(signed.attestation())) {
+      send(peers(), signed, out);
+    } else {
+      send(collectors.start(route, nowMillis).stream(), signed, out);
+      send(peers().filter(collectors::isDirect), signed, out);
+    }
+    onAttestation(nowMillis, self, signed, out);
+  }
+
+  private static void send(
+      Stream<ReplicaId> to, SignedAttestation signed, Consumer<CertifyEffect> out) {
+    to.forEach(peer -> out.accept(new CertifyEffect.SendAttestation(peer, signed)));
   }
 
   private void onAttestation(
-      ReplicaId replica, SignedAttestation signed, Consumer<CertifyEffect> out) {
+      long nowMillis, ReplicaId replica, SignedAttestation signed, Consumer<CertifyEffect> out) {
     Attestation theirs = signed.attestation();
     PendingCertificate old = pending.get(theirs.sequence());
     if (theirs.sequence() > certified && old != null && old.isRenewal(theirs)) {
@@ -165,45 +198,48 @@ public final class Certifier {
       advance(true, out);
       return;
     }
-    convictByCount(replica, signed, out);
+    conflicts.compareByCount(replica, signed, out);
     long sequence = theirs.sequence();
     PendingCertificate settled = sequence <= certified ? pending.get(sequence) : null;
     if (settled != null) {
       onLateAttestation(replica, settled, signed, out);
     }
-    boolean isTooFar = !replica.equals(self) && sequence > certified + windowBundles;
-    if (sequence <= certified || isTooFar) {
+    if (sequence <= certified || (!replica.equals(self) && isTooFar(sequence))) {
       return;
     }
     PendingCertificate bundle = at(sequence);
+    conflicts.compare(replica, bundle, signed, out);
     if (bundle.said(replica).isPresent()) {
-      convict(replica, bundle, signed, out);
       return;
     }
-    bundle.onAttested(replica, signed);
+    note(replica, bundle, signed, out);
     bundle
         .attestation()
         .filter(own -> !own.equals(theirs))
         .ifPresent(own -> out.accept(new CertifyEffect.Disagreement(replica, own, theirs)));
+    collect(nowMillis, bundle, out);
     advance(true, out);
   }
 
   /**
    * A peer that attests what it had attested before, or came late to, lacks what others said: it
-   * gets the certificate.
+   * gets the certificate. A collector that has not shared it answers the first attestation too.
    */
   private void onLateAttestation(
       ReplicaId replica,
       PendingCertificate bundle,
       SignedAttestation signed,
       Consumer<CertifyEffect> out) {
-    convict(replica, bundle, signed, out);
+    conflicts.compare(replica, bundle, signed, out);
     Attestation said = signed.attestation();
     boolean isRepeated = bundle.isRepeated(replica);
     if (bundle.said(replica).isEmpty()) {
-      bundle.onAttested(replica, signed);
+      note(replica, bundle, signed, out);
     }
-    if (!replica.equals(self) && isRepeated) {
+    Route route = bundle.route();
+    boolean isOwed =
+        !route.isShared && route.collectors.contains(self) && collectors.isCollecting(replica);
+    if (!replica.equals(self) && (isRepeated || isOwed)) {
       bundle
           .certificate()
           .filter(made -> made.attestation().in(said.epoch()).equals(said))
@@ -211,49 +247,84 @@ public final class Certifier {
     }
   }
 
-  /** If a replica contradicts what it said of a bundle before ([CERT-3]). */
-  private void convict(
+  /** Notes a replica's first statement about a bundle. */
+  private void note(
       ReplicaId replica,
       PendingCertificate bundle,
       SignedAttestation signed,
       Consumer<CertifyEffect> out) {
-    bundle.said(replica).ifPresent(before -> convict(replica, before, signed, out));
-  }
-
-  private void convict(
-      ReplicaId replica,
-      SignedAttestation before,
-      SignedAttestation signed,
-      Consumer<CertifyEffect> out) {
-    if (EquivocationEvidence.contradict(before.attestation(), signed.attestation())) {
-      EquivocationEvidence evidence = new EquivocationEvidence(replica, before, signed);
-      if (counts.isNewlyConvicted(evidence)) {
-        out.accept(new CertifyEffect.EquivocationFound(evidence));
-      }
+    bundle.onAttested(replica, signed);
+    if (!bundle.isMine(signed.attestation())) {
+      conflicts.relay(replica, bundle, signed, out);
     }
   }
 
-  /** The same count under another bundle number is a lie too, and no bundle sees both. */
-  private void convictByCount(
-      ReplicaId replica, SignedAttestation signed, Consumer<CertifyEffect> out) {
-    counts
-        .otherSequence(signed.attestation())
-        .map(pending::get)
-        .flatMap(bundle -> bundle.said(replica))
-        .or(() -> counts.saidBefore(replica, signed.attestation()))
-        .ifPresent(before -> convict(replica, before, signed, out));
-    counts.remember(replica, signed);
+  private void onConflict(
+      ReplicaId signer, List<SignedAttestation> statements, Consumer<CertifyEffect> out) {
+    SignedAttestation signed = statements.getFirst();
+    long sequence = signed.attestation().sequence();
+    boolean isValidator =
+        tables.known().stream().anyMatch(table -> table.indexOf(signer).isPresent());
+    if (signer.equals(self) || !isValidator) {
+      return;
+    }
+    if (statements.size() > 1) {
+      conflicts.onPair(signer, signed, statements.getLast(), out);
+      return;
+    }
+    conflicts.compareByCount(signer, signed, out);
+    if (pending.containsKey(sequence) || (sequence > certified && !isTooFar(sequence))) {
+      conflicts.compare(signer, at(sequence), signed, out);
+      at(sequence).onRelayed(signer, signed);
+    }
   }
 
-  private void onCertificate(Certificate certificate, Consumer<CertifyEffect> out) {
+  /** Collectors send once, so what they say of a bundle that is built here is always taken. */
+  private boolean isTooFar(long sequence) {
+    if (sequence <= certified + windowBundles) {
+      return false;
+    }
+    PendingCertificate bundle = pending.get(sequence);
+    return bundle == null || !bundle.route().hasCollectors();
+  }
+
+  /**
+   * Makes and shares the certificate as soon as the stake is there. Waiting for earlier bundles,
+   * which others collect, would limit the stream to one bundle for each network delay.
+   */
+  private void collect(long nowMillis, PendingCertificate bundle, Consumer<CertifyEffect> out) {
+    Route route = bundle.route();
+    if (!route.hasCollectors() || bundle.matchingCertificate().isPresent()) {
+      return;
+    }
+    Certificate made = bundle.assemble().orElse(null);
+    if (made == null) {
+      return;
+    }
+    bundle.onCertificate(made);
+    collectors.onCertificate(route, made.attestation().sequence(), self, nowMillis);
+    if (route.collectors.contains(self)) {
+      route.isShared = true;
+      peers()
+          .filter(collectors::isCollecting)
+          .forEach(peer -> out.accept(new CertifyEffect.SendCertificate(peer, made)));
+    }
+  }
+
+  private void onCertificate(
+      long nowMillis, ReplicaId from, Certificate certificate, Consumer<CertifyEffect> out) {
+    collectors.onHeard(from);
     long sequence = certificate.attestation().sequence();
-    if (sequence <= certified || sequence > certified + windowBundles) {
+    if (sequence <= certified || isTooFar(sequence)) {
       return;
     }
     PendingCertificate bundle = at(sequence);
     if (bundle.matchingCertificate().isEmpty()) {
       bundle.onCertificate(certificate);
       bundle.attestation().ifPresent(own -> contradict(own, certificate, out));
+      if (bundle.matchingCertificate().isPresent()) {
+        collectors.onCertificate(bundle.route(), sequence, from, nowMillis);
+      }
     }
     advance(true, out);
   }
@@ -292,24 +363,53 @@ public final class Certifier {
   }
 
   private void onQuacked(long sequence, Consumer<CertifyEffect> out) {
+    quacked = Math.max(quacked, sequence);
     if (sequence > certified) {
       certified = sequence;
-      dropOld();
       advance(true, out);
     }
+    dropOld();
   }
 
+  /**
+   * A collector may have shown a certificate to this replica alone, and the others may be too few
+   * to make another. So with collectors it stays until the bundle is quacked.
+   */
   private void dropOld() {
-    NavigableMap<Long, PendingCertificate> old = pending.headMap(certified - KEPT_MAX, true);
-    old.values().forEach(bundle -> bundle.attestation().ifPresent(counts::onDropped));
-    old.clear();
+    while (!pending.isEmpty() && pending.firstKey() <= certified - KEPT_MAX) {
+      PendingCertificate oldest = pending.firstEntry().getValue();
+      if (oldest.route().hasCollectors() && pending.firstKey() > quacked) {
+        return;
+      }
+      oldest.attestation().ifPresent(conflicts::onDropped);
+      pending.pollFirstEntry();
+    }
   }
 
   private void onTick(long nowMillis, Consumer<CertifyEffect> out) {
-    if (uncertified() == 0 || nowMillis < retellAtMillis) {
+    if (uncertified() == 0) {
       return;
     }
-    peers().forEach(peer -> tellAll(peer, out));
+    if (nowMillis >= retellAtMillis) {
+      retell(nowMillis, out);
+    }
+    pending
+        .tailMap(certified, false)
+        .forEach((sequence, bundle) -> {
+          if (bundle.route().hasCollectors() && bundle.matchingCertificate().isEmpty()) {
+            List<ReplicaId> more =
+                collectors.widen(bundle.route(), sequence, nowMillis, this::peers);
+            bundle.own().ifPresent(own -> send(more.stream(), own, out));
+          }
+        });
+  }
+
+  private void retell(long nowMillis, Consumer<CertifyEffect> out) {
+    peers()
+        .forEach(peer -> {
+          boolean isDirect = collectors.isDirect(peer);
+          tellAll(peer, bundle -> isDirect || isOverdue(bundle), out);
+        });
     if (retellMillis == RETELL_MILLIS_MAX) {
       renew(out);
     }
@@ -333,10 +433,17 @@ public final class Certifier {
                 .ifPresent(own -> out.accept(new CertifyEffect.Sign(own.in(present)))));
   }
 
-  private void tellAll(ReplicaId replica, Consumer<CertifyEffect> out) {
-    pending
-        .tailMap(certified, false)
-        .values()
+  /** Whether everybody is told again: the bundle has no collectors, or they have all failed. */
+  private static boolean isOverdue(PendingCertificate bundle) {
+    Route route = bundle.route();
+    return !route.hasCollectors()
+        || (route.stage == Route.Stage.EVERYBODY && bundle.matchingCertificate().isEmpty());
+  }
+
+  private void tellAll(
+      ReplicaId replica, Predicate<PendingCertificate> which, Consumer<CertifyEffect> out) {
+    pending.tailMap(certified, false).values().stream()
+        .filter(which)
         .forEach(bundle ->
             bundle
                 .allOwn()

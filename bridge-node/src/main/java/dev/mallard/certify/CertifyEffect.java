@@ -4,6 +4,7 @@ import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.ReplicaId;
+import java.util.List;
 
 /** What certification wants done, in order. */
 public sealed interface CertifyEffect {
@@ -16,8 +17,12 @@ public sealed interface CertifyEffect {
   /** Send the own attestation to a local peer. */
   record SendAttestation(ReplicaId replica, SignedAttestation signed) implements CertifyEffect {}
 
-  /** A local peer still attests what is certified here: send it the certificate. */
+  /** Send a certificate to a local peer: as a collector, or because the peer still attests. */
   record SendCertificate(ReplicaId replica, Certificate certificate) implements CertifyEffect {}
+
+  /** Relay a validator's conflicting statements to a local peer ([CERT-5]). */
+  record SendConflict(ReplicaId replica, ReplicaId signer, List<SignedAttestation> statements)
+      implements CertifyEffect {}
 
   /**
    * The next bundle in sequence order is certified ([CERT-2]).

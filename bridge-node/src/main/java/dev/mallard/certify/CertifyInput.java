@@ -4,6 +4,7 @@ import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.EncodedEntries;
 import dev.mallard.stake.ReplicaId;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,7 +27,11 @@ public sealed interface CertifyInput {
   record AttestationArrived(ReplicaId replica, SignedAttestation signed) implements CertifyInput {}
 
   /** A local peer sent a whole certificate; it is valid. */
-  record CertificateArrived(Certificate certificate) implements CertifyInput {}
+  record CertificateArrived(ReplicaId replica, Certificate certificate) implements CertifyInput {}
+
+  /** A local peer relays one or two statements that {@code signer} signed ([CERT-5]). */
+  record ConflictArrived(ReplicaId signer, List<SignedAttestation> statements)
+      implements CertifyInput {}
 
   /** A local peer is connected (again): it may have missed what was said. */
   record PeerConnected(ReplicaId replica) implements CertifyInput {}

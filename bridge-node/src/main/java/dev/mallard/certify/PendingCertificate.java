@@ -11,6 +11,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,6 +28,11 @@ import org.jspecify.annotations.Nullable;
 final class PendingCertificate {
   private final Map<ReplicaId, SignedAttestation> attestations = new HashMap<>();
   private final Set<ReplicaId> late = new HashSet<>();
+
+  /** Statements that other peers relayed: compared, and never counted ([CERT-5]). */
+  private final Map<ReplicaId, SignedAttestation> relayed = new HashMap<>();
+
+  private Route route = new Route(List.of());
   private @Nullable Built built;
   private @Nullable EncodedEntries body;
   private @Nullable Certificate certificate;
@@ -51,7 +57,9 @@ final class PendingCertificate {
    *
    * @param signers of its epoch
    */
-  void onBuilt(BundleHeader header, EncodedEntries builtBody, EpochSigners signers) {
+  void onBuilt(
+      BundleHeader header, EncodedEntries builtBody, EpochSigners signers, Route newRoute) {
+    route = newRoute;
     built = new Built(header, Attestations.of(header), signers, signers.newTally());
     body = builtBody;
     for (Map.Entry<ReplicaId, SignedAttestation> said : Map.copyOf(attestations).entrySet()) {
@@ -61,6 +69,19 @@ final class PendingCertificate {
 
   boolean isBuilt() {
     return built != null;
+  }
+
+  /** Without collectors until the bundle is built. */
+  Route route() {
+    return route;
+  }
+
+  Optional<SignedAttestation> relayed(ReplicaId replica) {
+    return Optional.ofNullable(relayed.get(replica));
+  }
+
+  void onRelayed(ReplicaId replica, SignedAttestation signed) {
+    relayed.putIfAbsent(replica, signed);
   }
 
   /** In which it was built; empty if it was not. */
@@ -131,7 +152,8 @@ final class PendingCertificate {
     return certificate().filter(made -> isMine(made.attestation()));
   }
 
-  private boolean isMine(Attestation said) {
+  /** Whether it is what this replica built, in that epoch or a later one. */
+  boolean isMine(Attestation said) {
     return Optional.of(said).equals(attestation()) || isRenewal(said);
   }
 

@@ -20,6 +20,8 @@ final class InboundWork {
     for (PeerMessage message : messages) {
       if (message instanceof PeerMessage.CertificateMessage(Certificate certificate)) {
         work += certificate.signatures().size();
+      } else if (message instanceof PeerMessage.ConflictMessage conflict) {
+        work += conflict.statements().size();
       } else if (message instanceof PeerMessage.ContactsMessage(var told)) {
         work += told.size() / CONTACTS_LIKE_A_MESSAGE;
       }

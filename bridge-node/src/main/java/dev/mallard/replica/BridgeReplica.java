@@ -3,7 +3,6 @@ package dev.mallard.replica;
 import dev.mallard.bundle.BundleBuilder;
 import dev.mallard.c3b.StreamReceiver;
 import dev.mallard.certify.AttestationDigest;
-import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.certify.Certifier;
 import dev.mallard.certify.SignerCheck;
 import dev.mallard.deliver.DeliveryPlan;
@@ -63,11 +62,7 @@ public final class BridgeReplica implements AutoCloseable {
             topology,
             ports,
             loop,
-            new CertificateVerifier(
-                topology.locals(),
-                machines.outgoingDigest(values),
-                ports.scheme(),
-                machines.accumulator()));
+            machines.localVerifier(values, ports.scheme()));
   }
 
   private void loadStakes(StreamId stream, EpochTables tables) throws StoreException {
@@ -80,7 +75,8 @@ public final class BridgeReplica implements AutoCloseable {
     SignerCheck signers = new SignerCheck(ports.scheme());
     int window = values.c3b().windowBundles();
     AttestationDigest digests = machines.outgoingDigest(values);
-    Certifier certifier = machines.certifier(values, recovered.quacked());
+    Certifier certifier =
+        machines.certifier(values, recovered.quacked(), machines.routing(values, ports.peers()));
     return new SourceStream(
         stream,
         loop,
@@ -101,8 +97,7 @@ public final class BridgeReplica implements AutoCloseable {
                 ports.key(),
                 digests,
                 signers,
-                new CertificateVerifier(
-                    topology.locals(), digests, ports.scheme(), machines.accumulator()),
+                machines.localVerifier(values, ports.scheme()),
                 ports.peers(),
                 ports.journal(),
                 ports.workers(),

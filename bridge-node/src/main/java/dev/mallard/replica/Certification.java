@@ -7,6 +7,7 @@ import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.certify.AttestationDigest;
 import dev.mallard.certify.BridgeSigner;
+import dev.mallard.certify.CertificateCheck;
 import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.certify.Certifier;
 import dev.mallard.certify.CertifyEffect;
@@ -25,7 +26,7 @@ import dev.mallard.store.StoreWrite;
 import dev.mallard.wire.PeerMessage;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +42,7 @@ final class Certification {
   private final BridgeSigner key;
   private final AttestationDigest digests;
   private final SignerCheck signers;
-  private final CertificateVerifier certificates;
+  private final CertificateCheck certificates;
   private final PeerTransport peers;
   private final StreamJournal evidence;
   private final Workers workers;
@@ -77,7 +78,7 @@ final class Certification {
     this.key = key;
     this.digests = digests;
     this.signers = signers;
-    this.certificates = certificates;
+    this.certificates = new CertificateCheck(certificates);
     this.peers = peers;
     this.evidence = new StreamJournal(journal, loop);
     this.workers = workers;
@@ -89,12 +90,11 @@ final class Certification {
   // --- from any thread ---
 
   boolean onAttestation(ReplicaId replica, SignedAttestation signed, Runnable done) {
+    CertifyInput input = new CertifyInput.AttestationArrived(replica, signed);
     return check(
         replica,
-        () ->
-            signers.isSignedBy(replica.key(), digests.of(signed.attestation()), signed.signature()),
+        () -> isSignedBy(replica, signed) ? Optional.of(input) : Optional.empty(),
         PeerFault.BAD_SIGNATURE,
-        new CertifyInput.AttestationArrived(replica, signed),
         done);
   }
 
@@ -102,31 +102,47 @@ final class Certification {
     return certificates.isJudged(certificate.attestation())
         && check(
             replica,
-            () -> certificates.isValid(certificate),
+            () ->
+                certificates
+                    .valid(certificate)
+                    .map(valid -> new CertifyInput.CertificateArrived(replica, valid)),
             PeerFault.BAD_CERTIFICATE,
-            new CertifyInput.CertificateArrived(certificate),
             done);
   }
 
-  private boolean check(
-      ReplicaId peer, BooleanSupplier check, PeerFault fault, CertifyInput input, Runnable done) {
-    return workers.offer(
-        () -> {
-          boolean heard = peers.isHeard(peer);
-          boolean valid = heard && check.getAsBoolean();
-          if (heard && !valid) {
-            peers.onFault(peer, fault);
-          }
-          take(valid, input, done);
-        },
+  /** A false signature counts against the peer that relays it ([CERT-5]). */
+  boolean onConflict(ReplicaId replica, PeerMessage.ConflictMessage conflict, Runnable done) {
+    ReplicaId signer = new ReplicaId(replica.rsm(), conflict.signer());
+    CertifyInput input = new CertifyInput.ConflictArrived(signer, conflict.statements());
+    return check(
+        replica,
+        () ->
+            conflict.statements().stream().allMatch(signed -> isSignedBy(signer, signed))
+                ? Optional.of(input)
+                : Optional.empty(),
+        PeerFault.BAD_SIGNATURE,
         done);
   }
 
+  private boolean isSignedBy(ReplicaId signer, SignedAttestation signed) {
+    return signers.isSignedBy(signer.key(), digests.of(signed.attestation()), signed.signature());
+  }
+
   /** Peers repeat what finds no room, so it may be dropped; {@code done} runs in any case. */
-  private void take(boolean isValid, CertifyInput input, Runnable done) {
-    if (!isValid || !loop.offer(() -> step(input), done)) {
-      done.run();
-    }
+  private boolean check(
+      ReplicaId peer, Supplier<Optional<CertifyInput>> verified, PeerFault fault, Runnable done) {
+    return workers.offer(
+        () -> {
+          boolean heard = peers.isHeard(peer);
+          Optional<CertifyInput> input = heard ? verified.get() : Optional.empty();
+          if (heard && input.isEmpty()) {
+            peers.onFault(peer, fault);
+          }
+          if (input.isEmpty() || !loop.offer(() -> step(input.get()), done)) {
+            done.run();
+          }
+        },
+        done);
   }
 
   // --- on the loop ---
@@ -180,7 +196,14 @@ final class Certification {
           peers.send(send.replica(), new PeerMessage.AttestationMessage(send.signed()));
       case CertifyEffect.SendCertificate send ->
           peers.send(send.replica(), new PeerMessage.CertificateMessage(send.certificate()));
-      case CertifyEffect.BundleCertified made -> certified.onCertified(made.bundle(), made.isNew());
+      case CertifyEffect.SendConflict send ->
+          peers.send(
+              send.replica(),
+              new PeerMessage.ConflictMessage(send.signer().key(), send.statements()));
+      case CertifyEffect.BundleCertified made -> {
+        certificates.remember(made.bundle().proof());
+        certified.onCertified(made.bundle(), made.isNew());
+      }
       case CertifyEffect.EquivocationFound found -> keep(found.evidence());
       case CertifyEffect.Disagreement differs -> {
         long times = disagreements.due(differs.replica(), loop.nowMillis());

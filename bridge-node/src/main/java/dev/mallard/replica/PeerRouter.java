@@ -93,9 +93,11 @@ public final class PeerRouter implements PeerListener {
     boolean isOutgoing = message.subject().orElseThrow().equals(source.stream());
     return switch (message) {
       case PeerMessage.AttestationMessage m when isFromLocal && isOutgoing ->
-          source.onAttestation(from, m.signed(), done);
+          source.certification().onAttestation(from, m.signed(), done);
       case PeerMessage.CertificateMessage m when isFromLocal && isOutgoing ->
-          source.onCertificate(from, m.certificate(), done);
+          source.certification().onCertificate(from, m.certificate(), done);
+      case PeerMessage.ConflictMessage m when isFromLocal && isOutgoing ->
+          source.certification().onConflict(from, m, done);
       case PeerMessage.RenewMessage m when !isFromLocal && isOutgoing ->
           source.onRenewal(from, m, done);
       case PeerMessage.AttestationMessage m when !isFromLocal && !isOutgoing ->

@@ -1,6 +1,7 @@
 package dev.mallard.replica;
 
 import dev.mallard.c3b.C3bParameters;
+import dev.mallard.certify.Routing;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.deliver.DeliveryLimits;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param retentionBundles executed bundles kept for peers that lag ([GC-1])
  * @param bundleLimits of the outgoing stream, as its source chain records them ([OUT-3])
  * @param outboxes what attestations name ([CERT-1]); empty for the version 1 domain
+ * @param allToAllMax the largest validator set that attests without collectors ([CERT-4])
  */
 public record ReplicaValues(
     Topology topology,
@@ -26,7 +28,30 @@ public record ReplicaValues(
     BridgeAddress remoteInbox,
     int retentionBundles,
     BundleLimits bundleLimits,
-    Optional<NamedOutboxes> outboxes) {
+    Optional<NamedOutboxes> outboxes,
+    int allToAllMax) {
+  /** With collectors where a node uses them. */
+  public ReplicaValues(
+      Topology topology,
+      C3bParameters c3b,
+      DeliveryLimits delivery,
+      BridgeAddress localInbox,
+      BridgeAddress remoteInbox,
+      int retentionBundles,
+      BundleLimits bundleLimits,
+      Optional<NamedOutboxes> outboxes) {
+    this(
+        topology,
+        c3b,
+        delivery,
+        localInbox,
+        remoteInbox,
+        retentionBundles,
+        bundleLimits,
+        outboxes,
+        Routing.ALL_TO_ALL_MAX);
+  }
+
   /** With the bundle limits and the signing domain of protocol version 1. */
   public ReplicaValues(
       Topology topology,

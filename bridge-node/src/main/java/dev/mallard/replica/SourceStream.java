@@ -6,11 +6,9 @@ import dev.mallard.c3b.Input;
 import dev.mallard.c3b.StreamSender;
 import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.c3b.stream.EncodedEntries;
 import dev.mallard.c3b.stream.OfferedBundle;
-import dev.mallard.certify.SignedAttestation;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
@@ -190,14 +188,9 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     loop.post(() -> adopt(checkpoint, cursor));
   }
 
-  /** A local peer attests. */
-  boolean onAttestation(ReplicaId replica, SignedAttestation signed, Runnable done) {
-    return certification.onAttestation(replica, signed, done);
-  }
-
-  /** A local peer sends a certificate. */
-  boolean onCertificate(ReplicaId replica, Certificate certificate, Runnable done) {
-    return certification.onCertificate(replica, certificate, done);
+  /** Takes what local peers say. */
+  Certification certification() {
+    return certification;
   }
 
   /** A remote peer acknowledges. */

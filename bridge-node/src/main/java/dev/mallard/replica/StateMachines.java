@@ -6,15 +6,18 @@ import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.AttestationDigest;
 import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.certify.Certifier;
+import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignerRecovery;
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.deliver.DeliveryPlan;
 import dev.mallard.deliver.DeliveryTurns;
+import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.store.RecoveredDestination;
+import dev.mallard.wire.WireFormat;
 import java.util.Optional;
 
 /**
@@ -81,9 +84,29 @@ public interface StateMachines {
   }
 
   /** Gathers attestations of the local RSM ([CERT-2]). */
-  default Certifier certifier(ReplicaValues values, long quacked) {
+  default Certifier certifier(ReplicaValues values, long quacked, Routing routing) {
     Topology topology = values.topology();
-    return new Certifier(topology.locals(), topology.self(), values.c3b().windowBundles(), quacked);
+    return new Certifier(
+        topology.locals(), topology.self(), values.c3b().windowBundles(), quacked, routing);
+  }
+
+  /** Where attestations go ([CERT-4]). */
+  default Routing routing(ReplicaValues values, PeerTransport peers) {
+    return new Routing(
+        values.allToAllMax(),
+        values.c3b().quantum(),
+        peer -> {
+          if (peers.wireVersion(peer) >= WireFormat.VERSION_LINEAR) {
+            return Routing.Link.COLLECTING;
+          }
+          return peers.isConnected(peer) ? Routing.Link.DIRECT : Routing.Link.DOWN;
+        });
+  }
+
+  /** Verifies certificates of the local RSM ([CERT-2]). */
+  default CertificateVerifier localVerifier(ReplicaValues values, SignerRecovery scheme) {
+    return new CertificateVerifier(
+        values.topology().locals(), outgoingDigest(values), scheme, accumulator());
   }
 
   /** Verifies what the other RSM sends ([RECV-1]). */

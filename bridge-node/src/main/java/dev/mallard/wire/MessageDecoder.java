@@ -15,6 +15,7 @@ import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
@@ -51,6 +52,7 @@ final class MessageDecoder {
           new PeerMessage.AttestationMessage(
               new SignedAttestation(
                   AttestationLayout.read(in), AttestationLayout.readSignature(in)));
+      case WireFormat.CONFLICT -> readConflict(in);
       case WireFormat.CERTIFICATE ->
           new PeerMessage.CertificateMessage(CertificateLayout.read(in, limits.signersMax()));
       case WireFormat.BUNDLE -> readBundle(in);
@@ -71,6 +73,20 @@ final class MessageDecoder {
       case WireFormat.PING -> new PeerMessage.Ping();
       default -> throw new MalformedException("message type " + type);
     };
+  }
+
+  private static PeerMessage readConflict(WireReader in) throws MalformedException {
+    BridgeAddress signer = in.address();
+    int count = in.u8();
+    List<SignedAttestation> statements = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      statements.add(
+          new SignedAttestation(AttestationLayout.read(in), AttestationLayout.readSignature(in)));
+    }
+    if (!PeerMessage.ConflictMessage.isValid(statements)) {
+      throw new MalformedException("a conflict that is not one or two statements of one stream");
+    }
+    return new PeerMessage.ConflictMessage(signer, statements);
   }
 
   private static PeerMessage readHello(WireReader in) throws MalformedException {

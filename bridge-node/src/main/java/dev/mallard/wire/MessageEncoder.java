@@ -27,6 +27,14 @@ final class MessageEncoder {
         AttestationLayout.write(signed.attestation(), out);
         out.bytes(signed.signature().compact());
       }
+      case PeerMessage.ConflictMessage(var signer, var statements) -> {
+        out.address(signer);
+        out.u8(statements.size());
+        for (var signed : statements) {
+          AttestationLayout.write(signed.attestation(), out);
+          out.bytes(signed.signature().compact());
+        }
+      }
       case PeerMessage.CertificateMessage(var certificate) ->
           CertificateLayout.write(certificate, out);
       case PeerMessage.BundleMessage bundle -> writeBundle(bundle, out);
@@ -68,6 +76,7 @@ final class MessageEncoder {
       case PeerMessage.Hello hello -> WireFormat.HELLO;
       case PeerMessage.ForeignHello hello -> WireFormat.HELLO;
       case PeerMessage.AttestationMessage attestation -> WireFormat.ATTESTATION;
+      case PeerMessage.ConflictMessage conflict -> WireFormat.CONFLICT;
       case PeerMessage.CertificateMessage certificate -> WireFormat.CERTIFICATE;
       case PeerMessage.BundleMessage bundle -> WireFormat.BUNDLE;
       case PeerMessage.AnnounceMessage announce -> WireFormat.ANNOUNCE;

@@ -49,6 +49,11 @@ public final class MessageSize {
       case PeerMessage.ForeignHello hello -> FOREIGN_HELLO_BYTES;
       case PeerMessage.AttestationMessage attestation ->
           WireFormat.MESSAGE_PREFIX_BYTES + AttestationLayout.BYTES + Signature.BYTES;
+      case PeerMessage.ConflictMessage conflict ->
+          WireFormat.MESSAGE_PREFIX_BYTES
+              + BridgeAddress.ADDRESS_BYTES
+              + 1
+              + conflict.statements().size() * (AttestationLayout.BYTES + Signature.BYTES);
       case PeerMessage.CertificateMessage certificate ->
           WireFormat.MESSAGE_PREFIX_BYTES + CertificateLayout.bytes(certificate.certificate());
       case PeerMessage.BundleMessage bundle ->

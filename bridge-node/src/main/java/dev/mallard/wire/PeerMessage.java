@@ -10,6 +10,7 @@ import dev.mallard.certify.Introduction;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.certify.SignedContact;
 import dev.mallard.chain.EntryFact;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StreamId;
 import java.util.List;
@@ -79,7 +80,39 @@ public sealed interface PeerMessage {
     }
   }
 
-  /** To a local peer of the source that still attests what has been certified. */
+  /**
+   * Between local peers of the source: another validator's statements ([CERT-5]).
+   *
+   * @param statements one that differs from the speaker's bundle, or two that contradict each
+   *     other; of one stream
+   */
+  record ConflictMessage(BridgeAddress signer, List<SignedAttestation> statements)
+      implements PeerMessage {
+    public ConflictMessage {
+      statements = List.copyOf(statements);
+      if (!isValid(statements)) {
+        throw new IllegalArgumentException("not one or two statements of one stream");
+      }
+    }
+
+    static boolean isValid(List<SignedAttestation> statements) {
+      return (statements.size() == 1 || statements.size() == 2)
+          && statements.getFirst().attestation().stream()
+              .equals(statements.getLast().attestation().stream());
+    }
+
+    @Override
+    public int wireVersion() {
+      return WireFormat.VERSION_LINEAR;
+    }
+
+    @Override
+    public Optional<StreamId> subject() {
+      return Optional.of(statements.getFirst().attestation().stream());
+    }
+  }
+
+  /** To a local peer of the source: from a collector ([CERT-4]), or because it still attests. */
   record CertificateMessage(Certificate certificate) implements PeerMessage {
     @Override
     public Optional<StreamId> subject() {

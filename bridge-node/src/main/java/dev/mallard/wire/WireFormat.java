@@ -41,6 +41,7 @@ public final class WireFormat {
   static final int RENEW = 10;
   static final int ASK = 11;
   static final int FACT = 12;
+  static final int CONFLICT = 13;
 
   private WireFormat() {}
 }

@@ -26,7 +26,8 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Several certifiers that talk over a network which loses and reorders, some of whose members lie
- * or are silent. Signatures are made up: verifying them is somebody else's task.
+ * or are silent, with and without collectors. Signatures are made up: verifying them is somebody
+ * else's task.
  */
 class CertifierClusterTest {
   private static final int BUNDLES = 6;
@@ -67,8 +68,11 @@ class CertifierClusterTest {
       this.honest = table.size() - liars;
       this.random = new Random(seed);
       this.lossPercent = lossPercent;
+      Routing routing =
+          seed % 2 == 0 ? Routing.ALL_TO_ALL : new Routing(1, 8, peer -> Routing.Link.COLLECTING);
       for (int i = 0; i < honest; i++) {
-        certifiers.add(new Certifier(StakeTables.only(table), table.replica(i), BUNDLES, 0));
+        certifiers.add(
+            new Certifier(StakeTables.only(table), table.replica(i), BUNDLES, 0, routing));
         certified.add(new ArrayList<>());
       }
     }
@@ -82,7 +86,7 @@ class CertifierClusterTest {
       }
       settle();
       isLossy = false;
-      for (int round = 0; round < 20; round++) {
+      for (int round = 0; round < 60; round++) {
         now += 1_000;
         for (int i = 0; i < honest; i++) {
           step(i, new CertifyInput.Tick());
@@ -157,7 +161,13 @@ class CertifierClusterTest {
                 place(send.replica()),
                 new CertifyInput.AttestationArrived(table.replica(replica), send.signed()));
         case CertifyEffect.SendCertificate send ->
-            send(place(send.replica()), new CertifyInput.CertificateArrived(send.certificate()));
+            send(
+                place(send.replica()),
+                new CertifyInput.CertificateArrived(table.replica(replica), send.certificate()));
+        case CertifyEffect.SendConflict send ->
+            send(
+                place(send.replica()),
+                new CertifyInput.ConflictArrived(send.signer(), send.statements()));
         case CertifyEffect.BundleCertified made -> certified.get(replica).add(made);
         case CertifyEffect.EquivocationFound found ->
             assertTrue(place(found.evidence().replica()) >= honest);

@@ -25,7 +25,8 @@ class CertifierTest {
 
   private final Validators validators = Validators.ofSource(Blocks.STREAM, 25, 25, 25, 25);
   private final List<BuiltBundle> bundles = Blocks.bundles(20);
-  private final Certifier certifier = new Certifier(validators.tables(), peer(0), WINDOW, 0);
+  private final Certifier certifier =
+      new Certifier(validators.tables(), peer(0), WINDOW, 0, Routing.ALL_TO_ALL);
   private long now;
 
   @Test
@@ -55,7 +56,7 @@ class CertifierTest {
   void afterARestartTheSameStatementsAreSigned() {
     List<CertifyEffect> before = built(1);
     List<CertifyEffect> after = new ArrayList<>();
-    new Certifier(validators.tables(), peer(0), WINDOW, 0)
+    new Certifier(validators.tables(), peer(0), WINDOW, 0, Routing.ALL_TO_ALL)
         .step(
             0,
             new CertifyInput.BundleDurable(bundle(1).header(), bundle(1).body(), Optional.empty()),
@@ -120,7 +121,8 @@ class CertifierTest {
   @Tag("CERT-2")
   void theHeaviestSignersAreChosenAndNoMoreThanNeeded() {
     Validators uneven = Validators.ofSource(Blocks.STREAM, 10, 20, 30, 40);
-    Certifier ofUneven = new Certifier(uneven.tables(), uneven.replica(0), WINDOW, 0);
+    Certifier ofUneven =
+        new Certifier(uneven.tables(), uneven.replica(0), WINDOW, 0, Routing.ALL_TO_ALL);
     List<CertifyEffect> effects = new ArrayList<>();
     for (int replica : new int[] {0, 1, 2, 3}) {
       ofUneven.step(
@@ -277,7 +279,9 @@ class CertifierTest {
   void aPeersCertificateWaitsForTheOwnBundle() {
     assertEquals(
         List.of(),
-        step(new CertifyInput.CertificateArrived(validators.certificate(bundle(1), 1, 2, 3))));
+        step(
+            new CertifyInput.CertificateArrived(
+                peer(1), validators.certificate(bundle(1), 1, 2, 3))));
     assertEquals(List.of(1L), certified(built(1)));
   }
 
@@ -285,7 +289,7 @@ class CertifierTest {
   @Tag("CERT-2")
   void aCertificateForSomethingElseIsToldOfAndNotFollowed() {
     BuiltBundle other = Blocks.bundleOf(2);
-    step(new CertifyInput.CertificateArrived(validators.certificate(other, 1, 2, 3)));
+    step(new CertifyInput.CertificateArrived(peer(1), validators.certificate(other, 1, 2, 3)));
     List<CertifyEffect> effects = built(1);
     assertEquals(List.of(), certified(effects));
     assertEquals(3, effects.stream().filter(CertifyEffect.Disagreement.class::isInstance).count());
@@ -372,7 +376,7 @@ class CertifierTest {
     Epoch present = Epoch.FIRST.next();
     EpochTables tables = new EpochTables(validators.table());
     tables.add(new EpochStart(validators.in(present), 2));
-    Certifier late = new Certifier(tables, peer(0), WINDOW, 0);
+    Certifier late = new Certifier(tables, peer(0), WINDOW, 0, Routing.ALL_TO_ALL);
     List<CertifyEffect> effects = new ArrayList<>();
     late.step(0, durable(1), effects::add);
 

@@ -283,6 +283,31 @@ class PeerRouterTest {
   }
 
   @Test
+  @Tag("CERT-5")
+  void relayedEvidenceIsStoredIfTheAccusedSignedItAndOtherwiseBlamesTheRelay() {
+    Attestation truth = about(1);
+    Attestation lie =
+        new Attestation(OUT, Epoch.FIRST, 1, truth.count(), Hash32.ZERO, truth.header());
+    List<SignedAttestation> pair = List.of(attest(truth), attest(lie));
+    ReplicaId relay = local.replica(2);
+
+    say(relay, new PeerMessage.ConflictMessage(local.keyOf(3), pair));
+    say(remotePeer, new PeerMessage.ConflictMessage(localPeer.key(), pair));
+    settle();
+    assertEquals(
+        List.of(remotePeer + " " + PeerFault.UNKNOWN_STREAM, relay + " " + PeerFault.BAD_SIGNATURE),
+        faults);
+    assertEquals(List.of(), journal.taken);
+
+    say(relay, new PeerMessage.ConflictMessage(localPeer.key(), pair));
+    settle();
+    assertEquals(
+        List.of(List.of(new StoreWrite.Evidence(OUT, localPeer, pair.getFirst(), pair.getLast()))),
+        journal.taken);
+    assertEquals(3, processed.get());
+  }
+
+  @Test
   void whatIsSaidOfStreamsThatHaveNotBegunIsPassedOverAndOfUnknownOnesAFault() {
     say(localPeer, new PeerMessage.AnnounceMessage(new StreamId(OUT.source(), NOT_BEGUN), 1, 0));
     assertEquals(List.of(), faults);

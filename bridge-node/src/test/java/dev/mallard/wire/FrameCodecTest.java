@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.Signature;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -35,6 +36,26 @@ class FrameCodecTest {
     List<PeerMessage> messages = new PeerMessages(seed).some(12);
 
     assertEquals(messages, decode(content(codec.encode(messages))));
+  }
+
+  @Property(tries = 50)
+  void aConflictHasOneOrTwoStatementsOfOneStream(@ForAll long seed) {
+    PeerMessage.ConflictMessage conflict = new PeerMessages(seed).conflict();
+    byte[] content = content(codec.encode(List.of(conflict)));
+    assertEquals(List.of(conflict), decode(content));
+    assertEquals(MessageSize.bytes(conflict), content.length);
+    assertEquals(WireFormat.VERSION_LINEAR, conflict.wireVersion());
+
+    int countAt = WireFormat.MESSAGE_PREFIX_BYTES + BridgeAddress.ADDRESS_BYTES;
+    for (int count : new int[] {0, 3}) {
+      byte[] wrong = content.clone();
+      wrong[countAt] = (byte) count;
+      assertMalformed(wrong);
+    }
+    if (conflict.statements().size() == 2) {
+      content[countAt + Long.BYTES] ^= 1; // the first statement's source
+      assertMalformed(content);
+    }
   }
 
   @Property(tries = 300)

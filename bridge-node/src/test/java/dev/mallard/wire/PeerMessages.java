@@ -89,6 +89,16 @@ public final class PeerMessages {
         number(0));
   }
 
+  /** With one statement or two. */
+  public PeerMessage.ConflictMessage conflict() {
+    Attestation one = attestation();
+    Attestation other =
+        new Attestation(one.stream(), one.epoch(), one.sequence(), one.count(), hash(), hash());
+    List<SignedAttestation> both =
+        List.of(new SignedAttestation(one, signature()), new SignedAttestation(other, signature()));
+    return new PeerMessage.ConflictMessage(address(), both.subList(0, 1 + random.nextInt(2)));
+  }
+
   /** A bundle's number, as {@link #bundle} took it. */
   public static long sequence(PeerMessage message) {
     return ((PeerMessage.BundleMessage) message).bundle().header().sequence();

@@ -20,7 +20,7 @@ public enum Act {
   NO_ACKS,
   /** Keeps what came across to itself. */
   NO_BROADCAST,
-  /** Shows what came across to a single peer. */
+  /** Shows what came across to a single peer, and a certificate to a few. */
   SINGLE_BROADCAST,
   /** Offers false copies of bundles to local peers and across. */
   FORGED_BUNDLES,
@@ -32,7 +32,7 @@ public enum Act {
   MUTATES,
   /** Never takes its turn to send. */
   SILENT_SENDER,
-  /** Attests nothing. */
+  /** Attests nothing, and collects for nobody. */
   NO_ATTESTATIONS,
   /** Signs two accumulators for one bundle. */
   EQUIVOCATES,
@@ -50,7 +50,7 @@ public enum Act {
   SILENT_SUBMITTER,
   /** Submits out of turn, twice, and with wrong certificates. */
   RUDE_SUBMITTER,
-  /** Certifies with too little stake, liars together, something false. */
+  /** Certifies with too little stake, liars together, something false; shares such certificates. */
   SHORT_CERTIFICATES,
   /**
    * Shows, and submits, false bundles that the validators of another epoch certified; lies in the

@@ -45,11 +45,10 @@ final class ChatterCheck extends PairCheck {
       int signers = plan.sides().get(side).table().size();
       sizes[side] = ControlSizes.of(pair.truth(side).stream(), plan.c3b().phiBits(), signers);
     }
-    long connectMillis = 2L * plan.net().delayMillis() + plan.machine().lagMillis();
     for (int node = 0; node < nodes; node++) {
       int sources = plan.sides().get(1 - plan.sideOf(node)).table().size();
       ackPaces[node] = new AckPace(plan.c3b(), sources);
-      sourcePaces[node] = new SourcePace(plan.c3b(), Run.START_SPREAD_MILLIS + connectMillis);
+      sourcePaces[node] = new SourcePace(plan.c3b(), CollectorCheck.connectedBy(plan));
     }
   }
 
@@ -164,7 +163,10 @@ final class ChatterCheck extends PairCheck {
     within(from, to, said.acks, acks, "acks");
     within(from, to, said.announcements, announcements * own.announcement(), "announcements");
     within(from, to, said.attestations, attestations * own.attestation(), "attestations");
-    within(from, to, said.certificates, heard.repeated * own.certificate(), "certificates");
+    long shared =
+        plan.hasCollectors(side) && !plan.isReleased(from, to) ? pair.truth(side).count() : 0;
+    within(
+        from, to, said.certificates, (heard.repeated + shared) * own.certificate(), "certificates");
   }
 
   private void within(int from, int to, long said, long most, String what) {

@@ -30,7 +30,9 @@ final class Checkers {
         new SubmissionCheck(pair),
         new BoundsCheck(pair),
         new QueueCheck(pair),
-        new EvidenceCheck(pair));
+        new EvidenceCheck(pair),
+        new CollectorCheck(pair, schedules),
+        new RelayCheck(pair));
   }
 
   /** Of both streams, as everybody should compute them ([SCHED-5]). */

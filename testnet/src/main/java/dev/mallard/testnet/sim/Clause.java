@@ -15,6 +15,8 @@ public enum Clause {
   CERT_1("what is signed is on disk first, and nothing else is signed for that count."),
   CERT_2("a certificate has attestations of at least total less u stake."),
   CERT_3("two attestations of one replica for one count that differ are kept as evidence."),
+  CERT_4("in a large set attestations go to collectors, who share the certificate."),
+  CERT_5("conflicting attestations are relayed, and evidence reaches every local peer."),
   SCHED_1("slots are apportioned by stake with Hamilton's method, in integers."),
   SCHED_2("bundle k crosses first from its scheduled sender to its receiver."),
   SCHED_3("resends walk over pairs until more than u of both sides was carried."),

@@ -64,6 +64,15 @@ final class Forgery {
     return new PeerMessage.AttestationMessage(signed(Altered.of(honest, "acc", anyHash())));
   }
 
+  /** A true statement with too little stake behind it. */
+  static PeerMessage withoutASigner(Certificate whole) {
+    BitSet signers = (BitSet) whole.signers().clone();
+    signers.clear(signers.length() - 1);
+    return new PeerMessage.CertificateMessage(
+        new Certificate(
+            whole.attestation(), signers, whole.signatures().subList(0, signers.cardinality())));
+  }
+
   /** Of a bundle that may come one day: whoever keeps such statements keeps very many. */
   PeerMessage attestationFarAhead() {
     long sequence = 1L + random.nextInt(1 << 20);

@@ -100,6 +100,9 @@ final class Liar {
       case PeerMessage.AckMessage ack -> ack(ack);
       case PeerMessage.BundleMessage bundle -> bundle(to, bundle);
       case PeerMessage.AttestationMessage attestation -> attestation(to, attestation);
+      case PeerMessage.CertificateMessage made when pair.plan().hasCollectors(self.side()) ->
+          certificate(to, made);
+      case PeerMessage.ConflictMessage conflict -> does(Act.NO_ATTESTATIONS) ? null : conflict;
       case PeerMessage.AnnounceMessage announce ->
           does(Act.FALSE_ANNOUNCEMENTS) ? announcement(announce.stream()) : announce;
       default -> said;
@@ -153,6 +156,14 @@ final class Liar {
     return does(Act.EQUIVOCATES) && (to + random.nextInt(2)) % 2 == 0
         ? forgery.otherAttestation(message.signed().attestation())
         : message;
+  }
+
+  /** As a collector ([CERT-4]). */
+  private @Nullable PeerMessage certificate(int to, PeerMessage.CertificateMessage message) {
+    if (does(Act.NO_ATTESTATIONS) || (does(Act.SINGLE_BROADCAST) && to % 3 != 0)) {
+      return null;
+    }
+    return does(Act.SHORT_CERTIFICATES) ? Forgery.withoutASigner(message.certificate()) : message;
   }
 
   private PeerMessage announcement(StreamId stream) {

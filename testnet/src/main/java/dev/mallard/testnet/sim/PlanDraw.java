@@ -47,6 +47,9 @@ final class PlanDraw {
   /** Two of so many runs have released nodes in them. */
   private static final int MIXED_ONE_IN = 13;
 
+  /** So many runs have one in which even the smallest sets use collectors. */
+  private static final int COLLECTORS_ONE_IN = 3;
+
   private final Random random;
   private final long seed;
   private final Set<FaultKind> kinds;
@@ -127,6 +130,9 @@ final class PlanDraw {
       draft.liars.putAll(faults.liars(peaceful));
     }
     draft.faults.addAll(faults.faults(peaceful, draft.liars));
+    if (seed % (2 * COLLECTORS_ONE_IN) == 1) { // half of the runs with collectors relay conflicts
+      draft.liars.replaceAll((node, acts) -> EnumSet.of(Act.EQUIVOCATES, acts.toArray(Act[]::new)));
+    }
     if (Math.floorMod(seed, EPOCHS_ONE_IN) == EPOCHS_ONE_IN - 1 && !kinds.isEmpty()) {
       addEpochs(draft);
     }
@@ -304,7 +310,8 @@ final class PlanDraw {
   private WirePlan wire() {
     boolean isMixed = Math.floorMod(seed, MIXED_ONE_IN) < 2;
     int releasedEvery = isMixed ? 1 + Math.floorMod(seed / MIXED_ONE_IN, 4) : 0;
-    return new WirePlan(releasedEvery, WirePlan.CURRENT.allToAllMax());
+    boolean hasCollectors = Math.floorMod(seed, COLLECTORS_ONE_IN) == 1;
+    return new WirePlan(releasedEvery, hasCollectors ? 1 : WirePlan.CURRENT.allToAllMax());
   }
 
   private NetPlan net() {

@@ -10,6 +10,7 @@ import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
 import dev.mallard.testnet.sim.chain.ChainProfile;
+import dev.mallard.wire.WireFormat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -95,6 +96,16 @@ public record SimPlan(
   /** The wire version that two connected nodes agree on ([WIRE-1]). */
   public int wireVersion(int node, int other) {
     return Math.min(wire.versionOf(indexOf(node)), wire.versionOf(indexOf(other)));
+  }
+
+  /** Whether a side's first validator set is large enough for collectors ([CERT-4]). */
+  public boolean hasCollectors(int side) {
+    return sides.get(side).table().size() > wire.allToAllMax();
+  }
+
+  /** Whether two nodes exchange nothing that a released node would not understand. */
+  boolean isReleased(int node, int other) {
+    return wireVersion(node, other) < WireFormat.VERSION_LINEAR;
   }
 
   /** Who validates a side, epoch by epoch; all of its replicas in the first one. */

@@ -3,6 +3,7 @@ package dev.mallard.testnet.sim;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.InboxEvent;
@@ -85,7 +86,10 @@ public final class SimReplica {
         new DeliveryLimits(ENTRIES_OF_A_DELIVERY_MAX, plan.turnBundles(), plan.takeoverBlocks()),
         pair.inboxOf(side),
         pair.inboxOf(1 - side),
-        plan.retentionBundles());
+        plan.retentionBundles(),
+        BundleLimits.V1,
+        Optional.empty(),
+        plan.wire().allToAllMax());
   }
 
   // --- life and death ---

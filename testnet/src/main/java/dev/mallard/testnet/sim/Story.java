@@ -299,6 +299,7 @@ public final class Story {
           plan.sideOf(from) == plan.sideOf(to) ? Kind.LOCAL_COPY : Kind.CROSSING;
       case PeerMessage.AckMessage m -> Kind.ACK;
       case PeerMessage.AttestationMessage m -> Kind.ATTESTATION;
+      case PeerMessage.ConflictMessage m -> Kind.ATTESTATION;
       case PeerMessage.CertificateMessage m -> Kind.CERTIFICATE;
       case PeerMessage.AnnounceMessage m -> Kind.ANNOUNCEMENT;
       case PeerMessage.FetchMessage m -> Kind.FETCH;
@@ -318,6 +319,7 @@ public final class Story {
       case PeerMessage.BundleMessage m -> m.bundle().header().sequence();
       case PeerMessage.AckMessage m -> m.ack().cumulative();
       case PeerMessage.AttestationMessage m -> m.signed().attestation().sequence();
+      case PeerMessage.ConflictMessage m -> m.statements().getFirst().attestation().sequence();
       case PeerMessage.CertificateMessage m -> m.certificate().attestation().sequence();
       case PeerMessage.AnnounceMessage m -> m.top();
       case PeerMessage.FetchMessage m -> m.from();

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.sim;
 
+import dev.mallard.certify.Routing;
 import dev.mallard.wire.WireFormat;
 
 /**
@@ -11,7 +12,7 @@ import dev.mallard.wire.WireFormat;
  */
 public record WirePlan(int releasedEvery, int allToAllMax) {
   /** Only current nodes, set as they ship. */
-  public static final WirePlan CURRENT = new WirePlan(0, 10);
+  public static final WirePlan CURRENT = new WirePlan(0, Routing.ALL_TO_ALL_MAX);
 
   public WirePlan {
     if (releasedEvery < 0 || allToAllMax < 0) {

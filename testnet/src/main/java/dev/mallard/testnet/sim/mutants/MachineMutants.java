@@ -7,6 +7,7 @@ import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.certify.Certifier;
+import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignerRecovery;
 import dev.mallard.deliver.DeliveryPlan;
 import dev.mallard.deliver.DeliveryTurns;
@@ -112,8 +113,9 @@ final class MachineMutants {
     return of(
         new StateMachines() {
           @Override
-          public Certifier certifier(ReplicaValues values, long quacked) {
-            return StateMachines.super.certifier(with(values, wrong, same -> same), quacked);
+          public Certifier certifier(ReplicaValues values, long quacked, Routing routing) {
+            return StateMachines.super.certifier(
+                with(values, wrong, same -> same), quacked, routing);
           }
         });
   }

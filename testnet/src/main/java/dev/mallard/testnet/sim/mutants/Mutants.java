@@ -22,6 +22,7 @@ public final class Mutants {
             disks(),
             messages(),
             chatter(),
+            CollectorMutants.all(),
             queues(),
             catchUp(),
             chains(),

@@ -3,6 +3,7 @@ package dev.mallard.testnet.sim.mutants;
 import dev.mallard.c3b.C3bParameters;
 import dev.mallard.c3b.StreamReceiver;
 import dev.mallard.certify.Certifier;
+import dev.mallard.certify.Routing;
 import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.replica.ReplicaValues;
 import dev.mallard.replica.StateMachines;
@@ -58,9 +59,10 @@ final class QueueMutants {
     return of(
         new StateMachines() {
           @Override
-          public Certifier certifier(ReplicaValues values, long quacked) {
+          public Certifier certifier(ReplicaValues values, long quacked, Routing routing) {
             C3bParameters endless = Altered.of(values.c3b(), "windowBundles", Integer.MAX_VALUE);
-            return StateMachines.super.certifier(Altered.of(values, "c3b", endless), quacked);
+            return StateMachines.super.certifier(
+                Altered.of(values, "c3b", endless), quacked, routing);
           }
         });
   }

@@ -4,6 +4,7 @@ import dev.mallard.c3b.StreamReceiver;
 import dev.mallard.c3b.StreamSender;
 import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.certify.Certifier;
+import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignerRecovery;
 import dev.mallard.deliver.DeliveryPlan;
 import dev.mallard.deliver.DeliveryTurns;
@@ -47,10 +48,14 @@ final class TableMutants {
     return MachineMutants.of(
         new StateMachines() {
           @Override
-          public Certifier certifier(ReplicaValues values, long quacked) {
+          public Certifier certifier(ReplicaValues values, long quacked, Routing routing) {
             Topology topology = values.topology();
             return new Certifier(
-                ofToday(topology.locals()), topology.self(), values.c3b().windowBundles(), quacked);
+                ofToday(topology.locals()),
+                topology.self(),
+                values.c3b().windowBundles(),
+                quacked,
+                routing);
           }
         });
   }

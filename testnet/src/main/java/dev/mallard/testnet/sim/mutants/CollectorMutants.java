@@ -1,0 +1,116 @@
+package dev.mallard.testnet.sim.mutants;
+
+import dev.mallard.certify.CertificateVerifier;
+import dev.mallard.certify.CollectorOrder;
+import dev.mallard.certify.Collectors;
+import dev.mallard.certify.Routing;
+import dev.mallard.certify.SignerRecovery;
+import dev.mallard.net.PeerTransport;
+import dev.mallard.replica.ReplicaValues;
+import dev.mallard.replica.StateMachines;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.testnet.sim.Mutant;
+import dev.mallard.testnet.sim.SimReplica;
+import dev.mallard.wire.PeerMessage;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
+
+/** Faults in how attestations and certificates travel ([CERT-4], [CERT-5]). */
+final class CollectorMutants {
+  private CollectorMutants() {}
+
+  static List<Planted> all() {
+    return List.of(
+        new Planted(
+            "attests-to-all",
+            "attestations go to every peer in a large set too",
+            routing(sound -> Routing.ALL_TO_ALL)),
+        new Planted(
+            "released-left-out",
+            "released nodes are taken for collectors, and miss attestations",
+            routing(sound ->
+                new Routing(
+                    sound.allToAllMax(), sound.quantum(), peer -> Routing.Link.COLLECTING))),
+        new Planted(
+            "sender-skipped",
+            "the scheduled sender gets no attestations, as if suspicion removed it",
+            attestingTo(rank -> rank != 0)),
+        new Planted(
+            "never-widens",
+            "attestations go to the first collectors only",
+            attestingTo(rank -> rank >= 0 && rank < Collectors.FIRST)),
+        new Planted(
+            "never-shares",
+            "collectors keep certificates to themselves",
+            MessageMutants.without(PeerMessage.CertificateMessage.class)),
+        new Planted(
+            "shares-each-tick",
+            "the last certificate is shared again with every tick",
+            ChatterMutants.eachTick(PeerMessage.CertificateMessage.class::isInstance)),
+        new Planted(
+            "collectors-believed",
+            "a collector's certificate needs only half of the stake",
+            believing()),
+        new Planted(
+            "conflicts-unrelayed",
+            "a statement that differs from the own bundle is not relayed",
+            withoutConflictsOf(1)),
+        new Planted(
+            "evidence-unshared",
+            "evidence stays with the replica that found it",
+            withoutConflictsOf(2)));
+  }
+
+  private static Mutant routing(UnaryOperator<Routing> wrong) {
+    return MachineMutants.of(
+        new StateMachines() {
+          @Override
+          public Routing routing(ReplicaValues values, PeerTransport peers) {
+            return wrong.apply(StateMachines.super.routing(values, peers));
+          }
+        });
+  }
+
+  /** Ranks are places among a bundle's collectors, -1 for other peers. */
+  private static Mutant attestingTo(IntPredicate ranks) {
+    return MessageMutants.sending((from, to, message) ->
+        message instanceof PeerMessage.AttestationMessage(var signed)
+                && isCollected(from, to)
+                && !ranks.test(rank(from.values(), signed.attestation().sequence(), to))
+            ? null
+            : message);
+  }
+
+  private static boolean isCollected(SimReplica from, ReplicaId to) {
+    StakeTable table = from.values().topology().localTable();
+    return to.rsm().equals(table.rsm()) && table.size() > from.values().allToAllMax();
+  }
+
+  private static int rank(ReplicaValues values, long sequence, ReplicaId peer) {
+    return new CollectorOrder(values.topology().localTable(), values.c3b().quantum())
+        .of(sequence)
+        .indexOf(peer);
+  }
+
+  private static Mutant believing() {
+    return MachineMutants.of(
+        new StateMachines() {
+          @Override
+          public CertificateVerifier localVerifier(ReplicaValues values, SignerRecovery scheme) {
+            return StateMachines.super
+                .localVerifier(values, scheme)
+                .trusting(Models.crashOnly(values.topology().localTable()));
+          }
+        });
+  }
+
+  private static Mutant withoutConflictsOf(int statements) {
+    return MessageMutants.sending((from, to, message) ->
+        message instanceof PeerMessage.ConflictMessage conflict
+                && conflict.statements().size() == statements
+            ? null
+            : message);
+  }
+}
