@@ -183,7 +183,8 @@ final class RunningNode implements AutoCloseable {
       NodeConfig.Remote remote,
       FinalizedState.Origin origin,
       BelievedTable present,
-      ValidatorList registry)
+      ValidatorList registry,
+      boolean wereAcksWithdrawn)
       throws StoreException {
     StakeTable first = origin.validators();
     ReplicaValues values =
@@ -226,6 +227,9 @@ final class RunningNode implements AutoCloseable {
     LinkEvents events;
     try {
       replica = new BridgeReplica(values, ports);
+      if (wereAcksWithdrawn) {
+        replica.source().onAcksWithdrawn();
+      }
       checkpoints =
           config.chain().place() instanceof NodeConfig.Contracts
               ? Optional.of(new CheckpointSync(replica, chain, registry))

@@ -17,9 +17,11 @@ import dev.mallard.store.BridgeStore;
 import dev.mallard.store.FinalizedState;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +42,9 @@ final class Upkeep {
   private final Rewinds rewinds;
   private final ValidatorDuties duties;
   private final LieReports reports;
+
+  /** The chains that have taken acks back since this process began. */
+  private final Set<RsmId> withdrawn = new HashSet<>();
 
   Upkeep(NodeConfig config, ChainConnector chain, BridgeAddress key, BridgeStore store)
       throws IOException {
@@ -93,7 +98,7 @@ final class Upkeep {
     // First the Inbox: once it knows the other chain, the Outbox knows its first epoch.
     BelievedTable present = state.trusted(remote.id());
     FinalizedState.Origin origin = state.origin(remote.id());
-    node.connect(remote, origin, present, registry);
+    node.connect(remote, origin, present, registry, withdrawn.contains(remote.id()));
     LOG.info("chain {} is connected", remote.id());
   }
 
@@ -118,6 +123,7 @@ final class Upkeep {
       SourceStream source = link.replica().source();
       try {
         if (source.withdrawnTo().isPresent()) {
+          withdrawn.add(link.other());
           rewinds.resendAfter(source.stream(), source.withdrawnTo().getAsLong());
         }
       } catch (IOException e) {

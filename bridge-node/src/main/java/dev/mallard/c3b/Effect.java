@@ -57,6 +57,13 @@ public sealed interface Effect {
    */
   record BundleQuacked(long sequence) implements Sender {}
 
+  /** Send the signed acks behind the frontier to every local peer ([QUACK-3]). */
+  record ShareQuack(long quacked, Map<ReplicaId, SignedAck> proofs) implements Sender {
+    public ShareQuack {
+      proofs = Map.copyOf(proofs);
+    }
+  }
+
   /** A complaint quorum opened a resend round ([LOSS-2]); for metrics. */
   record RoundOpened(long sequence, int round) implements Sender {}
 

@@ -8,6 +8,7 @@ import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.ReplicaId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -31,6 +32,32 @@ public sealed interface Input {
 
   /** Others validate now, here or there: the newest stake tables are to be asked for again. */
   record TablesChanged() implements Sender, Receiver {}
+
+  /**
+   * How acks travel from now on ([ACK-3]); all to all until this is first said.
+   *
+   * @param hasCollectors whether acks go to collectors instead of to every source replica
+   * @param released the other chain's replicas that know no collectors
+   */
+  record RoutesChanged(boolean hasCollectors, Set<ReplicaId> released) implements Sender, Receiver {
+    /** Every ack goes to everybody. */
+    public static final RoutesChanged ALL_TO_ALL = new RoutesChanged(false, Set.of());
+
+    public RoutesChanged {
+      released = Set.copyOf(released);
+    }
+  }
+
+  /**
+   * A local peer has shared a quack ([QUACK-3]).
+   *
+   * @param acks verified; none if the quack is no news here, and so was not verified
+   */
+  record QuackShared(long quacked, Map<ReplicaId, SignedAck> acks) implements Sender {
+    public QuackShared {
+      acks = Map.copyOf(acks);
+    }
+  }
 
   /** The source has taken back what it announced ([EPOCH-9]). */
   record SourceRewound() implements Receiver {}

@@ -1,10 +1,5 @@
 package dev.mallard.c3b;
 
-import dev.mallard.c3b.ack.AckSchedule;
-import dev.mallard.c3b.ack.FormerAcks;
-import dev.mallard.c3b.ack.LastCrossing;
-import dev.mallard.c3b.ack.PhiBuilder;
-import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.c3b.receive.Crossings;
 import dev.mallard.c3b.receive.FetchPlan;
 import dev.mallard.c3b.receive.HeldBundles;
@@ -17,6 +12,7 @@ import dev.mallard.c3b.receive.RelayMemory;
 import dev.mallard.c3b.receive.ServeBudget;
 import dev.mallard.c3b.receive.SourceProgress;
 import dev.mallard.c3b.schedule.Schedule;
+import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.CertifiedBundle;
@@ -30,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The destination side of one stream at one replica: takes bundles from the other RSM and from
@@ -63,10 +58,8 @@ public final class StreamReceiver {
   private final RelayMemory relays;
   private final StepClock clock;
   private final FetchPlan fetches;
-  private final FormerAcks formerAcks;
-  private LastCrossing lastCrossing = LastCrossing.NONE;
+  private final Acknowledger acks;
   private boolean isStarted;
-  private @Nullable PhiList phiOfStep;
 
   /** Between who validated the source in an epoch and the destination of now. */
   private final Map<Epoch, Schedule> schedules = new HashMap<>();
@@ -78,7 +71,6 @@ public final class StreamReceiver {
   private SourceProgress progress;
   private Crossings crossings;
   private OfferCheck check;
-  private AckSchedule acks;
   private ServeBudget serves;
 
   /**
@@ -108,7 +100,6 @@ public final class StreamReceiver {
     this.relays =
         new RelayMemory(parameters.lossTimeoutMillisMin(), 2 * parameters.windowBundles());
     this.clock = new StepClock(parameters.pauseMillisMax());
-    this.formerAcks = new FormerAcks(2L * parameters.ackIntervalMillis());
     this.fetches =
         new FetchPlan(
             self,
@@ -116,6 +107,7 @@ public final class StreamReceiver {
             parameters.lossTimeoutMillisMin(),
             parameters.lossTimeoutMillisMax());
     begin(executedSequence);
+    this.acks = new Acknowledger(parameters, this.held, clock, ackedSource(), this.self);
   }
 
   /**
@@ -131,11 +123,19 @@ public final class StreamReceiver {
     schedules.clear();
     crossings = new Crossings(source.size() + 1);
     check = new OfferCheck(stream, sources, source, parameters, held, progress);
-    acks = new AckSchedule(source.size(), Math.max(self, 0), parameters);
     fetches.onPeers(destination, destinations.former(), source.replicas());
     serves =
         new ServeBudget(
             destination.size(), parameters.ackIntervalMillis(), parameters.heldAheadBundles());
+  }
+
+  private void beginAgain(long quacked) {
+    begin(quacked);
+    acks.begin(ackedSource(), self);
+  }
+
+  private Acknowledger.Source ackedSource() {
+    return new Acknowledger.Source(source, scheduleOf(source.epoch()), progress, check);
   }
 
   /**
@@ -157,7 +157,8 @@ public final class StreamReceiver {
       case Input.InboxFinalized inbox -> onInbox(inbox.sequence(), inbox.count(), out);
       case Input.FetchAsked asked -> onFetchAsked(asked, out);
       case Input.TablesChanged changed -> onTables();
-      case Input.SourceRewound rewound -> begin(held.executed());
+      case Input.RoutesChanged routes -> acks.onRoutes(routes);
+      case Input.SourceRewound rewound -> beginAgain(held.executed());
     }
     checkInvariants();
   }
@@ -166,7 +167,7 @@ public final class StreamReceiver {
   private void onTables() {
     List<ReplicaId> before = destination.replicas();
     ServeBudget served = serves;
-    begin(progress.quacked());
+    beginAgain(progress.quacked());
     if (destination.replicas().equals(before)) {
       serves = served;
     }
@@ -179,7 +180,7 @@ public final class StreamReceiver {
     }
     settledQuack.observe(progress.quacked(), clock.now());
     sendFetches(out);
-    sendAcks(out);
+    acks.sendDue(out);
   }
 
   // --- bundles, from offer to disk ---
@@ -192,7 +193,7 @@ public final class StreamReceiver {
         && !(verdict instanceof OfferVerdict.False)
         && parameters.isLossTimeoutMeasured()
         && crossings.isNew(sender, sequence)) {
-      lastCrossing = new LastCrossing(from.key(), sequence);
+      acks.onCrossed(from, sequence);
     }
     switch (verdict) {
       case OfferVerdict.Wanted wanted -> verify(from, bundle, Stage.VERIFYING, out);
@@ -267,7 +268,7 @@ public final class StreamReceiver {
       if (journaled != null && journaled.stage() == Stage.JOURNALING) {
         pending.remove(bundle.sequence());
         held.hold(bundle.header());
-        acks.onDurable(bundle.body().sizeBytes());
+        acks.onDurable(bundle, isByFirstPair(journaled.from(), bundle.header()));
         serves.onHeld(1);
         if (hasCrossed(journaled.from())) {
           broadcast(journaled.from(), bundle, out);
@@ -292,13 +293,27 @@ public final class StreamReceiver {
 
   /** Whether this replica is the first receiver, as those who built the bundle see it. */
   private boolean isInTurn(BundleHeader header) {
-    Schedule schedule =
-        schedules.computeIfAbsent(
-            header.epoch(),
-            epoch ->
-                new TransmissionSchedule(
-                    sources.of(epoch).orElse(source), destination, parameters.quantum()));
-    return schedule.firstPair(header.sequence()).receiver() == self;
+    return scheduleOf(header.epoch()).firstPair(header.sequence()).receiver() == self;
+  }
+
+  /** Whether a copy is the first crossing or its broadcast, and so no resend ([LOSS-1]). */
+  private boolean isByFirstPair(ReplicaId from, BundleHeader header) {
+    if (!header.epoch().equals(source.epoch())) {
+      return false;
+    }
+    SendPair first = scheduleOf(header.epoch()).firstPair(header.sequence());
+    return from.equals(
+        first.receiver() == self
+            ? source.replica(first.sender())
+            : destination.replica(first.receiver()));
+  }
+
+  private Schedule scheduleOf(Epoch epoch) {
+    return schedules.computeIfAbsent(
+        epoch,
+        unknown ->
+            new TransmissionSchedule(
+                sources.of(epoch).orElse(source), destination, parameters.quantum()));
   }
 
   // --- the local chain ---
@@ -320,7 +335,7 @@ public final class StreamReceiver {
     sendHeld(out);
     acks.onProgress();
     if (isStarted) {
-      sendAcks(out);
+      acks.sendDue(out);
     }
   }
 
@@ -338,7 +353,7 @@ public final class StreamReceiver {
     }
     int sender = source.indexOf(announced.replica()).orElse(NOWHERE);
     if (sender == NOWHERE) {
-      answerFormer(announced, out);
+      acks.answerFormer(announced, out);
       return;
     }
     long top = Math.min(announced.top(), C3bParameters.SEQUENCE_MAX);
@@ -346,58 +361,7 @@ public final class StreamReceiver {
     if (progress.onAnnounced(sender, top, quacked)) {
       acks.onNews();
     }
-    if (isAskingForAck(sender)) {
-      acks.onAsked(sender, clock.now());
-    }
-  }
-
-  /**
-   * It validates no more, and is in no sweep; but it still sends what was built in its epoch, until
-   * it knows that all of that is held ([EPOCH-4]).
-   */
-  private void answerFormer(Input.Announced announced, Consumer<Effect.Receiver> out) {
-    boolean isAsking =
-        announced.top() > held.cumulative() || announced.quacked() < held.cumulative();
-    if (isAsking && formerAcks.take(announced.replica(), clock.now())) {
-      out.accept(new Effect.SendAck(announced.replica(), held.cumulative(), phi(), lastCrossing));
-    }
-  }
-
-  private boolean isAskingForAck(int sender) {
-    return progress.topOf(sender) > held.cumulative()
-        || progress.quackedOf(sender) < held.cumulative();
-  }
-
-  private void sendAcks(Consumer<Effect.Receiver> out) {
-    phiOfStep = null;
-    acks.sendDue(
-        clock.now(), isOutstanding(), this::isAskingForAck, sender -> sendAck(sender, out));
-  }
-
-  /** All that are told in one step are told the same: the list is made once, if at all. */
-  private void sendAck(int sender, Consumer<Effect.Receiver> out) {
-    PhiList phi = phiOfStep;
-    if (phi == null) {
-      phi = phi();
-      phiOfStep = phi;
-    }
-    out.accept(new Effect.SendAck(source.replica(sender), held.cumulative(), phi, lastCrossing));
-  }
-
-  /**
-   * Speaks only of what would be taken: what lies beyond is not missed, so nobody resends it
-   * ([G-4]). Whoever alone claims a bundle may be right, and is told that it is missing.
-   */
-  private PhiList phi() {
-    long last = Math.min(check.last(), Math.max(held.highest(), progress.topClaimed()));
-    PhiBuilder phi = new PhiBuilder(held.cumulative(), last, parameters.phiBits());
-    held.beyond().keySet().forEach(phi::onHeld);
-    return phi.build();
-  }
-
-  /** Goes by what is believed: one liar's claim would keep this replica awake for ever. */
-  private boolean isOutstanding() {
-    return Math.min(check.last(), Math.max(held.highest(), progress.top())) > held.cumulative();
+    acks.onAnnounced(sender);
   }
 
   // --- fetching from local peers ---
@@ -477,7 +441,7 @@ public final class StreamReceiver {
 
   /** Whether nothing is missing, under way or owed: ticks may be rare until something comes. */
   public boolean isIdle() {
-    return !isOutstanding() && pending.size() == 0 && fetches.size() == 0 && acks.isSettled();
+    return pending.size() == 0 && fetches.size() == 0 && acks.isIdle();
   }
 
   /** What to show people: what is missing, and how far the source says it is. */

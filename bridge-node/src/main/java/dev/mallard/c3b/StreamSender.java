@@ -1,7 +1,9 @@
 package dev.mallard.c3b;
 
 import dev.mallard.c3b.ack.PhiList;
+import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.c3b.loss.LossJudge;
+import dev.mallard.c3b.quack.QuackSharing;
 import dev.mallard.c3b.quack.QuackTracker;
 import dev.mallard.c3b.receive.ServeBudget;
 import dev.mallard.c3b.schedule.Schedule;
@@ -10,14 +12,14 @@ import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.c3b.send.Announcer;
 import dev.mallard.c3b.send.OutboundBundle;
 import dev.mallard.c3b.send.OutboundWindow;
+import dev.mallard.c3b.send.Polls;
+import dev.mallard.c3b.send.ResendTurn;
 import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTables;
 import dev.mallard.stake.StreamId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,6 +54,7 @@ public final class StreamSender {
   private final StepClock clock;
   private final SettledValue settledQuack;
   private Set<ReplicaId> down = Set.of();
+  private Input.RoutesChanged routes = Input.RoutesChanged.ALL_TO_ALL;
   private long top;
   private boolean isStarted;
 
@@ -66,7 +69,9 @@ public final class StreamSender {
   private LossJudge losses;
   private Announcer announcer;
   private PeersSeen seen;
-  private @Nullable FormerSenders former;
+  private Walks walks;
+  private Polls polls;
+  private QuackSharing sharing;
   private ServeBudget serves;
   private ServeBudget renewals;
 
@@ -130,7 +135,10 @@ public final class StreamSender {
             parameters.announceMillis(),
             parameters.heartbeatMillis());
     seen = PeersSeen.of(down, source, destination);
-    former = null;
+    walks =
+        new Walks(replica, sources, source, schedule, then -> schedules.apply(then, destination));
+    polls = new Polls(window, parameters);
+    sharing = new QuackSharing(parameters.ackIntervalMillis(), self);
     serves =
         new ServeBudget(
             destination.size(), parameters.ackIntervalMillis(), parameters.windowBundles());
@@ -150,6 +158,8 @@ public final class StreamSender {
       case Input.Tick tick -> onTick(out);
       case Input.BundleCertified certified -> onCertified(certified.bundle(), out);
       case Input.AckArrived ack -> onAck(ack, out);
+      case Input.QuackShared shared -> onShared(shared, out);
+      case Input.RoutesChanged changed -> routes = changed;
       case Input.PeersChanged changed -> onPeers(changed.down(), out);
       case Input.TablesChanged changed -> onTables(out);
       case Input.FetchAsked asked -> onFetchAsked(asked, out);
@@ -164,9 +174,21 @@ public final class StreamSender {
     boolean hasNoAcks = self == NOWHERE; // but for those that it asks for ([EPOCH-4])
     announcer.sendDue(
         clock.now(),
-        hasNoAcks || top > quacked(),
+        !hasCollectors() && (hasNoAcks || top > quacked()),
         j -> hasNoAcks || quacks.cumulativeOf(j) < top,
         j -> sendAnnounce(j, out));
+    if (hasCollectors()) {
+      long wanted = polls.take(clock.active(), losses.timeoutMillis(), this::turnOf);
+      IntStream.range(0, wanted == 0 ? 0 : destination.size())
+          .filter(j -> quacks.cumulativeOf(j) < wanted)
+          .forEach(j -> sendAnnounce(j, out));
+    }
+    shareIfDue(out);
+  }
+
+  /** A replica that has left is nobody's collector, and keeps asking everybody. */
+  private boolean hasCollectors() {
+    return routes.hasCollectors() && self != NOWHERE;
   }
 
   // --- certified bundles ---
@@ -196,7 +218,7 @@ public final class StreamSender {
     for (CertifiedBundle next = window.takeAdmissible();
         next != null;
         next = window.takeAdmissible()) {
-      SendPair pair = carrier(next.sequence(), firstPair(next));
+      SendPair pair = carrier(next.sequence(), walks.firstPair(next));
       OutboundBundle bundle = new OutboundBundle(next, quorum, pair, clock.active());
       window.add(bundle);
       if (isStarted) {
@@ -209,49 +231,6 @@ public final class StreamSender {
         sendBundle(pair.receiver(), bundle, out);
       }
     }
-  }
-
-  /** As all replicas of the source have it, however soon each hears of a new table ([EPOCH-3]). */
-  private SendPair firstPair(CertifiedBundle bundle) {
-    FormerSenders then = formerSenders(bundle);
-    return then == null ? schedule.firstPair(bundle.sequence()) : then.firstPair(bundle.sequence());
-  }
-
-  /**
-   * Whose window is full reads the chain no further, and may not know yet that others validate now.
-   * If those who know it went by the new table alone, each would wait for the other: both take
-   * turns.
-   */
-  private List<SendPair> walk(CertifiedBundle bundle) {
-    List<SendPair> now = schedule.pairs(bundle.sequence());
-    FormerSenders then = formerSenders(bundle);
-    if (then == null) {
-      return now;
-    }
-    List<SendPair> before = then.pairs(bundle.sequence());
-    List<SendPair> all = new ArrayList<>();
-    for (int i = 0; i < Math.max(before.size(), now.size()); i++) {
-      all.add(before.get(i % before.size()));
-      all.add(now.get(i % now.size()));
-    }
-    return all;
-  }
-
-  /** Who validated the source when a bundle was built; null if they still do. */
-  private @Nullable FormerSenders formerSenders(CertifiedBundle bundle) {
-    Epoch epoch = bundle.header().epoch();
-    if (epoch.equals(source.epoch())) {
-      return null;
-    }
-    if (former == null || !former.isOf(epoch)) {
-      former =
-          sources
-              .of(epoch)
-              .map(then ->
-                  new FormerSenders(then, source, replica, schedules.apply(then, destination)))
-              .orElse(null);
-    }
-    return former;
   }
 
   /**
@@ -310,13 +289,20 @@ public final class StreamSender {
     long cumulative = Math.clamp(ack.cumulative(), 0, C3bParameters.SEQUENCE_MAX);
     long before = quacks.cumulativeOf(receiver);
     losses.onAck(receiver, ack.crossing());
+    if (hasCollectors() && !routes.released().contains(ack.replica())) {
+      losses.onCollectedAck(receiver, ack.crossing(), self);
+    }
     onHeld(receiver, before, cumulative, ack.phi(), out);
     if (quacks.onAck(receiver, cumulative, ack.proof())) {
       onQuacked(out);
+      if (hasCollectors()) {
+        sharing.onGathered(quacked(), schedule.collectors(quacked()).indexOf(self), clock.now());
+        shareIfDue(out);
+      }
     }
     if (cumulative
         >= before) { // an older one that was overtaken shows what was missing, not what is
-      losses.onMissing(receiver, cumulative, ack.phi(), bundle -> openRound(bundle, out));
+      losses.onMissing(receiver, cumulative, ack.phi(), bundle -> onLost(bundle, out));
     }
     if (quacks.cumulativeOf(receiver) < settledQuack.settled()) {
       announcer.answer(receiver, clock.now(), j -> sendAnnounce(j, out));
@@ -337,6 +323,27 @@ public final class StreamSender {
           out.accept(new Effect.BundleQuacked(k));
         }
       }
+    }
+  }
+
+  /** Each ack counts as if its signer had sent it, but is no complaint and no delay sample. */
+  private void onShared(Input.QuackShared shared, Consumer<Effect.Sender> out) {
+    long before = quacked();
+    for (int j = 0; j < destination.size() && !shared.acks().isEmpty(); j++) {
+      SignedAck ack = shared.acks().get(destination.replica(j));
+      if (ack != null && destinations.isBelieved(destination.epoch())) {
+        quacks.onAck(j, Math.clamp(ack.cumulative(), 0, C3bParameters.SEQUENCE_MAX), ack);
+      }
+    }
+    if (quacked() > before) {
+      onQuacked(out);
+    }
+    sharing.onShared(Math.min(shared.quacked(), quacked()), clock.now());
+  }
+
+  private void shareIfDue(Consumer<Effect.Sender> out) {
+    if (sharing.take(quacked(), clock.now())) {
+      out.accept(new Effect.ShareQuack(quacked(), quacks.proofs()));
     }
   }
 
@@ -380,13 +387,37 @@ public final class StreamSender {
 
   // --- resends ---
 
+  private void onLost(OutboundBundle bundle, Consumer<Effect.Sender> out) {
+    if (!hasCollectors()) {
+      openRound(bundle, out);
+      return;
+    }
+    List<SendPair> due = turnOf(bundle).take(clock.active());
+    if (!due.isEmpty()) {
+      bundle.openRound(due.getLast(), clock.active());
+      out.accept(new Effect.RoundOpened(bundle.sequence(), bundle.round()));
+      due.stream().distinct().forEach(pair -> sendBundle(pair.receiver(), bundle, out));
+    }
+  }
+
+  private ResendTurn turnOf(OutboundBundle bundle) {
+    return bundle.turn(() ->
+        new ResendTurn(
+            walks.walk(bundle.bundle()),
+            self,
+            bundle.certifiedAt() + losses.timeoutMillis(),
+            losses.timeoutMillis(),
+            parameters.lossTimeoutMillisMax()));
+  }
+
   /**
    * The next pair of the walk is to send, until one joins two correct replicas ([G-2]); every
    * replica computes it, one finds itself named ([LOSS-2]).
    */
   private void openRound(OutboundBundle bundle, Consumer<Effect.Sender> out) {
     List<SendPair> pairs = bundle.pairs();
-    SendPair pair = bundle.openRound(pairs == null ? walk(bundle.bundle()) : pairs, clock.active());
+    SendPair pair =
+        bundle.openRound(pairs == null ? walks.walk(bundle.bundle()) : pairs, clock.active());
     out.accept(new Effect.RoundOpened(bundle.sequence(), bundle.round()));
     if (pair.sender() == self) {
       sendBundle(pair.receiver(), bundle, out);
@@ -407,7 +438,7 @@ public final class StreamSender {
 
   /** Whether everything is quacked: ticks may be rare until something new comes. */
   public boolean isIdle() {
-    return top == quacked();
+    return top == quacked() && sharing.isSettled();
   }
 
   /** The highest bundle known to be certified. */

@@ -25,7 +25,7 @@ public record QuackCertificate(StreamId stream, long quacked, Map<ReplicaId, Sig
    * Whether the acks are of this stream and the table's epoch, say enough, are signed by whom they
    * are said to be, and together hold a quack's stake ([QUACK-1]).
    */
-  public boolean isValid(StakeTable destination, AckDigest digests, SignatureScheme scheme) {
+  public boolean isValid(StakeTable destination, AckDigest digests, SignerRecovery scheme) {
     SignerCheck signers = new SignerCheck(scheme);
     Quorum quorum = new Quorum(destination);
     StakeTally tally = quorum.newTally();

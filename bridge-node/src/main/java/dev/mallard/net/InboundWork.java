@@ -22,6 +22,8 @@ final class InboundWork {
         work += certificate.signatures().size();
       } else if (message instanceof PeerMessage.ConflictMessage conflict) {
         work += conflict.statements().size();
+      } else if (message instanceof PeerMessage.QuackMessage quack) {
+        work += quack.proof().acks().size();
       } else if (message instanceof PeerMessage.ContactsMessage(var told)) {
         work += told.size() / CONTACTS_LIKE_A_MESSAGE;
       }

@@ -105,6 +105,8 @@ public final class BridgeReplica implements AutoCloseable {
                 loop,
                 sink),
         new AckCheck(signers, machines.ackDigest(stream.source()), ports.workers(), ports.peers()),
+        new QuackExchange(stream, topology, machines.ackDigest(stream.source()), ports),
+        new RouteWatch(topology::localTable, values, ports.peers()),
         ports.peers(),
         ports.journal(),
         ports.index(),
@@ -137,6 +139,7 @@ public final class BridgeReplica implements AutoCloseable {
         core,
         machines.verifier(values, ports.scheme()),
         new AckSigner(stream, topology.locals(), machines.ackDigest(stream.source()), ports.key()),
+        new RouteWatch(topology::remoteTable, values, ports.peers()),
         new DeliveryRunner(
             stream,
             loop,

@@ -49,6 +49,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   private final EpochNews epochs;
   private final TableWatch tables;
   private final PeerWatch watch;
+  private final RouteWatch routes;
   private final int retentionBundles;
   private final BundleServer server;
 
@@ -69,6 +70,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
       StreamReceiver core,
       CertificateVerifier verifier,
       AckSigner acks,
+      RouteWatch routes,
       DeliveryRunner delivery,
       Renewal renewal,
       PeerTransport peers,
@@ -86,6 +88,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     this.core = core;
     this.verifier = verifier;
     this.acks = acks;
+    this.routes = routes;
     this.delivery = delivery;
     this.renewal = renewal;
     this.peers = peers;
@@ -232,6 +235,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     if (retreat.look(topology.remoteTable(), unheld, nowMillis).isPresent()) {
       core.step(nowMillis, new Input.SourceRewound(), this::carryOut);
     }
+    routes.look().ifPresent(changed -> core.step(nowMillis, changed, this::carryOut));
     core.step(nowMillis, new Input.Tick(), this::carryOut);
     broadcasts.onTick(core.executed());
     if (watch.isNews(nowMillis)) {

@@ -103,6 +103,8 @@ public final class PeerRouter implements PeerListener {
       case PeerMessage.AttestationMessage m when !isFromLocal && !isOutgoing ->
           destination.onAttestation(from, m.signed(), done);
       case PeerMessage.AckMessage m when !isFromLocal && isOutgoing -> source.onAck(from, m, done);
+      case PeerMessage.QuackMessage m when isFromLocal && isOutgoing ->
+          source.onQuack(from, m, done);
       case PeerMessage.BundleMessage m when !isOutgoing -> destination.onBundle(from, m, done);
       case PeerMessage.AnnounceMessage m when !isFromLocal && !isOutgoing ->
           destination.onAnnounce(from, m.top(), m.quacked(), done);

@@ -47,6 +47,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private final BundleIntake intake;
   private final Certification certification;
   private final AckCheck ackCheck;
+  private final QuackExchange quacks;
+  private final RouteWatch routes;
   private final PeerTransport peers;
   private final Journal journal;
   private final StreamJournal disk;
@@ -86,6 +88,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
       BundleIntake intake,
       CertificationFactory certification,
       AckCheck ackCheck,
+      QuackExchange quacks,
+      RouteWatch routes,
       PeerTransport peers,
       Journal journal,
       MessageIndex index,
@@ -100,6 +104,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     this.core = core;
     this.intake = intake;
     this.ackCheck = ackCheck;
+    this.quacks = quacks;
+    this.routes = routes;
     this.peers = peers;
     this.journal = journal;
     this.disk = new StreamJournal(journal, loop);
@@ -207,6 +213,24 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
             done.run(); // a peer says it again: what finds no room may be dropped
           }
         });
+  }
+
+  /** A local peer shares a quack. */
+  boolean onQuack(ReplicaId replica, PeerMessage.QuackMessage message, Runnable done) {
+    return quacks.check(
+        replica,
+        message,
+        () -> quacked,
+        shared -> {
+          if (shared.isEmpty() || !loop.offer(() -> step(shared.get()), done)) {
+            done.run();
+          }
+        });
+  }
+
+  /** Before the start that follows {@link #withdrawnTo}. */
+  public void onAcksWithdrawn() {
+    quacks.onAcksWithdrawn();
   }
 
   /** A remote peer misses what nobody there has any more. */
@@ -317,6 +341,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     if (watch.isNews(nowMillis)) {
       core.step(nowMillis, new Input.PeersChanged(watch.down()), this::carryOut);
     }
+    routes.look().ifPresent(changed -> core.step(nowMillis, changed, this::carryOut));
     core.step(nowMillis, new Input.Tick(), this::carryOut);
     certification.onTick();
     StakeTable remote = remotes.newest();
@@ -344,6 +369,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
       case Effect.ServeBundles serve -> workers.offer(() -> server.serve(serve));
       case Effect.AttestAgain asked -> workers.offer(() -> renewals.serve(asked, loop.nowMillis()));
       case Effect.QuackAdvanced quack -> onQuacked(quack.quacked(), quack.proofs());
+      case Effect.ShareQuack quack -> quacks.share(quack);
       case Effect.BundleQuacked quacked -> {
         Unquacked bundle = unquacked.get(quacked.sequence());
         if (bundle != null) {

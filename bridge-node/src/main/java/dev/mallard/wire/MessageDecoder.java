@@ -60,6 +60,7 @@ final class MessageDecoder {
           new PeerMessage.AnnounceMessage(
               in.stream(), in.atLeast("top", 0), in.atLeast("quacked", 0));
       case WireFormat.ACK -> readAck(in);
+      case WireFormat.QUACK -> QuackLayout.read(in, limits.signersMax());
       case WireFormat.FETCH ->
           new PeerMessage.FetchMessage(
               in.stream(),

@@ -44,6 +44,7 @@ final class MessageEncoder {
         out.i64(announce.quacked());
       }
       case PeerMessage.AckMessage ack -> writeAck(ack, out);
+      case PeerMessage.QuackMessage quack -> QuackLayout.write(quack, out);
       case PeerMessage.FetchMessage fetch -> {
         out.stream(fetch.stream());
         out.i64(fetch.from());
@@ -81,6 +82,7 @@ final class MessageEncoder {
       case PeerMessage.BundleMessage bundle -> WireFormat.BUNDLE;
       case PeerMessage.AnnounceMessage announce -> WireFormat.ANNOUNCE;
       case PeerMessage.AckMessage ack -> WireFormat.ACK;
+      case PeerMessage.QuackMessage quack -> WireFormat.QUACK;
       case PeerMessage.FetchMessage fetch -> WireFormat.FETCH;
       case PeerMessage.RenewMessage renew -> WireFormat.RENEW;
       case PeerMessage.AskMessage ask -> WireFormat.ASK;

@@ -62,6 +62,8 @@ public final class MessageSize {
               + bundle.bundle().body().sizeBytes();
       case PeerMessage.AnnounceMessage announce -> WireFormat.MESSAGE_PREFIX_BYTES + 4 * Long.BYTES;
       case PeerMessage.AckMessage ack -> ACK_FIXED_BYTES + PhiLayout.bytes(ack.phi().length());
+      case PeerMessage.QuackMessage quack ->
+          WireFormat.MESSAGE_PREFIX_BYTES + QuackLayout.bytes(quack);
       case PeerMessage.FetchMessage fetch ->
           WireFormat.MESSAGE_PREFIX_BYTES + 3 * Long.BYTES + Integer.BYTES;
       case PeerMessage.RenewMessage renew -> WireFormat.MESSAGE_PREFIX_BYTES + 4 * Long.BYTES;

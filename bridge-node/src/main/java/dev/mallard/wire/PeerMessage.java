@@ -7,13 +7,16 @@ import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.Introduction;
+import dev.mallard.certify.QuackCertificate;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.certify.SignedContact;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
+import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -150,6 +153,30 @@ public sealed interface PeerMessage {
     @Override
     public Optional<StreamId> subject() {
       return Optional.of(ack.stream());
+    }
+  }
+
+  /** Between local peers of the source: acks of one epoch that prove a quack ([QUACK-3]). */
+  record QuackMessage(Epoch epoch, QuackCertificate proof) implements PeerMessage {
+    public QuackMessage {
+      for (Map.Entry<ReplicaId, SignedAck> signed : proof.acks().entrySet()) {
+        SignedAck ack = signed.getValue();
+        if (!ack.epoch().equals(epoch)
+            || !ack.stream().equals(proof.stream())
+            || !signed.getKey().rsm().equals(proof.stream().destination())) {
+          throw new IllegalArgumentException(ack + " is of another stream or epoch");
+        }
+      }
+    }
+
+    @Override
+    public int wireVersion() {
+      return WireFormat.VERSION_LINEAR;
+    }
+
+    @Override
+    public Optional<StreamId> subject() {
+      return Optional.of(proof.stream());
     }
   }
 

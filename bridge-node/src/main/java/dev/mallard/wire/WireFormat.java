@@ -42,6 +42,7 @@ public final class WireFormat {
   static final int ASK = 11;
   static final int FACT = 12;
   static final int CONFLICT = 13;
+  static final int QUACK = 15;
 
   private WireFormat() {}
 }

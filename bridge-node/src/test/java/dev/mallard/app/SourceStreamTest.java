@@ -17,6 +17,7 @@ import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.AttestationDigest;
 import dev.mallard.certify.Attestations;
 import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.QuackCertificate;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.BlockEntries;
@@ -61,6 +62,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -162,6 +164,17 @@ class SourceStreamTest {
           remotes.newest().replica(0),
           List.of(new PeerMessage.AckMessage(ack, PhiList.EMPTY, LastCrossing.NONE)),
           done::incrementAndGet);
+    }
+
+    void onQuack(long quacked, SignedAck ack) {
+      QuackCertificate proof =
+          new QuackCertificate(STREAM, quacked, Map.of(remote.replica(0), ack));
+      int before = done.get();
+      router.onMessages(
+          local.replica(0),
+          List.of(new PeerMessage.QuackMessage(ack.epoch(), proof)),
+          done::incrementAndGet);
+      Await.until("it is worked off", () -> done.get() > before);
     }
 
     @Override
@@ -435,6 +448,34 @@ class SourceStreamTest {
       source.onAck(ack(1));
       Await.until("done", () -> done.get() == 1);
       assertEquals(0, source.status().quacked());
+    }
+  }
+
+  @Test
+  @Tag("QUACK-3")
+  void aSharedQuackCountsOnlyWithTheDestinationsSignatures(@TempDir Path folder) throws Exception {
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      source.onQuack(5, ack(key, Epoch.FIRST, 5));
+      source.onQuack(5, ack(4));
+      assertEquals(List.of(PeerFault.BAD_SIGNATURE, PeerFault.BAD_SIGNATURE), List.copyOf(faults));
+      source.onQuack(5, ack(remoteKey, Epoch.FIRST.next(), 5));
+      source.onQuack(2, ack(2));
+      Await.until("the true one counts", () -> source.status().quacked() == 2);
+      assertEquals(2, faults.size(), "a peer may be an epoch ahead");
+    }
+  }
+
+  @Test
+  @Tag("QUACK-3")
+  @Tag("EPOCH-9")
+  void acksThatWereTakenBackCannotBeReplayed(@TempDir Path folder) throws Exception {
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      source.replica.source().onAcksWithdrawn();
+      source.onQuack(5, ack(5));
+      source.onAck(ack(2));
+      Await.until("the direct ack counts", () -> source.status().quacked() == 2);
     }
   }
 }

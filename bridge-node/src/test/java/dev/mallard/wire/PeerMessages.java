@@ -11,6 +11,7 @@ import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.Contact;
 import dev.mallard.certify.Introduction;
+import dev.mallard.certify.QuackCertificate;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.certify.SignedContact;
 import dev.mallard.certify.SigningDomain;
@@ -27,14 +28,16 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Well-formed messages drawn from a seed; the same seed draws the same messages. */
 public final class PeerMessages {
-  private static final int KINDS = 12;
+  private static final int KINDS = 13;
 
   private final Random random;
   private final int signersMax;
@@ -122,6 +125,7 @@ public final class PeerMessages {
       case 8 -> new PeerMessage.Ping();
       case 9 -> new PeerMessage.RenewMessage(stream(), epoch(), number(1));
       case 10 -> new PeerMessage.AskMessage(stream(), number(1));
+      case 12 -> quack();
       default ->
           new PeerMessage.FactMessage(
               stream(),
@@ -132,6 +136,19 @@ public final class PeerMessages {
 
   private ReplicaId replica() {
     return new ReplicaId(rsm(), address());
+  }
+
+  private PeerMessage quack() {
+    StreamId stream = stream();
+    Epoch epoch = epoch();
+    long quacked = number(1);
+    Map<ReplicaId, SignedAck> acks = new HashMap<>();
+    for (int i = random.nextInt(Math.min(signersMax, 20)); i >= 0; i--) {
+      acks.put(
+          new ReplicaId(stream.destination(), address()),
+          new SignedAck(stream, epoch, Math.max(quacked, number(1)), signature()));
+    }
+    return new PeerMessage.QuackMessage(epoch, new QuackCertificate(stream, quacked, acks));
   }
 
   private EntryFact fact() {

@@ -14,7 +14,7 @@ import java.util.function.IntPredicate;
  */
 public final class AckSchedule {
   /** A sweep takes at most this many steps, however many replicas the source has. */
-  private static final int SWEEP_STEPS_MAX = 8;
+  static final int SWEEP_STEPS_MAX = 8;
 
   private final int sources;
   private final int untoldBundlesMax;
@@ -26,6 +26,8 @@ public final class AckSchedule {
   private final long[] askedAt;
   private final long[] answerGapMillis;
   private final BitSet asking = new BitSet();
+  private final BitSet told = new BitSet();
+  private IntPredicate isSwept = replica -> true;
   private int next;
   private int owed;
   private long lastStepAt;
@@ -54,6 +56,22 @@ public final class AckSchedule {
     this.next = self % sources;
     this.owed = sources;
     resetPace();
+  }
+
+  /** From now on sweeps skip the others, once each has had one ack ([ACK-3]). */
+  public void sweepOnly(IntPredicate replicas) {
+    isSwept = replicas;
+  }
+
+  /** A replica was sent an ack outside of this schedule. */
+  public void onSent(int replica, long now) {
+    sentAt[replica] = now;
+    told.set(replica);
+  }
+
+  /** Whoever asks is answered at the pace of a live stream again. */
+  public void resetAnswers() {
+    Arrays.fill(answerGapMillis, 2 * ackIntervalMillis);
   }
 
   /** p has grown: everybody is to hear of it, and the pace is that of a live stream again. */
@@ -121,7 +139,11 @@ public final class AckSchedule {
       int count = Math.min(stepReplicas, owed);
       owed -= count;
       for (int i = 0; i < count; i++) {
-        sendNext(now, sendAck);
+        if (isSwept.test(next) || !told.get(next)) {
+          sendNext(now, sendAck);
+        } else {
+          next = (next + 1) % sources;
+        }
       }
     } else if (owed == 0 && sinceStep >= heartbeatMillis) {
       lastStepAt = now;
@@ -148,12 +170,12 @@ public final class AckSchedule {
   }
 
   private void send(int replica, long now, IntConsumer sendAck) {
-    sentAt[replica] = now;
+    onSent(replica, now);
     sendAck.accept(replica);
   }
 
   private void resetPace() {
     sweepGapMillis = 2 * ackIntervalMillis;
-    Arrays.fill(answerGapMillis, 2 * ackIntervalMillis);
+    resetAnswers();
   }
 }

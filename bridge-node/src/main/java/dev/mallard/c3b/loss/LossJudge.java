@@ -8,8 +8,12 @@ import dev.mallard.c3b.schedule.Schedule;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.c3b.send.OutboundBundle;
 import dev.mallard.c3b.send.OutboundWindow;
+import dev.mallard.stake.Quorum;
 import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StakeTally;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -32,6 +36,10 @@ public final class LossJudge {
   private final long confirmMillis;
   private final SlowPairs slowPairs;
   private final Witness[] witnesses;
+  private final StakeTable destination;
+
+  /** See {@link #timeoutMillis}; 0 after a new sample. */
+  private long quorumTimeoutMillis;
 
   /** When the bundles from {@code first} to {@code last} were certified, quacked ones included. */
   private final long[] certifiedAt;
@@ -53,6 +61,9 @@ public final class LossJudge {
 
     /** Whether its present ack has told how long a bundle took. */
     private boolean isMeasured;
+
+    /** The last bundle that it has told this collector to measure. */
+    private long sampled;
 
     Witness(LossTimer delays) {
       this.delays = delays;
@@ -83,6 +94,7 @@ public final class LossJudge {
       StakeTable destination) {
     int initialMillis = parameters.lossTimeoutMillisInitial();
     this.source = source;
+    this.destination = destination;
     this.schedule = schedule;
     this.window = window;
     this.clock = clock;
@@ -140,6 +152,51 @@ public final class LossJudge {
   }
 
   /**
+   * After {@link #onAck}, from a replica that acks to collectors. What it says on request comes
+   * late, so only a collector measures, and only what came by the first pair. The first such bundle
+   * is told to all ([ACK-3]).
+   */
+  public void onCollectedAck(int receiver, LastCrossing crossing, int self) {
+    Witness witness = witnesses[receiver];
+    witness.isMeasured = true;
+    long sequence = crossing.sequence();
+    if (sequence > witness.sampled && isKnown(sequence)) {
+      SendPair pair = schedule.firstPair(sequence);
+      if (source.keyOf(pair.sender()).equals(crossing.sender())
+          && (witness.sampled == 0 || schedule.collectors(sequence).contains(self))) {
+        witness.sampled = sequence;
+        sample(witness, pair, delayMillis(sequence));
+      }
+    }
+  }
+
+  private void sample(Witness witness, SendPair pair, long delay) {
+    if (!slowPairs.isExplaining(pair, delay)) {
+      witness.delays.onSample(delay);
+      quorumTimeoutMillis = 0;
+    }
+  }
+
+  /** How long after its certification enough stake can begin to complain about a bundle. */
+  public long timeoutMillis() {
+    if (quorumTimeoutMillis == 0) {
+      Quorum quorum = new Quorum(destination);
+      StakeTally ready = quorum.newTally();
+      Iterator<Integer> quickest =
+          IntStream.range(0, witnesses.length)
+              .boxed()
+              .sorted(Comparator.comparingLong(j -> witnesses[j].delays.timeoutMillis()))
+              .iterator();
+      while (quickest.hasNext() && !ready.reaches(quorum.complaint())) {
+        int j = quickest.next();
+        ready.add(j);
+        quorumTimeoutMillis = witnesses[j].delays.timeoutMillis();
+      }
+    }
+    return quorumTimeoutMillis;
+  }
+
+  /**
    * The ack shows that its sender holds a bundle, which is news. Only the oldest such bundle is
    * measured: it has waited longest for the ack. If it was slow because of its pair, that says
    * nothing of who acknowledged it.
@@ -149,10 +206,7 @@ public final class LossJudge {
     witness.heldCertifiedAt = Math.max(witness.heldCertifiedAt, bundle.certifiedAt());
     if (!witness.isMeasured && isTelling(bundle.sequence())) {
       witness.isMeasured = true;
-      long delay = delayMillis(bundle.sequence());
-      if (!slowPairs.isExplaining(bundle.pair(), delay)) {
-        witness.delays.onSample(delay);
-      }
+      sample(witness, bundle.pair(), delayMillis(bundle.sequence()));
     }
   }
 
@@ -180,7 +234,7 @@ public final class LossJudge {
       if (!bundle.holders().contains(receiver) && isOverdue(bundle, witness)) {
         onHeldUp(k);
         if (bundle.onComplaint(receiver)) {
-          if (bundle.round() == 0) { // in later ones it may not have had its time
+          if (bundle.onLost()) { // in later rounds it may not have had its time
             slowPairs.onLost(bundle.pair());
           }
           lost.accept(bundle);

@@ -12,6 +12,7 @@ public final class SourceProgress {
   private final StakeFrontier quacked;
   private final StakeFrontier top;
   private long topClaimed;
+  private long quackedClaimed;
 
   /**
    * @param start a bundle that is known to be quacked: executed by the local chain
@@ -30,6 +31,7 @@ public final class SourceProgress {
    */
   public boolean onAnnounced(int replica, long newTop, long newQuacked) {
     topClaimed = Math.max(topClaimed, newTop);
+    quackedClaimed = Math.max(quackedClaimed, newQuacked);
     boolean isNews = top.raise(replica, newTop);
     return quacked.raise(replica, newQuacked) || isNews;
   }
@@ -47,6 +49,11 @@ public final class SourceProgress {
   /** The highest that anybody claims. */
   public long topClaimed() {
     return topClaimed;
+  }
+
+  /** The highest that anybody claims to be quacked. */
+  public long quackedClaimed() {
+    return quackedClaimed;
   }
 
   /** The highest certified bundle that a source replica told of. */

@@ -3,6 +3,7 @@ package dev.mallard.c3b.schedule;
 import dev.mallard.stake.StakeTable;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Which replica of the source sends a bundle to which replica of the destination: a pure function
@@ -41,6 +42,16 @@ public final class TransmissionSchedule implements Schedule {
   public List<SendPair> pairs(long sequence) {
     return retransmission.pairs(
         senders.replicasFrom(senderSlot(sequence)), receivers.replicasFrom(receiverSlot(sequence)));
+  }
+
+  @Override
+  public List<Integer> collectors(long sequence) {
+    int slot = senderSlot(sequence);
+    return IntStream.range(slot, slot + senders.size())
+        .mapToObj(each -> senders.owner(each % senders.size()))
+        .distinct()
+        .limit(COLLECTORS)
+        .toList();
   }
 
   /** k mod q_s. */

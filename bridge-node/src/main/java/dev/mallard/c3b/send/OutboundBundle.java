@@ -5,6 +5,7 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.StakeTally;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A bundle in flight: who is known to hold it, who complains, and which resend round it is in. */
@@ -19,6 +20,9 @@ public final class OutboundBundle {
   private boolean isQuacked;
   private @Nullable StakeTally complaints;
   private @Nullable List<SendPair> pairs;
+  private @Nullable ResendTurn turn;
+  private boolean wasLost;
+  private int polledInRound = -1;
 
   /**
    * @param quorum the destination's
@@ -116,11 +120,38 @@ public final class OutboundBundle {
    */
   public SendPair openRound(List<SendPair> allPairs, long now) {
     pairs = allPairs;
+    openRound(allPairs.get((round + 1) % allPairs.size()), now);
+    return pair;
+  }
+
+  /** The same with a pair whose time has come ([LOSS-3]). */
+  public void openRound(SendPair next, long now) {
     round++;
     openedAt = now;
     complaints = null;
-    pair = allPairs.get(round % allPairs.size());
-    return pair;
+    pair = next;
+  }
+
+  /** It counts as lost; true the first time. */
+  public boolean onLost() {
+    boolean isFirst = !wasLost;
+    wasLost = true;
+    return isFirst;
+  }
+
+  /** This sender's turn to resend it, made on first use ([LOSS-3]). */
+  public ResendTurn turn(Supplier<ResendTurn> first) {
+    if (turn == null) {
+      turn = first.get();
+    }
+    return turn;
+  }
+
+  /** Acks for it are wanted; true the first time in each round. */
+  public boolean onPolled() {
+    boolean isFirst = polledInRound < round;
+    polledInRound = round;
+    return isFirst;
   }
 
   /** Others carry it in the first round: one of those who were to is down ([DLV-5]). */

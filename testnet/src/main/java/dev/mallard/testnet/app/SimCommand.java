@@ -15,7 +15,6 @@ import dev.mallard.testnet.sim.run.MutantRuns;
 import dev.mallard.testnet.sim.run.RunJson;
 import dev.mallard.testnet.sim.run.RunLog;
 import dev.mallard.testnet.sim.run.SeedRuns;
-import dev.mallard.testnet.sim.scale.ScaleOptions;
 import dev.mallard.testnet.sim.scale.ScaleReport;
 import dev.mallard.testnet.sim.scale.ScaleRun;
 import dev.mallard.testnet.sim.story.StoryPicture;
@@ -301,7 +300,7 @@ final class SimCommand implements Callable<Integer> {
   }
 
   private int scale(PrintWriter out) throws IOException {
-    ScaleReport report = ScaleRun.run(ScaleOptions.defaults(), spec.commandLine().getErr());
+    ScaleReport report = ScaleRun.run(options.scale(spec), spec.commandLine().getErr());
     out.print(report.toText());
     RunLog log = new RunLog(out);
     write(report.toJson(), log);

@@ -1,6 +1,8 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.testnet.sim.scale.ScaleOptions;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -99,6 +101,30 @@ final class SimOptions {
               + " ${DEFAULT-VALUE}).")
   String models = "bft";
 
+  @Option(
+      names = "--replicas",
+      paramLabel = "N",
+      split = ",",
+      description = "Replicas a side for --scale (default: 4 to 1000).")
+  private @Nullable List<Integer> replicas;
+
+  @Option(
+      names = "--transfers",
+      paramLabel = "N",
+      description = "Transfers on each chain for --scale (default: 200, fewer in large sets).")
+  private @Nullable Integer transfers;
+
+  /** What --scale goes through. */
+  ScaleOptions scale(CommandSpec spec) {
+    try {
+      ScaleOptions all = ScaleOptions.defaults();
+      ScaleOptions sized = replicas == null ? all : all.withSizes(replicas);
+      return transfers == null ? sized : sized.withTransfers(transfers);
+    } catch (IllegalArgumentException mistake) {
+      throw wrong(spec, String.valueOf(mistake.getMessage()));
+    }
+  }
+
   /**
    * Refuses options that the chosen mode would not look at: silence would be taken for consent.
    *
@@ -106,17 +132,19 @@ final class SimOptions {
    */
   void check(CommandSpec spec, String mode) {
     Map<String, Set<String>> modesOf =
-        Map.of(
-            "--from", Set.of("--seeds"),
-            "--jobs", Set.of("--seeds", "--mutants"),
-            "--json", Set.of("--seeds", "--mutants", "--scale"),
-            "--trace", Set.of("--seed", "--plan"),
-            "--trace-all", Set.of("--seed", "--plan"),
-            "--svg", Set.of("--seed", "--plan"),
-            "--save", Set.of("--seed", "--plan", "--shrink"),
-            "--mutant", Set.of("--seed", "--plan", "--shrink"),
-            "--runs", Set.of("--mutants", "--shrink"),
-            "--stakes", Set.of("--seeds", "--seed", "--shrink"));
+        Map.ofEntries(
+            Map.entry("--from", Set.of("--seeds")),
+            Map.entry("--jobs", Set.of("--seeds", "--mutants")),
+            Map.entry("--json", Set.of("--seeds", "--mutants", "--scale")),
+            Map.entry("--trace", Set.of("--seed", "--plan")),
+            Map.entry("--trace-all", Set.of("--seed", "--plan")),
+            Map.entry("--svg", Set.of("--seed", "--plan")),
+            Map.entry("--save", Set.of("--seed", "--plan", "--shrink")),
+            Map.entry("--mutant", Set.of("--seed", "--plan", "--shrink")),
+            Map.entry("--runs", Set.of("--mutants", "--shrink")),
+            Map.entry("--stakes", Set.of("--seeds", "--seed", "--shrink")),
+            Map.entry("--replicas", Set.of("--scale")),
+            Map.entry("--transfers", Set.of("--scale")));
     for (Map.Entry<String, Set<String>> option : new TreeMap<>(modesOf).entrySet()) {
       if (isGiven(spec, option.getKey()) && !option.getValue().contains(mode)) {
         throw wrong(

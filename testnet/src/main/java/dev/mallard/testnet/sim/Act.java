@@ -1,5 +1,6 @@
 package dev.mallard.testnet.sim;
 
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -16,7 +17,7 @@ public enum Act {
   ACKS_RANDOM,
   /** Lies in phi-lists only. */
   PHI_LIES,
-  /** Acknowledges nothing at all. */
+  /** Acknowledges nothing at all, and shares no quack. */
   NO_ACKS,
   /** Keeps what came across to itself. */
   NO_BROADCAST,
@@ -59,6 +60,11 @@ public enum Act {
   OTHER_EPOCH,
   /** Speaks with one chain about its traffic with another; only where there are three. */
   MEDDLES;
+
+  /** Stays connected and says nothing: the worst for the others that does not look like a crash. */
+  public static final Set<Act> SILENCE =
+      Collections.unmodifiableSet(
+          EnumSet.of(SILENT_SENDER, NO_ACKS, NO_BROADCAST, NO_ATTESTATIONS, SILENT_SUBMITTER));
 
   /**
    * Acts that make no bundle get lost: r stake of them may not cause a resend ([LOSS-1]). A false

@@ -22,6 +22,7 @@ final class Checkers {
         receivers,
         new SourceCheck(pair, receivers),
         new AckRotationCheck(pair),
+        new AckRouteCheck(pair, schedules),
         new CrossingCheck(pair, schedules, standIns),
         new WalkCheck(pair, schedules, standIns),
         new ChatterCheck(pair),

@@ -14,6 +14,7 @@ import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.AttestationDigest;
 import dev.mallard.certify.Attestations;
+import dev.mallard.certify.QuackCertificate;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.KeccakAccumulator;
@@ -21,11 +22,13 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +60,16 @@ final class Forgery {
     Signature signature = self.key().sign(acks.of(stream, epoch, cumulative));
     return new PeerMessage.AckMessage(
         new SignedAck(stream, epoch, cumulative, signature), phi, anyCrossing(cumulative));
+  }
+
+  /** A quack for more than was acknowledged, under the same signatures. */
+  static PeerMessage raised(PeerMessage.QuackMessage message, int more) {
+    QuackCertificate proof = message.proof();
+    long quacked = proof.quacked() + more;
+    Map<ReplicaId, SignedAck> acks = new HashMap<>(proof.acks());
+    acks.replaceAll((signer, ack) -> Altered.of(ack, "cumulative", quacked));
+    return new PeerMessage.QuackMessage(
+        message.epoch(), new QuackCertificate(proof.stream(), quacked, acks));
   }
 
   /** The same bundle number with another accumulator, signed. */

@@ -103,6 +103,8 @@ final class Liar {
       case PeerMessage.CertificateMessage made when pair.plan().hasCollectors(self.side()) ->
           certificate(to, made);
       case PeerMessage.ConflictMessage conflict -> does(Act.NO_ATTESTATIONS) ? null : conflict;
+      case PeerMessage.QuackMessage quack -> quack(to, quack);
+      case PeerMessage.AnnounceMessage announce when acts.containsAll(Act.SILENCE) -> null;
       case PeerMessage.AnnounceMessage announce ->
           does(Act.FALSE_ANNOUNCEMENTS) ? announcement(announce.stream()) : announce;
       default -> said;
@@ -130,6 +132,16 @@ final class Liar {
         ? new PeerMessage.AckMessage(
             ack.ack(), PhiList.of(new long[] {random.nextLong()}, bits), ack.crossing())
         : ack;
+  }
+
+  /** As a collector ([QUACK-3]). */
+  private @Nullable PeerMessage quack(int to, PeerMessage.QuackMessage message) {
+    if (does(Act.NO_ACKS) || (does(Act.SINGLE_BROADCAST) && to % 3 != 0)) {
+      return null;
+    }
+    return does(Act.ACKS_HIGH) || does(Act.FALSE_ANNOUNCEMENTS)
+        ? Forgery.raised(message, 1 + random.nextInt(20))
+        : message;
   }
 
   private @Nullable PeerMessage bundle(int to, PeerMessage.BundleMessage message) {

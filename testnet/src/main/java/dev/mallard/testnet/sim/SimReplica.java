@@ -369,6 +369,11 @@ public final class SimReplica {
     return values;
   }
 
+  /** Another replica of its pair. */
+  public SimReplica peer(ReplicaId other) {
+    return pair.replica(pair.nodeOf(other));
+  }
+
   /** Signs with this replica's key. */
   public Signature sign(Hash32 digest) {
     return key().sign(digest);

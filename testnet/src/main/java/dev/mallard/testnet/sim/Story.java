@@ -104,6 +104,8 @@ public final class Story {
     CERTIFICATE(6, "certificate"),
     ANNOUNCEMENT(7, "announcement"),
     FETCH(8, "fetch"),
+    /** The acks behind a quack, sent to a local peer. */
+    SHARED_QUACK(19, "shared quack"),
     /** A bundle is durable at a destination replica. */
     HELD(9, "held"),
     /** Bundles up to a number are quacked at a source replica. */
@@ -302,6 +304,7 @@ public final class Story {
       case PeerMessage.ConflictMessage m -> Kind.ATTESTATION;
       case PeerMessage.CertificateMessage m -> Kind.CERTIFICATE;
       case PeerMessage.AnnounceMessage m -> Kind.ANNOUNCEMENT;
+      case PeerMessage.QuackMessage m -> Kind.SHARED_QUACK;
       case PeerMessage.FetchMessage m -> Kind.FETCH;
       case PeerMessage.RenewMessage m -> Kind.FETCH;
       case PeerMessage.AskMessage m -> Kind.NOTE;
@@ -322,6 +325,7 @@ public final class Story {
       case PeerMessage.ConflictMessage m -> m.statements().getFirst().attestation().sequence();
       case PeerMessage.CertificateMessage m -> m.certificate().attestation().sequence();
       case PeerMessage.AnnounceMessage m -> m.top();
+      case PeerMessage.QuackMessage m -> m.proof().quacked();
       case PeerMessage.FetchMessage m -> m.from();
       case PeerMessage.RenewMessage m -> m.sequence();
       case PeerMessage.AskMessage m -> 0;

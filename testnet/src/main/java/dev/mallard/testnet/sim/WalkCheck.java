@@ -100,6 +100,17 @@ final class WalkCheck extends PairCheck {
     }
     walk.round = next(walk.round, place, pairs.size());
     long passed = now - walk.inFlightSince;
+    if (plan.hasCollectors(from.side()) && !plan.isReleased(from.node(), from.node())) {
+      long round = walk.round;
+      check(
+          Clause.LOSS_3,
+          turnMillisMin(round, pairs.size()) <= passed,
+          () ->
+              text(
+                  "%s sends %s at place %s of %s pairs, only %s ms after it came into flight",
+                  from.name(), sequence, round, pairs.size(), passed));
+      return;
+    }
     check(
         Clause.SCHED_3,
         walk.round * roundMillisMin <= passed,
@@ -107,6 +118,18 @@ final class WalkCheck extends PairCheck {
             text(
                 "%s sends %s in round %s of %s pairs, %s ms after it came into flight; a round takes at least %s ms",
                 from.name(), sequence, walk.round, pairs.size(), passed, roundMillisMin));
+  }
+
+  /** With collectors: 1, 2, 4 and 8 places a third of a timeout apart, then 8 for each, then 1. */
+  private long turnMillisMin(long place, int pairs) {
+    long timeout = plan.c3b().lossTimeoutMillisMin();
+    if (place >= pairs) {
+      return timeout * (2 + place - pairs);
+    }
+    if (place >= 16) {
+      return timeout * (2 + (place - 8) / 8);
+    }
+    return place == 0 ? 0 : timeout + timeout * (63 - Long.numberOfLeadingZeros(place)) / 3;
   }
 
   /** The first round behind {@code round} that belongs to the pair at a place of the walk. */

@@ -58,6 +58,15 @@ class SimCommandTest {
   }
 
   @Test
+  void aScaleRunTakesItsSizesAndLength() {
+    assertEquals(0, run("sim", "--scale", "--replicas", "2", "--transfers", "3"));
+    assertTrue(out.toString().contains("held p99"), out::toString);
+    assertEquals(3, out.toString().lines().count(), "a head, and equal and Zipf stake");
+    assertEquals(2, run("sim", "--scale", "--transfers", "0"));
+    assertTrue(err.toString().contains("0 transfers, must be 3 to 10000"), err::toString);
+  }
+
+  @Test
   void anOptionOfAnotherModeIsRefusedAndNotIgnored(@TempDir Path folder) {
     assertEquals(2, run("sim", "--seeds", "2", "--mutant", "ack-before-fsync"));
     assertTrue(err.toString().contains("--mutant does nothing with --seeds"), err.toString());

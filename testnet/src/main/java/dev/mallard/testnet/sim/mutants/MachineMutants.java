@@ -208,7 +208,7 @@ final class MachineMutants {
     return pairs(sound, pairs -> pairs.subList(0, 1));
   }
 
-  private static Schedule pairs(Schedule sound, UnaryOperator<List<SendPair>> wrong) {
+  static Schedule pairs(Schedule sound, UnaryOperator<List<SendPair>> wrong) {
     return new Schedule() {
       @Override
       public SendPair firstPair(long sequence) {

@@ -23,6 +23,7 @@ public final class Mutants {
             messages(),
             chatter(),
             CollectorMutants.all(),
+            QuackMutants.all(),
             queues(),
             catchUp(),
             chains(),

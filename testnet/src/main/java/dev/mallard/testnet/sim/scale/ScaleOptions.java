@@ -13,7 +13,6 @@ import dev.mallard.testnet.sim.chain.ChainProfile;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,7 @@ import java.util.stream.IntStream;
  * @param sizes replicas a side
  * @param silentPercents of each side's stake: replicas that are up, hear everything and say nothing
  * @param transfersMax on each chain, one a second
- * @param messagesMax fewer transfers where so many acks and attestations would be more
+ * @param messagesMax fewer transfers where more signatures than this would be verified
  */
 public record ScaleOptions(
     List<Integer> sizes,
@@ -39,16 +38,10 @@ public record ScaleOptions(
   /** Above it more than r of a Byzantine table would be silent, and nothing is owed. */
   public static final int SILENT_PERCENT_MAX = 33;
 
-  private static final int GAP_MILLIS = 1_000;
+  /** The first bundle is not measured alone: every replica hears of it. */
+  public static final int TRANSFERS_MIN = 3;
 
-  /** The worst for the others that does not make them hang up. */
-  private static final Set<Act> SILENCE =
-      EnumSet.of(
-          Act.SILENT_SENDER,
-          Act.NO_ACKS,
-          Act.NO_BROADCAST,
-          Act.NO_ATTESTATIONS,
-          Act.SILENT_SUBMITTER);
+  private static final int GAP_MILLIS = 1_000;
 
   public ScaleOptions {
     sizes = List.copyOf(sizes);
@@ -69,6 +62,17 @@ public record ScaleOptions(
         4_000_000);
   }
 
+  /** With only these sizes. */
+  public ScaleOptions withSizes(List<Integer> chosen) {
+    return new ScaleOptions(chosen, stakes, silentPercents, transfersMax, messagesMax);
+  }
+
+  /** With so many transfers at every size. */
+  public ScaleOptions withTransfers(int transfers) {
+    check("transfers", transfers, TRANSFERS_MIN, 10_000);
+    return new ScaleOptions(sizes, stakes, silentPercents, transfers, Long.MAX_VALUE);
+  }
+
   private static void check(String what, int value, int min, int max) {
     if (value < min || value > max) {
       throw new IllegalArgumentException(value + " " + what + ", must be " + min + " to " + max);
@@ -77,14 +81,14 @@ public record ScaleOptions(
 
   /** Two calm chains whose replicas differ in stake alone. */
   SimPlan plan(int size, ScaleStakes spread, int silentPercent) {
-    int transfers = Math.clamp(messagesMax / (8L * size * size), 2, transfersMax);
+    int transfers = Math.clamp(messagesMax / (8L * size * size), TRANSFERS_MIN, transfersMax);
     SimPlan.Side left = side(1, size, spread);
     SimPlan.Side right = side(2, size, spread);
     Map<Integer, Set<Act>> silent = new HashMap<>();
     for (int side = 0; side < 2; side++) {
       StakeTable table = (side == 0 ? left : right).table();
       int first = side * size;
-      silent(table, silentPercent, side).forEach(index -> silent.put(first + index, SILENCE));
+      silent(table, silentPercent, side).forEach(index -> silent.put(first + index, Act.SILENCE));
     }
     return new SimPlan(
         size,

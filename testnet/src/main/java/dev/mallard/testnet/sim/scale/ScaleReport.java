@@ -20,8 +20,10 @@ public record ScaleReport(List<ScaleRow> runs) {
           "copies",
           "acks",
           "attestations",
+          "all control after the start",
           "bytes a replica",
           "held p50",
+          "held p99",
           "held max");
 
   public ScaleReport {
@@ -43,8 +45,10 @@ public record ScaleReport(List<ScaleRow> runs) {
               number(0, run.messagesOfABundle(Story.Kind.LOCAL_COPY)),
               number(0, run.messagesOfABundle(Story.Kind.ACK)),
               number(0, run.messagesOfABundle(Story.Kind.ATTESTATION)),
+              number(0, run.controlOfABundle()),
               number(0, run.bytesOfABundle()),
               run.heldMillis() + " ms",
+              run.heldMillisP99() + " ms",
               run.heldMillisMax() + " ms"));
     }
     return table.toString();

@@ -12,8 +12,10 @@ import java.util.Map;
  * @param crossingsMax the most often that one bundle was sent across
  * @param messages of honest replicas, by kind
  * @param bytes of these, entries left out
+ * @param laterControl messages that are no bundles, from each stream's second bundle on
  * @param heldMillis half of the bundles were held by all honest replicas so long after they were
  *     final
+ * @param heldMillisP99 the same for 99 % of them
  * @param heldMillisMax the slowest one
  * @param runMillis that the run took on this machine
  */
@@ -26,12 +28,19 @@ public record ScaleRow(
     int crossingsMax,
     Map<String, Long> messages,
     Map<String, Long> bytes,
+    long laterControl,
     long heldMillis,
+    long heldMillisP99,
     long heldMillisMax,
     long runMillis) {
 
   double messagesOfABundle(Story.Kind kind) {
     return (double) messages.getOrDefault(kind.label(), 0L) / bundles;
+  }
+
+  /** All control messages for one bundle, once both streams have started. */
+  double controlOfABundle() {
+    return (double) laterControl / Math.max(1, bundles - 2);
   }
 
   /** Control bytes that one replica sends for one bundle. */

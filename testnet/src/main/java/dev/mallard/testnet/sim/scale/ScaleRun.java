@@ -55,7 +55,9 @@ public final class ScaleRun {
         tally.crossingsMax(),
         tally.messages(),
         tally.bytes(),
+        tally.laterControl(),
         tally.heldMillis(50),
+        tally.heldMillis(99),
         tally.heldMillis(100),
         (System.nanoTime() - begun) / 1_000_000);
   }

@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
@@ -29,6 +30,8 @@ final class Tally implements Checker {
   private final List<Map<Long, Integer>> crossings = List.of(new HashMap<>(), new HashMap<>());
   private final List<Map<Long, Long>> heldAt = List.of(new HashMap<>(), new HashMap<>());
 
+  private long laterControl;
+
   Tally(Pair pair) {
     this.pair = pair;
   }
@@ -41,8 +44,21 @@ final class Tally implements Checker {
       if (!from.isLocal(to)) {
         crossings.get(from.side()).merge(bundle.bundle().header().sequence(), 1, Integer::sum);
       }
+    } else if (isStarted(message)) {
+      laterControl++;
     }
     sums.merge(pair.story().kindOf(from.node(), to, message), new Sum(1, bytes), Sum::plus);
+  }
+
+  /** Whether the stream that a message is about has its second bundle. */
+  private boolean isStarted(PeerMessage message) {
+    boolean isOfFirst = message.subject().equals(Optional.of(pair.truth(0).stream()));
+    return pair.truth(isOfFirst ? 0 : 1).count() > 1;
+  }
+
+  /** Messages that are no bundles, from each stream's second bundle on. */
+  long laterControl() {
+    return laterControl;
   }
 
   @Override

@@ -60,6 +60,24 @@ final class ScaleRunTest {
   }
 
   @Test
+  @Tag("G-5")
+  @Tag("ACK-3")
+  void inALargerSetControlMessagesAreAtMostTenForEachReplica() {
+    for (ScaleRow row : run(List.of(25), 0)) {
+      assertEquals(1, row.crossingsMax());
+      assertTrue(row.controlOfABundle() <= 10 * row.size(), row::toString);
+    }
+  }
+
+  @Test
+  @Tag("LOSS-3")
+  void inALargerSetSilentReplicasDelayABundleForSecondsOnly() {
+    for (ScaleRow row : run(List.of(19), 33)) {
+      assertTrue(row.crossingsMax() > 1 && row.heldMillisMax() < 8_000, row::toString);
+    }
+  }
+
+  @Test
   void countsAreTheSameInEveryRun() {
     ScaleRow one = run(List.of(10), 33).getFirst();
     ScaleRow other = run(List.of(10), 33).getFirst();

@@ -1,0 +1,130 @@
+package dev.mallard.testnet.sim.mutants;
+
+import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.c3b.schedule.Schedule;
+import dev.mallard.c3b.schedule.SendPair;
+import dev.mallard.certify.AckDigest;
+import dev.mallard.certify.QuackCertificate;
+import dev.mallard.replica.StateMachines;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.testnet.sim.Altered;
+import dev.mallard.testnet.sim.Mutant;
+import dev.mallard.testnet.sim.SimReplica;
+import dev.mallard.wire.PeerMessage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Faults in collecting acks, sharing quacks and resending by time. */
+final class QuackMutants {
+  private QuackMutants() {}
+
+  static List<Planted> all() {
+    return List.of(
+        new Planted(
+            "shared-quack-unverified",
+            "the signatures of a quack that a local peer shares are not checked",
+            unverified()),
+        new Planted(
+            "shared-quack-short",
+            "a collector shares a quack with one ack too few",
+            MessageMutants.sending(QuackMutants::withoutAnAck)),
+        new Planted(
+            "shared-quack-repeated",
+            "a collector shares its last quack again with every tick",
+            ChatterMutants.eachTick(PeerMessage.QuackMessage.class::isInstance)),
+        new Planted(
+            "acks-beside-collectors",
+            "what a collector is told goes to every source replica too",
+            MessageMutants.sending(QuackMutants::toEverybody)),
+        new Planted(
+            "never-polls",
+            "in a set with collectors no sender asks for acks",
+            MessageMutants.sending(QuackMutants::withoutPolls)),
+        new Planted(
+            "last-turn-first",
+            "in a set with collectors the last resend pair comes due first",
+            backwards()));
+  }
+
+  private static boolean hasCollectors(SimReplica replica) {
+    return replica.values().topology().localTable().size() > replica.values().allToAllMax();
+  }
+
+  /** Whatever a shared quack claims is signed on arrival, so that the check finds nothing. */
+  private static Mutant unverified() {
+    return new Mutant() {
+      @Override
+      public PeerMessage arrival(SimReplica to, int from, PeerMessage message) {
+        if (!(message instanceof PeerMessage.QuackMessage quack)) {
+          return message;
+        }
+        AckDigest digests = new AckDigest(quack.proof().stream().source());
+        Map<ReplicaId, SignedAck> acks = new HashMap<>(quack.proof().acks());
+        acks.replaceAll((signer, ack) ->
+            Altered.of(
+                ack,
+                "signature",
+                to.peer(signer).sign(digests.of(ack.stream(), ack.epoch(), ack.cumulative()))));
+        return with(quack, acks);
+      }
+    };
+  }
+
+  private static PeerMessage with(PeerMessage.QuackMessage quack, Map<ReplicaId, SignedAck> acks) {
+    QuackCertificate proof = quack.proof();
+    return new PeerMessage.QuackMessage(
+        quack.epoch(), new QuackCertificate(proof.stream(), proof.quacked(), acks));
+  }
+
+  private static PeerMessage withoutAnAck(SimReplica from, ReplicaId to, PeerMessage message) {
+    if (!(message instanceof PeerMessage.QuackMessage quack)) {
+      return message;
+    }
+    TreeMap<ReplicaId, SignedAck> acks = new TreeMap<>(quack.proof().acks());
+    acks.pollLastEntry();
+    return acks.isEmpty() ? message : with(quack, acks);
+  }
+
+  private static PeerMessage toEverybody(SimReplica from, ReplicaId to, PeerMessage message) {
+    List<ReplicaId> sources = from.values().topology().remoteTable().replicas();
+    if (message instanceof PeerMessage.AckMessage && sources.size() > from.values().allToAllMax()) {
+      sources.stream()
+          .filter(other -> !other.equals(to))
+          .forEach(other -> from.send(from.peer(other).node(), message));
+    }
+    return message;
+  }
+
+  private static @Nullable PeerMessage withoutPolls(
+      SimReplica from, ReplicaId to, PeerMessage message) {
+    boolean isPoll =
+        message instanceof PeerMessage.AnnounceMessage announce
+            && announce.top() > announce.quacked();
+    return isPoll && hasCollectors(from) ? null : message;
+  }
+
+  private static Mutant backwards() {
+    Mutant wrong = MachineMutants.schedule(QuackMutants::reversed);
+    return new Mutant() {
+      @Override
+      public StateMachines machines(SimReplica replica, StateMachines sound) {
+        return hasCollectors(replica) ? wrong.machines(replica, sound) : sound;
+      }
+    };
+  }
+
+  private static Schedule reversed(Schedule sound) {
+    return MachineMutants.pairs(
+        sound,
+        pairs -> {
+          List<SendPair> walk = new ArrayList<>(pairs);
+          Collections.reverse(walk.subList(1, walk.size()));
+          return walk;
+        });
+  }
+}
