@@ -26,7 +26,7 @@ public final class QuackSharing {
    */
   public QuackSharing(long intervalMillis, int self) {
     this.intervalMillis = intervalMillis;
-    this.ownIntervals = 3 + Math.floorMod(self, SPREAD);
+    this.ownIntervals = 3L + Math.floorMod(self, SPREAD);
   }
 
   /**
