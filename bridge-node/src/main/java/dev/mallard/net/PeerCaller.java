@@ -3,9 +3,12 @@ package dev.mallard.net;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.wire.PeerMessage;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +17,10 @@ final class PeerCaller {
   private final NetClient client;
   private final TlsSockets tls;
   private final PeerConnections connections;
+  private final DialPacer pacer;
 
-  PeerCaller(NetClient client, TlsSockets tls, PeerConnections connections) {
+  PeerCaller(NetClient client, TlsSockets tls, PeerConnections connections, DialPacer pacer) {
+    this.pacer = pacer;
     this.client = client;
     this.tls = tls;
     this.connections = connections;
@@ -42,6 +47,16 @@ final class PeerCaller {
 
   /** On an event loop, on which the end is told too. */
   void call(Call call, Ended ended) {
+    Context context = Objects.requireNonNull(Vertx.currentContext());
+    pacer.submit(() -> context.runOnContext(ignored -> connect(call, ended)));
+  }
+
+  /** Drops the calls that wait for their turn. */
+  void close() {
+    pacer.clear();
+  }
+
+  private void connect(Call call, Ended ended) {
     client
         .connect(call.endpoint().port(), call.endpoint().host())
         .onSuccess(socket -> onConnected(socket, call, ended))

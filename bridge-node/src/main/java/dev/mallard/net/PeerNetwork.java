@@ -151,12 +151,20 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
             this::isPeerAt,
             (host, addresses) -> gate.onHostFound(host, addresses, System.nanoTime()));
     client = vertx.createNetClient(clientOptions());
-    caller = new PeerCaller(client, tls, connections);
+    caller = new PeerCaller(client, tls, connections, newPacer());
     visits = new PeerVisits(self, peers, caller, this.vertx.createEventLoopContext());
     AcceptLimit limit = new AcceptLimit(() -> limits.socketsMax(peers.size()));
     acceptor = new PeerAcceptor(connections, tls, gate, limit);
     server = vertx.createNetServer(serverOptions()).connectHandler(acceptor::onSocket);
     expect(options.validators());
+  }
+
+  private DialPacer newPacer() {
+    DialPacer.Timer timer =
+        (millis, task) -> {
+          var _ = vertx.setTimer(millis, ignored -> task.run());
+        };
+    return new DialPacer(timer, System::nanoTime, peers::size);
   }
 
   private NetServerOptions serverOptions() {
@@ -423,6 +431,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     isListening = false;
     vertx.cancelTimer(sweepTimer);
     dialers.values().forEach(PeerDialer::close);
+    caller.close();
     hosts.close();
     connections.closeAll();
     Future<Void> closed = Future.all(server.close(), client.close()).mapEmpty();

@@ -35,6 +35,8 @@ final class PeerVisits {
 
   private final Map<Endpoint, Pause> pauses = new HashMap<>();
 
+  private final Growth connected = new Growth(AWAY_NANOS, System.nanoTime());
+
   private record Begin(List<Endpoint> endpoints, PeerMessage.Hello hello) {}
 
   /** Between two visits of one address. */
@@ -70,8 +72,11 @@ final class PeerVisits {
       }
     });
     long now = System.nanoTime();
+    // While more and more peers connect, the network knows where this node is.
+    boolean isFound =
+        connected.isGrowing(peers.all().stream().filter(PeerLink::isConnected).count(), now);
     for (PeerLink link : peers.all()) {
-      if (link.id().compareTo(self) < 0 && link.awayNanos(now) > AWAY_NANOS) {
+      if (!isFound && link.id().compareTo(self) < 0 && link.awayNanos(now) > AWAY_NANOS) {
         // Whoever is at an address of the above is asked, though somebody else may claim it.
         link.endpoint().ifPresent(endpoint -> due.putIfAbsent(endpoint, link.hello()));
       }

@@ -15,6 +15,9 @@ import javax.net.ssl.SSLException;
 final class TlsContext {
   private static final String TLS_1_3 = "TLSv1.3";
 
+  /** The key only passes through it; PKCS12, the default, would spend 40,000 rounds of PBKDF2. */
+  private static final String IN_MEMORY_STORE = "JKS";
+
   private final SslContext server;
   private final SslContext client;
   private final int handshakeMillis;
@@ -41,6 +44,7 @@ final class TlsContext {
 
   private static SslContextBuilder common(SslContextBuilder builder, TlsEngine engine) {
     return builder
+        .keyStoreType(IN_MEMORY_STORE)
         .sslProvider(engine.provider())
         .protocols(TLS_1_3)
         .trustManager(InsecureTrustManagerFactory.INSTANCE)

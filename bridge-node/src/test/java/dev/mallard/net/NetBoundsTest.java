@@ -103,6 +103,17 @@ class NetBoundsTest {
   }
 
   @Test
+  @Tag("EPOCH-6")
+  void aPeerThatKeepsReconnectingDoesNotPostponeDiscovery() {
+    Growth connected = new Growth(5 * SECOND, 0);
+    assertFalse(connected.isGrowing(0, 0));
+    assertTrue(connected.isGrowing(1, SECOND));
+    assertTrue(connected.isGrowing(0, 5 * SECOND));
+    assertFalse(connected.isGrowing(1, 6 * SECOND));
+    assertTrue(connected.isGrowing(2, 7 * SECOND));
+  }
+
+  @Test
   void aDebtIsWaitedFor() {
     MessageRate rate = new MessageRate(100, 50, 0);
     assertEquals(0, rate.takeNanos(50, 0));
