@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class PeerTable {
   private final Map<ReplicaId, PeerLink> links = new ConcurrentSkipListMap<>();
 
+  /** The same; every message and every tick looks peers up. */
+  private final Map<ReplicaId, PeerLink> index = new ConcurrentHashMap<>();
+
   /** Of each chain the last ones; never empty. */
   private final Map<RsmId, ConcurrentSkipListMap<Epoch, StakeTable>> tables =
       new ConcurrentHashMap<>();
@@ -59,6 +62,7 @@ final class PeerTable {
     List<PeerLink> forgotten =
         links.values().stream().filter(link -> !isRemembered(link.id())).toList();
     forgotten.forEach(link -> links.remove(link.id()));
+    forgotten.forEach(link -> index.remove(link.id()));
     return forgotten;
   }
 
@@ -76,11 +80,12 @@ final class PeerTable {
   }
 
   void add(PeerLink link) {
+    index.put(link.id(), link);
     links.put(link.id(), link);
   }
 
   Optional<PeerLink> find(ReplicaId id) {
-    return Optional.ofNullable(links.get(id));
+    return Optional.ofNullable(index.get(id));
   }
 
   /** In the order of their ids. */
