@@ -72,10 +72,7 @@ final class Host {
       String line = in.readLine();
       if (line != null) {
         Host host = new Host(JSON.readValue(line, Job.class));
-        // All at once, as on separate machines: running nodes would starve one starting thread.
-        for (int number : host.job.nodes()) {
-          Thread.ofPlatform().uncaughtExceptionHandler(fatal).start(() -> host.start(number));
-        }
+        Thread.ofPlatform().name("start").uncaughtExceptionHandler(fatal).start(host::start);
         host.serve(in, out);
       }
     } catch (IOException e) {
@@ -89,13 +86,15 @@ final class Host {
     Runtime.getRuntime().halt(1);
   }
 
-  private void start(int number) {
-    HostedNode environment = new HostedNode(number, layout, blocks, () -> isSilence);
-    NodeConfig config = layout.config(number, Path.of("node-" + number).toAbsolutePath());
-    try {
-      nodes.add(new Running(environment, MallardNode.start(config, environment)));
-    } catch (IOException e) {
-      fail(e);
+  private void start() {
+    for (int number : job.nodes()) {
+      HostedNode environment = new HostedNode(number, layout, blocks, () -> isSilence);
+      NodeConfig config = layout.config(number, Path.of("node-" + number).toAbsolutePath());
+      try {
+        nodes.add(new Running(environment, MallardNode.start(config, environment)));
+      } catch (IOException e) {
+        fail(e);
+      }
     }
   }
 
