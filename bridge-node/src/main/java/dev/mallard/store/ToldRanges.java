@@ -67,7 +67,7 @@ final class ToldRanges {
     }
     ranges.put(first, last);
     if (ranges.size() > RANGES_MAX) {
-      floor = Math.max(floor, ranges.remove(ranges.firstKey()));
+      floor = Math.max(floor, ranges.pollFirstEntry().getValue());
     }
   }
 }

@@ -71,12 +71,8 @@ final class SetupCommandsTest {
     List<Path> configs = new ArrayList<>();
     for (int node = 0; node < 2 * VALIDATORS; node++) {
       int side = node % 2;
-      Path home = folder.resolve("node" + node);
+      Path home = home(node);
       Path config = home.resolve("node.toml");
-      if (node > 0) { // init keeps a key that is there, and this one is quick to open
-        BridgeKey _ =
-            new NodeFolder(home, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 12);
-      }
       Typed.run(
           "init",
           "--chain",
@@ -157,6 +153,16 @@ final class SetupCommandsTest {
   private static MallardNode node(Path config) throws IOException {
     ConfigReading read = ConfigFile.read(config, Map.of(), Map.of());
     return MallardNode.start(((ConfigReading.Sound) read).config());
+  }
+
+  /** Only the first node's key is left to init: the others get one that is quick to open. */
+  private Path home(int node) throws IOException {
+    Path home = folder.resolve("node" + node);
+    if (node > 0) {
+      BridgeKey _ =
+          new NodeFolder(home, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 12);
+    }
+    return home;
   }
 
   private String path(String name) {

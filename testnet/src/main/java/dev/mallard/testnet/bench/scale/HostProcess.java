@@ -25,7 +25,10 @@ final class HostProcess implements AutoCloseable {
   private final Writer orders;
 
   /** Each request has one reply; an empty one means that the process ended. */
-  private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
+  /** One reply for each request, and the end of the output. */
+  private static final int REPLIES_MAX = 16;
+
+  private final BlockingQueue<String> replies = new LinkedBlockingQueue<>(REPLIES_MAX);
 
   private volatile String jvmOutput = "";
 

@@ -1,12 +1,15 @@
 package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.app.NodeEnvironment;
+import dev.mallard.c3b.PeerFault;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.net.PeerTransport;
-import java.lang.reflect.Proxy;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.wire.PeerMessage;
 import java.util.function.BooleanSupplier;
 
 /** The environment of one node: its key, a scripted chain, and a switch that mutes its streams. */
@@ -27,19 +30,45 @@ record HostedNode(int number, Layout layout, ScriptedBlocks blocks, BooleanSuppl
     return new ScriptedChain(layout.chainOf(number), layout, blocks);
   }
 
-  /** A proxy, so that every other method reaches the network, those with defaults included. */
   @Override
   public PeerTransport transport(PeerTransport network) {
-    if (!layout.isSilent(number)) {
-      return network;
+    return layout.isSilent(number) ? new Muted(network, this::isMute) : network;
+  }
+
+  private record Muted(PeerTransport network, BooleanSupplier isMute) implements PeerTransport {
+    @Override
+    public boolean send(ReplicaId to, PeerMessage message) {
+      return isMute.getAsBoolean() || network.send(to, message);
     }
-    return (PeerTransport)
-        Proxy.newProxyInstance(
-            PeerTransport.class.getClassLoader(),
-            new Class<?>[] {PeerTransport.class},
-            (proxy, method, arguments) ->
-                "send".equals(method.getName()) && isMute()
-                    ? Boolean.TRUE
-                    : method.invoke(network, arguments));
+
+    @Override
+    public String name(ReplicaId replica) {
+      return network.name(replica);
+    }
+
+    @Override
+    public void expect(StakeTable validators) {
+      network.expect(validators);
+    }
+
+    @Override
+    public boolean isConnected(ReplicaId peer) {
+      return network.isConnected(peer);
+    }
+
+    @Override
+    public int wireVersion(ReplicaId peer) {
+      return network.wireVersion(peer);
+    }
+
+    @Override
+    public void onFault(ReplicaId peer, PeerFault fault) {
+      network.onFault(peer, fault);
+    }
+
+    @Override
+    public boolean isHeard(ReplicaId peer) {
+      return network.isHeard(peer);
+    }
   }
 }

@@ -100,6 +100,7 @@ public final class ScaleText {
     }
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // its annotation is no dependency of ours
   private static String format(String pattern, Object... values) {
     return String.format(Locale.ROOT, pattern, values);
   }
