@@ -24,10 +24,9 @@ final class HostProcess implements AutoCloseable {
   private final Process process;
   private final Writer orders;
 
-  /** Each request has one reply; an empty one means that the process ended. */
-  /** One reply for each request, and the end of the output. */
   private static final int REPLIES_MAX = 16;
 
+  /** Each request has one reply; an empty one means that the process ended. */
   private final BlockingQueue<String> replies = new LinkedBlockingQueue<>(REPLIES_MAX);
 
   private volatile String jvmOutput = "";
