@@ -48,7 +48,7 @@ final class Claim {
           name + " waits: the Inbox was rewound, and its cancellation must be delivered again.");
     }
     Step settling = new Step(what(), GAS, this::isClosed, this::settle);
-    List<Step> steps = List.of(new NotedAccumulator(end, sent).step(), settling);
+    List<Step> steps = List.of(new EntryProof(end, sent).step(), settling);
     return new Owed.Due(new Work(end.chain(), end.admin(), BigInteger.ZERO, steps), () -> next);
   }
 

@@ -202,6 +202,6 @@ public final class FalseCertificates {
             .at(delivery.count())
             .orElseThrow(() -> new IOException("the source's RPC lacks entry " + delivery.count()));
     ChainEnd end = new ChainEnd(source.file(), source.chain(), reporter);
-    return Optional.of(new NotedAccumulator(end, genuine).step());
+    return Optional.of(new EntryProof(end, genuine).step());
   }
 }

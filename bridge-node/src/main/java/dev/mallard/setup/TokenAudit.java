@@ -21,22 +21,16 @@ final class TokenAudit {
   private final PinnedChain origin;
   private final PinnedChain remote;
   private final Obligations obligations;
-  private final List<BigInteger> thirdChains = new ArrayList<>();
+  private final List<BigInteger> thirdChains;
 
   TokenAudit(PinnedChain origin, PinnedChain remote, Obligations obligations) throws IOException {
     this.origin = origin;
     this.remote = remote;
     this.obligations = obligations;
-    long max = ask(origin.contracts().outbox().DESTINATIONS_MAX()).longValueExact();
-    for (long i = 0; i < max; i++) {
-      Optional<BigInteger> next =
-          PinnedChain.askIfImplemented(
-              origin.contracts().outbox().destinations(BigInteger.valueOf(i)));
-      if (next.isEmpty()) {
-        break;
-      }
-      next.filter(chain -> !chain.equals(remote.number())).ifPresent(thirdChains::add);
-    }
+    this.thirdChains =
+        Destinations.of(origin.contracts().outbox()).stream()
+            .filter(chain -> !chain.equals(remote.number()))
+            .toList();
   }
 
   /** What is wrong with a balance; one sentence each. */

@@ -14,12 +14,10 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.AnvilChain;
-import dev.mallard.testnet.localnet.Checkout;
+import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -39,8 +37,6 @@ final class BareDeployment {
   static final BigInteger COIN = BigInteger.TEN.pow(18);
 
   private static final BridgeAddress NO_BRIDGE = BridgeAddress.fromHex("0x" + "66".repeat(20));
-  private static final String RELEASE =
-      "testnet/src/test/fixtures/1b2c32ae/contracts-abi-0.1.0-SNAPSHOT.jar";
 
   final Outbox outbox;
   final Inbox inbox;
@@ -81,23 +77,7 @@ final class BareDeployment {
   @SuppressWarnings("rawtypes") // as web3j's encoder takes it
   private String deploy(int version, Class<? extends Contract> wrapper, Type... arguments)
       throws IOException {
-    return chain.deploy(admin, binary(version, wrapper), List.of(arguments));
-  }
-
-  private static String binary(int version, Class<? extends Contract> wrapper) throws IOException {
-    URL[] jar = {Checkout.find(RELEASE).orElseThrow().toUri().toURL()};
-    try (URLClassLoader release =
-        new URLClassLoader(jar, wrapper.getClassLoader()) {
-          @Override
-          public Class<?> loadClass(String name) throws ClassNotFoundException {
-            return name.startsWith(wrapper.getName()) ? findClass(name) : super.loadClass(name);
-          }
-        }) {
-      Class<?> chosen = version == 1 ? release.loadClass(wrapper.getName()) : wrapper;
-      return (String) chosen.getField("BINARY").get(null);
-    } catch (ReflectiveOperationException missing) {
-      throw new IOException(missing);
-    }
+    return chain.deploy(admin, ReleasedContracts.binary(version, wrapper), List.of(arguments));
   }
 
   /** As the administrator. */

@@ -15,11 +15,9 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.HolderChains.Chain;
 import dev.mallard.testnet.app.HolderChains.Result;
-import dev.mallard.testnet.localnet.Checkout;
+import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -125,23 +123,7 @@ final class HolderBridge implements AutoCloseable {
   }
 
   private String binary(Class<?> wrapper) throws Exception {
-    if (!isReleased) {
-      return (String) wrapper.getField("BINARY").get(null);
-    }
-    Path jar =
-        Checkout.find("testnet/src/test/fixtures/1b2c32ae/contracts-abi-0.1.0-SNAPSHOT.jar")
-            .orElseThrow();
-    try (URLClassLoader release =
-        new URLClassLoader(new URL[] {jar.toUri().toURL()}, wrapper.getClassLoader()) {
-          @Override
-          protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            return name.startsWith("dev.mallard.")
-                ? findClass(name)
-                : super.loadClass(name, resolve);
-          }
-        }) {
-      return (String) release.loadClass(wrapper.getName()).getField("BINARY").get(null);
-    }
+    return ReleasedContracts.binary(isReleased ? 1 : 2, wrapper);
   }
 
   private void connect(Side here, Side there) throws Exception {

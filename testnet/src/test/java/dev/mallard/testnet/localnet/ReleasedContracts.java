@@ -1,5 +1,9 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.contracts.TokenBridge;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.RegistryRules;
@@ -17,8 +21,8 @@ import org.web3j.abi.datatypes.generated.Uint96;
 public final class ReleasedContracts {
   private static final String JAR =
       "testnet/src/test/fixtures/1b2c32ae/contracts-abi-0.1.0-SNAPSHOT.jar";
-  private static final List<String> NAMES =
-      List.of("Outbox", "Inbox", "StakeRegistry", "TokenBridge");
+  private static final List<Class<?>> WRAPPERS =
+      List.of(Outbox.class, Inbox.class, StakeRegistry.class, TokenBridge.class);
 
   private ReleasedContracts() {}
 
@@ -44,12 +48,12 @@ public final class ReleasedContracts {
                 new Uint64(rules.evidence().toSeconds())),
             List.of(outbox, new Address(file.inbox().toHex()), guardian));
     for (int i = 0; i < count; i++) {
-      chain.deploy(admin, binary(NAMES.get(i)), arguments.get(i));
+      chain.deploy(admin, binary(1, WRAPPERS.get(i)), arguments.get(i));
     }
   }
 
-  /** A contract's creation code, in hex. */
-  public static String binary(String contract) throws IOException {
+  /** A contract's creation code in hex: the release's for version 1, otherwise the current one. */
+  public static String binary(int major, Class<?> wrapper) throws IOException {
     URL[] jar = {Checkout.find(JAR).orElseThrow().toUri().toURL()};
     try (URLClassLoader release =
         new URLClassLoader(jar, ReleasedContracts.class.getClassLoader()) {
@@ -60,10 +64,10 @@ public final class ReleasedContracts {
                 : super.loadClass(name, resolve);
           }
         }) {
-      Class<?> wrapper = release.loadClass("dev.mallard.contracts." + contract);
-      return (String) wrapper.getField("BINARY").get(null);
+      Class<?> chosen = major == 1 ? release.loadClass(wrapper.getName()) : wrapper;
+      return (String) chosen.getField("BINARY").get(null);
     } catch (ReflectiveOperationException missing) {
-      throw new IOException("the release has no " + contract, missing);
+      throw new IOException("no code of " + wrapper.getSimpleName(), missing);
     }
   }
 }

@@ -11,10 +11,11 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Has the StakeRegistry note the accumulator at one entry, from a user's account: first the present
- * one, then entry hashes lead back in steps. The steps end at fixed counts, so a later run resumes.
+ * Proves to the StakeRegistry that an entry was sent, from a user's account: it notes the present
+ * accumulator, then entry hashes lead back in steps. Unlike a node's report, it reaches entries of
+ * any age, and its steps end at fixed counts, so that a later run resumes.
  */
-final class NotedAccumulator {
+final class EntryProof {
   private static final int STEP_ENTRIES = 1_024;
   private static final long TRANSACTION_GAS = 80_000;
   private static final long ENTRY_GAS = 1_600;
@@ -24,7 +25,7 @@ final class NotedAccumulator {
   private final Sent sent;
   private final BigInteger destination;
 
-  NotedAccumulator(ChainEnd end, Sent sent) {
+  EntryProof(ChainEnd end, Sent sent) {
     this.end = end;
     this.registry = end.contracts().registry();
     this.sent = sent;
