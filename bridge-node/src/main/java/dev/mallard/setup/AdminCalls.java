@@ -5,6 +5,7 @@ import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.setup.CouncilCall.Given;
 import dev.mallard.stake.BridgeAddress;
@@ -23,6 +24,9 @@ public final class AdminCalls {
   private static final String OPEN = "Outbox.open";
   private static final String ADD_SOURCE = "Inbox.addSource";
   private static final String REANCHOR = "Inbox.reanchor";
+  private static final String BIND_PEER = "TokenBridge.bindPeer";
+  private static final String REGISTER_WRAPPED = "TokenBridge.registerWrapped";
+  private static final int NATIVE_DECIMALS = 18;
   private static final long CALL_GAS = 1_500_000;
 
   private final DeployedChain here;
@@ -107,6 +111,9 @@ public final class AdminCalls {
         && !ChainContracts.isSame(given.arguments().getFirst(), here.file().bridge().toHex())) {
       throw new IOException(subject + " names another TokenBridge than the chain file does");
     }
+    if (call.name().equals(BIND_PEER) || call.name().equals(REGISTER_WRAPPED)) {
+      verifyBinding(given, subject);
+    }
     if (!namesRemote(call)) {
       return;
     }
@@ -126,6 +133,52 @@ public final class AdminCalls {
       }
     }
     checkBundleLimits(call, given.arguments());
+  }
+
+  /** Neither a remote bridge nor a wrapped token can be corrected later. */
+  private void verifyBinding(Given given, String subject) throws IOException {
+    ChainFile file = chains.find(given.arguments().getFirst());
+    try (ChainClient client = ChainClient.connect(file)) {
+      DeployedChain there = new DeployedChain(file, client);
+      if (given.call().name().equals(REGISTER_WRAPPED)) {
+        requireOriginal(given, there, subject);
+        return;
+      }
+      requireSame(given, List.of(there.id().toString(), file.bridge().toHex()), subject);
+      ConnectionComparison.requireNoError(ConnectionComparison.compare(here, there));
+      if (!RemoteSet.areRight(here, there)) {
+        throw new IOException(
+            subject
+                + " would allow deposits before both Inboxes trust the other chain's validator"
+                + " set: `mallard audit` shows what is missing");
+      }
+    }
+  }
+
+  /** Name and symbol are the administrator's choice; the decimals say what an amount is worth. */
+  private static void requireOriginal(Given given, DeployedChain there, String subject)
+      throws IOException {
+    String token = given.arguments().get(1);
+    ChainClient chain = there.chain();
+    BigInteger decimals = BigInteger.valueOf(NATIVE_DECIMALS);
+    String name = " " + token + " of chain " + there.id();
+    if (ChainContracts.isSomewhere(token)) {
+      if (!chain.hasCode(token)) {
+        throw new IOException(subject + " names token" + name + ", where there is no contract");
+      }
+      BridgedToken erc20 =
+          BridgedToken.load(token, chain.web3j(), chain.reader(), ChainContracts.UNUSED);
+      Optional<BigInteger> reported = PinnedChain.askIfImplemented(erc20.decimals());
+      if (reported.isEmpty()) {
+        return; // optional in ERC-20
+      }
+      decimals = reported.get();
+    }
+    String typed = given.arguments().getLast();
+    if (!decimals.equals(new BigInteger(typed))) {
+      throw new IOException(
+          subject + " gives " + typed + " decimals, but token" + name + " has " + decimals);
+    }
   }
 
   private static void requireSame(Given given, List<String> computed, String subject)

@@ -84,9 +84,7 @@ public final class ChainConnection {
     if (next.steps().isEmpty()) {
       next = asWork(registering(there));
     }
-    if (next.steps().isEmpty()
-        && RemoteSet.read(there.deployed(), here.deployed()).state() == RemoteSet.State.RIGHT
-        && RemoteSet.read(here.deployed(), there.deployed()).state() == RemoteSet.State.RIGHT) {
+    if (next.steps().isEmpty() && RemoteSet.areRight(here.deployed(), there.deployed())) {
       next = binding(there, weiPerGas);
     }
     return next;

@@ -39,9 +39,6 @@ final class Claim {
 
   Owed owed() throws IOException {
     String name = "The claim for " + sent.id() + " on chain " + end.file().id();
-    if (ChainContracts.ask(contracts.inbox().isPaused(other))) {
-      return new Owed.Left(name + " waits until the Inbox's pause has ended.");
-    }
     if (ChainContracts.ask(contracts.inbox().recoveryOf(other)).component1()
         || ChainContracts.ask(contracts.inbox().isVoid(other, cause))) {
       return new Owed.Left(

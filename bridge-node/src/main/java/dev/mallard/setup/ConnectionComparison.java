@@ -1,12 +1,15 @@
 package dev.mallard.setup;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.setup.ChainContracts.ask;
 
+import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -102,6 +105,7 @@ public final class ConnectionComparison {
     compareOutbox();
     compareBridge();
     compareSet();
+    compareTrustingPeriod();
     if (withAccumulator) {
       compareAccumulator();
     }
@@ -174,10 +178,30 @@ public final class ConnectionComparison {
                   ? finding(Severity.ERROR, stale, replace)
                   : finding(Severity.INCOMPLETE, stale, CONNECT);
           case FOREIGN ->
-              finding(Severity.ERROR, held + " is not in the source's registry", FORGED);
+              finding(
+                  Severity.ERROR,
+                  held + " is not in the source's registry with these keys, stakes and expiry",
+                  FORGED);
           case EXPIRED -> finding(Severity.WARNING, held + " has expired", replace);
           case RIGHT -> finding(Severity.OK, held + " is the source's", "");
         });
+  }
+
+  /** A first set with a late expiry raises the bound for all later ones, also once it is gone. */
+  private void compareTrustingPeriod() throws IOException {
+    if (!destination.version().has(REWIND)) {
+      return;
+    }
+    Inbox inbox = destination.contracts().inbox();
+    BigInteger longest = ask(inbox.tableSecondsMax(source.id()));
+    if (longest.compareTo(ask(inbox.TABLE_SECONDS_MAX())) > 0) {
+      add(
+          Severity.WARNING,
+          "the Inbox would trust a forged validator set for "
+              + longest.divide(BigInteger.valueOf(Duration.ofDays(1).toSeconds()))
+              + " days, because its first set had so long left",
+          "bridge nothing of value");
+    }
   }
 
   private void compareAccumulator() throws IOException {

@@ -174,7 +174,13 @@ public final class DeploymentCheck {
             ask(registry.stakeFloor()),
             seconds(ask(registry.growthSeconds())),
             ask(registry.needsAdmission()));
-    for (String shortened : found.shortened(place)) {
+    List<String> delays = new ArrayList<>(found.shortened(place));
+    delays.addAll(
+        RegistryRules.shortened(
+            place,
+            seconds(ask(registry.epochSecondsMin())),
+            seconds(ask(registry.evidenceSeconds()))));
+    for (String shortened : delays) {
       add(Severity.WARNING, shortened, "bridge nothing of value");
     }
     if (!ChainContracts.isSomewhere(ask(contracts.outbox().bridge()))) {

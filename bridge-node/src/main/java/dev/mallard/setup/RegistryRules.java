@@ -2,6 +2,8 @@ package dev.mallard.setup;
 
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * What a chain's StakeRegistry keeps to for good.
@@ -81,6 +83,18 @@ public record RegistryRules(
         table.dividedBy(7),
         table,
         shorter(unbonding.dividedBy(4), EVIDENCE_MAX));
+  }
+
+  /** Which of a registry's delays are shorter than {@code mallard deploy} sets; a sentence each. */
+  static List<String> shortened(StakePlace place, Duration epochMin, Duration evidence) {
+    List<String> lines = new ArrayList<>();
+    if (epochMin.compareTo(EPOCH_MIN) < 0) {
+      lines.add("new stake and council decisions wait only " + Safeguards.words(epochMin));
+    }
+    if (place == StakePlace.REGISTRY && evidence.compareTo(EVIDENCE_MAX) < 0) {
+      lines.add("a departed validator stays slashable for only " + Safeguards.words(evidence));
+    }
+    return lines.stream().map(line -> line + Safeguards.TESTS_ONLY).toList();
   }
 
   private static Duration shorter(Duration one, Duration other) {

@@ -4,14 +4,17 @@ import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.setup.ChainContracts.ask;
 
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.contracts.Inbox;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
+import org.web3j.protocol.core.methods.response.Log;
 
 /**
  * The validator set that a destination's Inbox holds for a source, judged by the source's own
@@ -29,7 +32,7 @@ record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
     PROVISIONAL,
     /** Nothing was delivered, and the stream begins in another epoch. */
     STALE,
-    /** The source's registry has no such set. */
+    /** The source's registry has no such set: keys, stakes or the expiry differ. */
     FOREIGN,
     /** The source's set, past its trusting period. */
     EXPIRED,
@@ -41,15 +44,24 @@ record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
     return state == State.MISSING || state == State.STALE;
   }
 
+  /** Whether both Inboxes trust the other chain's own set, so that tokens could return. */
+  static boolean areRight(DeployedChain one, DeployedChain other) throws IOException {
+    return read(other, one).state() == State.RIGHT && read(one, other).state() == State.RIGHT;
+  }
+
   /** Reads the destination first: what it has learnt exists on the source by then. */
   static RemoteSet read(DeployedChain source, DeployedChain destination) throws IOException {
     var stream = ask(destination.contracts().inbox().stream(source.id()));
     BigInteger epoch = stream.component3();
+    BigInteger end = ask(destination.contracts().inbox().tableEnd(source.id()));
+    if (!ask(destination.contracts().inbox().stream(source.id())).component3().equals(epoch)) {
+      return read(source, destination); // the expiry may be the next set's
+    }
     BigInteger first = source.firstEpoch(destination.id());
     State state;
     if (epoch.signum() == 0) {
       state = State.MISSING;
-    } else if (!isGenuine(source, destination, epoch)) {
+    } else if (!isGenuine(source, destination, epoch, end)) {
       state = State.FOREIGN;
     } else if (first.signum() == 0) {
       state = State.PROVISIONAL;
@@ -58,7 +70,6 @@ record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
         && !isReplacement(source, destination, epoch, first)) {
       state = State.STALE;
     } else {
-      BigInteger end = ask(destination.contracts().inbox().tableEnd(source.id()));
       state = isPast(destination, end) ? State.EXPIRED : State.RIGHT;
     }
     return new RemoteSet(state, epoch, first);
@@ -73,9 +84,9 @@ record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
         source.file().id(), Bytes.wrap(ask(source.contracts().registry().tableUpdate(epoch))));
   }
 
-  /** Lifetimes are not compared: the Inbox may have cut it. */
   private static boolean isGenuine(
-      DeployedChain source, DeployedChain destination, BigInteger epoch) throws IOException {
+      DeployedChain source, DeployedChain destination, BigInteger epoch, BigInteger end)
+      throws IOException {
     Optional<NamedTable> genuine = of(source, epoch);
     if (genuine.isEmpty()) {
       return false;
@@ -88,7 +99,38 @@ record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
             .equals(table.validators().stream().map(Validator::key).toList())
         && held.component2().equals(table.stakes().stream().map(Stake::units).toList())
         && held.component3().equals(table.faultModel().u().units())
-        && held.component4().equals(table.faultModel().r().units());
+        && held.component4().equals(table.faultModel().r().units())
+        && isGenuineEnd(source, destination, end, BigInteger.valueOf(genuine.get().endSeconds()));
+  }
+
+  /**
+   * A later expiry trusts keys that have unbonded. An earlier one lets the administrator replace
+   * the set while holders cannot leave; only the Inbox's own cut on arrival is no fault.
+   */
+  private static boolean isGenuineEnd(
+      DeployedChain source, DeployedChain destination, BigInteger held, BigInteger genuine)
+      throws IOException {
+    if (held.compareTo(genuine) >= 0 || !destination.version().has(REWIND)) {
+      return held.equals(genuine);
+    }
+    ChainClient chain = destination.chain();
+    ChainFile file = destination.file();
+    Log arrival =
+        chain
+            .newestLog(
+                file.inbox().toHex(),
+                Inbox.TABLETAKENUP_EVENT,
+                List.of(source.id()),
+                file.deploymentBlock(),
+                log -> true)
+            .orElseThrow(() ->
+                new IOException(
+                    "the RPC of chain "
+                        + file.id()
+                        + " lacks the log of a validator set's arrival: use one that keeps logs"));
+    BigInteger longest = ask(destination.contracts().inbox().tableSecondsMax(source.id()));
+    BigInteger arrivedAt = chain.block(arrival.getBlockNumber().longValueExact()).getTimestamp();
+    return held.equals(arrivedAt.add(longest));
   }
 
   /** A later set that took the place of the first one certifies the whole stream ([EPOCH-8]). */

@@ -20,7 +20,7 @@ public record Safeguards(
   public static final Safeguards DEFAULT =
       new Safeguards(Duration.ofDays(30), BigInteger.ZERO, Duration.ofDays(7), false);
 
-  private static final String TESTS_ONLY = " (for test networks only)";
+  static final String TESTS_ONLY = " (for test networks only)";
   private static final int COIN_DECIMALS = 18;
 
   /** Stake may come and go at once. */
@@ -78,7 +78,7 @@ public record Safeguards(
     return new BigDecimal(wei, COIN_DECIMALS).stripTrailingZeros().toPlainString();
   }
 
-  private static String words(Duration time) {
+  static String words(Duration time) {
     long days = time.toDays();
     if (days == 0 || !time.equals(Duration.ofDays(days))) {
       return time.toSeconds() + " s";

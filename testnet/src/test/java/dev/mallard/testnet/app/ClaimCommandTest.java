@@ -63,6 +63,7 @@ final class ClaimCommandTest extends HolderScene {
     assertEquals(tokens(3), escrow());
     v2.run("claim " + second).is(0, second + " is refunded to " + address(HOLDER));
     assertEquals(tokens(1), escrow());
+    chains.a.asAdmin(v2.a.inbox(), v2.a.inbox().setPaused(chains.b.id, true)); // holds no claim
     v2.run("claim").is(0, first + " is refunded");
     assertEquals(BigInteger.ZERO, escrow());
     v2.run("claim").is(0, "no open claim");

@@ -18,6 +18,7 @@ import dev.mallard.testnet.localnet.ValidatorKeys;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -179,6 +180,43 @@ final class ConnectCommandTest {
     String told = Typed.run(connect(a));
     assertTrue(told.contains("epoch 1 has expired"), told);
     assertEquals(NOWHERE, a.bridge().peers(b.id).send());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-29, 365})
+  void theTrueKeysWithAFalseExpiryAreNotTheSourcesSet(long days) throws Exception {
+    openBoth();
+    byte[] set = a.registry().tableUpdate(BigInteger.ONE).send();
+    ByteBuffer fields = ByteBuffer.wrap(set);
+    int end = 1 + Long.BYTES; // behind the kind and the epoch
+    fields.putLong(end, fields.getLong(end) + Duration.ofDays(days).toSeconds());
+    b.send(b.inbox(), b.inbox().addSource(a.id, set));
+
+    assertRefused("", "", "is not in the source's registry with these keys, stakes and expiry");
+    assertEquals(
+        days > 0, details(Severity.WARNING).toString().contains("a forged validator set for 39"));
+  }
+
+  @Test
+  void aSetThatTheInboxCutShortIsTheSources() throws Exception {
+    openBoth();
+    Typed.run(connect(b));
+    a.endEpoch(); // a week ahead of the other chain
+    a.deliverFirst(b);
+
+    BigInteger weekLater = a.registry().epochs(BigInteger.TWO).send().component2();
+    BigInteger end = weekLater.add(a.registry().tableSeconds().send());
+    assertTrue(b.inbox().tableEnd(a.id).send().compareTo(end) < 0);
+    assertHas(Severity.OK, "validator set of epoch 2 is the source's");
+  }
+
+  private void openBoth() throws Exception {
+    for (SetupChain chain : List.of(a, b)) {
+      chain.deploy(2);
+      activate(chain);
+    }
+    a.send(a.outbox(), a.outbox().open(b.id, b.file().outbox().toHex(), b.file().inbox().toHex()));
+    b.send(b.outbox(), b.outbox().open(a.id, a.file().outbox().toHex(), a.file().inbox().toHex()));
   }
 
   @Test

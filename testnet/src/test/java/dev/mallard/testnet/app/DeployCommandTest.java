@@ -17,10 +17,12 @@ import dev.mallard.setup.FirstEpoch;
 import dev.mallard.setup.RegistryRules;
 import dev.mallard.setup.Step;
 import dev.mallard.setup.Wallet;
+import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -83,6 +85,28 @@ final class DeployCommandTest {
     assertEquals(new BigInteger("3000000000000000000"), chain.registry().stakeFloor().send());
     assertEquals(BigInteger.ZERO, chain.registry().growthSeconds().send());
     assertTrue(chain.registry().needsAdmission().send());
+  }
+
+  @Test
+  void aShortTimelockAndUnbondingPeriodAreMarked() throws Exception {
+    Duration week = Duration.ofDays(7);
+    RegistryRules rules =
+        new RegistryRules(
+            RegistryRules.StakePlace.REGISTRY,
+            BigInteger.ONE,
+            10,
+            Duration.ofSeconds(5),
+            week,
+            week.multipliedBy(2),
+            Duration.ofDays(1));
+    ReleasedContracts.deploy(2, chain.plan(), chain.client, chain.admin(), rules, 4);
+    chain.send(
+        chain.outbox(),
+        chain.outbox().setWriters(chain.file().inbox().toHex(), chain.file().registry().toHex()));
+
+    String told = warnings().toString();
+    assertTrue(told.contains("council decisions wait only 5 s (for test networks only)"), told);
+    assertTrue(told.contains("slashable for only 1 day (for test networks only)"), told);
   }
 
   @Test

@@ -40,6 +40,21 @@ final class DirectCallsTest {
 
     assertEquals(b.file().outbox().toHex(), a.outbox().outboxAt(b.id).send());
     assertEquals(BigInteger.ONE, a.inbox().stream(b.id).send().component3());
+
+    String bind = "council call TokenBridge.bindPeer 96 ";
+    String bridge = b.file().bridge().toHex();
+    assertRefused(
+        bind + b.file().inbox().toHex(), "the chains give `TokenBridge.bindPeer 96 " + bridge);
+    assertRefused(bind + bridge, "before both Inboxes trust");
+    run("council call Inbox.addSource 95 --at 96");
+    run("council call Outbox.setPrice 96 1 600000");
+    run(bind + bridge);
+    assertEquals(bridge, a.bridge().peers(b.id).send());
+
+    String wrap = "council call TokenBridge.registerWrapped 96 ";
+    assertRefused(wrap + b.admin().address() + " Coin C 18", "where there is no contract");
+    assertRefused(wrap + "native Coin C 8", "gives 8 decimals");
+    run(wrap + "native Coin C 18");
   }
 
   @Test

@@ -91,7 +91,7 @@ final class SetupChain implements AutoCloseable {
   /** What the earlier release leaves if it is interrupted after so many contracts. */
   void beginVersion1(int contracts) throws IOException {
     ReleasedContracts.deploy(
-        plan(), client, admin(), RegistryRules.usual(BigInteger.ONE), contracts);
+        1, plan(), client, admin(), RegistryRules.usual(BigInteger.ONE), contracts);
   }
 
   ChainFile file() throws IOException {

@@ -104,7 +104,7 @@ final class HardforkChain implements AutoCloseable {
             Duration.ofDays(30),
             day);
     if (isVersion1) {
-      ReleasedContracts.deploy(file, client, admin, rules, 4);
+      ReleasedContracts.deploy(1, file, client, admin, rules, 4);
     }
     carryOut(new ContractDeployment(file, client, admin, admin.address(), rules).work());
     BridgeKey key = validatorKey();

@@ -29,7 +29,7 @@ public final class ReleasedContracts {
   /** Deploys the first {@code count} of a planned file's four contracts, and calls none of them. */
   @SuppressWarnings("rawtypes") // as web3j's encoder takes them
   public static void deploy(
-      ChainFile file, ChainClient chain, Wallet admin, RegistryRules rules, int count)
+      int major, ChainFile file, ChainClient chain, Wallet admin, RegistryRules rules, int count)
       throws IOException {
     Address guardian = new Address(admin.address());
     Address outbox = new Address(file.outbox().toHex());
@@ -48,7 +48,7 @@ public final class ReleasedContracts {
                 new Uint64(rules.evidence().toSeconds())),
             List.of(outbox, new Address(file.inbox().toHex()), guardian));
     for (int i = 0; i < count; i++) {
-      chain.deploy(admin, binary(1, WRAPPERS.get(i)), arguments.get(i));
+      chain.deploy(admin, binary(major, WRAPPERS.get(i)), arguments.get(i));
     }
   }
 
