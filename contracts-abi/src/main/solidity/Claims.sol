@@ -6,7 +6,7 @@ import {Notices} from "./Notices.sol";
 import {SystemPayload} from "./SystemPayload.sol";
 import {Entry, FLAG_SYSTEM} from "./Types.sol";
 
-/// @title What is owed for cancelled payouts, to whoever proves that they were genuine ([DLV-6])
+/// @title What is owed for cancelled payouts, to any account that proves that they were genuine ([DLV-6])
 /// @notice Only the chain that sent an entry knows that it did. So a cancellation goes back there, and opens a claim:
 /// a transfer is refunded, an answer or cancellation is sent again. A cancelled refund opens a claim here first, for
 /// its transfer: the other chain answers forged transfers too.

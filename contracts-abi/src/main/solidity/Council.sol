@@ -48,7 +48,7 @@ contract Council is EcdsaCertificates {
     error NotReady(uint256 readyAt);
     /// @notice It was proposed too long ago: who still wants it proposes it anew.
     error TooLate(uint256 closedAt);
-    /// @notice The council cannot give its role away: who held two thirds for a day would keep it without any stake.
+    /// @notice The council cannot give its role away: an owner of 2/3 for one day would keep it without any stake.
     error RoleStays();
 
     constructor(StakeRegistry registry_) {
@@ -102,7 +102,7 @@ contract Council is EcdsaCertificates {
     }
 
     /// @notice Stake of those who agree and validate now, and how much is needed. Once their stake table has ended
-    /// nobody counts until the next epoch: keys whose bonds may be free are believed nowhere ([EPOCH-5]). Nor does
+    /// no vote counts until the next epoch: keys that may have unbonded are trusted nowhere ([EPOCH-5]). Nor does
     /// slashed stake, on either side of the comparison.
     function support(uint256 id) public view returns (uint256 stake, uint256 needed) {
         (address stored,) = registry.epochs(registry.epoch());

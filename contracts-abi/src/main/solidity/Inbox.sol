@@ -2,14 +2,12 @@
 pragma solidity 0.8.37;
 
 import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
-import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
-import {EcdsaCertificates} from "./EcdsaCertificates.sol";
 import {EntryData} from "./EntryData.sol";
 import {Guarded} from "./Guarded.sol";
-import {IStakeTables} from "./Interfaces.sol";
 import {IsolatedCall} from "./IsolatedCall.sol";
 import {Outbox} from "./Outbox.sol";
-import {Signing} from "./Signing.sol";
+import {RemoteSets} from "./RemoteSets.sol";
+import {Replacements} from "./Replacements.sol";
 import {SystemPayload} from "./SystemPayload.sol";
 import {Certificate, Entry, FLAG_SYSTEM, StakeTable} from "./Types.sol";
 import {EXECUTED, EXPIRED, FAILED, IMessageReceiver, IReceiptReceiver} from "./app/IMessageReceiver.sol";
@@ -17,34 +15,10 @@ import {FLAG_ANSWER, FLAG_ASK, FLAG_KEEP, FLAG_RECEIPT, FLAG_REFUND} from "./app
 
 /// @title Inbox: where certified messages of other chains are executed, in order ([DLV-1])
 /// @notice Whoever submits them is trusted with nothing.
-contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
+contract Inbox is Replacements {
     using EntryData for Entry;
     using EntryData for Entry[];
 
-    /// @dev Two slots, because every delivery reads and writes them all; the epoch is known to the table. The mark
-    /// also stands for a recovery.
-    struct Source {
-        address table;
-        uint48 count;
-        uint40 sequence;
-        bool isMarkedPaused;
-        bytes32 acc;
-    }
-
-    /// @dev What replacements have left of a source's stream ([EPOCH-9]).
-    /// @param count where the last rewind ends; `sequence` is the bundle that ends there
-    /// @param voidUntil the highest index that was ever rewound
-    struct Recovery {
-        bool isUnwinding;
-        uint48 count;
-        uint40 sequence;
-        uint48 voidUntil;
-        uint32 replacements;
-    }
-
-    /// @notice How long a stake table counts at most after it was taken up, unless a source's first one counted longer: the
-    /// longest that a StakeRegistry gives, and a day for the difference of two chains' clocks.
-    uint256 public constant TABLE_SECONDS_MAX = 31 days;
     /// @notice Gas given to an application that is told what became of its message.
     uint256 public constant RECEIPT_GAS = 300_000;
     /// @notice Gas that `retry` must have, as much as any sender may give: who gave less could use a message up without
@@ -57,31 +31,6 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
     /// @notice Bytes of an answer; the Outbox asks senders to pay for as many.
     uint256 public constant ANSWER_BYTES_MAX = 1024;
 
-    /// @notice The chain that entries arrive at.
-    uint64 public immutable destination;
-    /// @notice Where receipts leave.
-    Outbox public immutable outbox;
-    bytes32 private immutable domain;
-
-    mapping(uint64 source => Source) private sources;
-    /// @dev The present ones and all before.
-    mapping(uint64 source => mapping(uint64 epoch => address table)) private tables;
-    /// @notice Entries, by hash, that have failed and may run again, and until when, in seconds: messages whose senders
-    /// want that, and answers, which don't end.
-    mapping(bytes32 entry => uint256 until) public kept;
-    /// @notice How far the stream of a source is rewound.
-    mapping(uint64 source => Recovery) public recoveryOf;
-    /// @notice How long a stake table of a source counts at most, in seconds.
-    mapping(uint64 source => uint256) public tableSecondsMax;
-    /// @notice Entries, by hash ([OUT-1]), that have run and were rewound, and that the source has not delivered again.
-    mapping(uint64 source => mapping(bytes32 entryHash => bool)) public isVoid;
-    /// @dev Of sources whose attestations name their Outbox.
-    mapping(uint64 source => bytes32) private domains;
-    /// @dev Messages whose senders were told of a failure, by `_messageOf`.
-    mapping(bytes32 message => bool) private isRefunded;
-
-    /// @notice From the next entry on, the validators of another epoch certify what a source sends.
-    event TableTakenUp(uint64 indexed source, uint64 epoch, address table);
     /// @param outcomes a byte for each entry from `firstIndex` on: 1 executed, 2 failed, 3 expired
     event Delivered(
         uint64 indexed source,
@@ -104,21 +53,9 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
     );
     /// @notice A message that had failed was run again, and is executed.
     event Retried(uint64 indexed source, uint64 indexed index);
-    /// @notice The administrator has replaced the validators of a source.
-    event TableReplaced(uint64 indexed source, uint64 epoch);
-    /// @notice The entries behind a count are void.
-    event Unwound(uint64 indexed source, uint64 count, bytes32 acc);
-    /// @notice An entry had run or was refunded before a rewind, and is passed over.
-    event EntryRepeated(uint64 indexed source, uint64 indexed index);
 
-    error SourceExists(uint64 source);
-    error UnknownSource(uint64 source);
-    /// @notice Also why an entry failed that no sound StakeRegistry writes: a table that is malformed, or not the next.
-    error UnsoundTable();
     /// @notice Others certify what follows this entry.
     error EpochEnds(uint64 index);
-    /// @notice Raised by version 1 only.
-    error TableStillCounts(uint256 end);
     error AlreadyDelivered(uint64 count);
     error Gap(uint64 expected, uint64 found);
     error WrongSequence(uint64 last, uint64 found);
@@ -133,19 +70,10 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
     /// @notice Why a question failed: its answer would not fit.
     error AnswerTooLong(uint256 bytesGiven, uint256 bytesMax);
     error UnknownSystemEntry();
-    /// @notice The stream must be rewound to this count first: see `unwind`.
-    error Unwinding(uint64 count);
-    error WrongAnchor(uint64 count, uint64 sequence);
-    error WrongEntryHashes();
-    error EntryIsVoid(bytes32 entryHash);
     /// @notice Why a message failed whose payout the destination's administrator has cancelled.
     error PayoutCancelled();
 
-    constructor(Outbox outbox_, address guardian) Guarded(guardian) {
-        outbox = outbox_;
-        destination = uint64(block.chainid);
-        domain = Signing.domainOf(block.chainid, address(this));
-    }
+    constructor(Outbox outbox_, address guardian) Guarded(guardian) RemoteSets(outbox_) {}
 
     /// @dev At the top of a transaction, where no code of anybody's stands around the call: a recipient's lock, or how deep
     /// the calls already are, would decide over messages. So nothing can be entered twice either. An account with code
@@ -155,146 +83,10 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
         _;
     }
 
-    /// @notice Names a source chain and the stake table that certifies the first entries from there: where trust starts (weak
-    /// subjectivity). It works once, so call it after `Outbox.open` on both chains.
-    /// @param table as that chain's `StakeRegistry.tableUpdate` says, for the epoch that its `Outbox.firstEpoch` names
-    function addSource(uint64 source, bytes calldata table) external onlyAdmin {
-        if (sources[source].table != address(0) || source == destination) revert SourceExists(source);
-        StakeTable memory first = SystemPayload.decodeTable(table);
-        tableSecondsMax[source] = Math.max(TABLE_SECONDS_MAX, Math.saturatingSub(first.end, block.timestamp));
-        if (!_takeUp(source, first)) revert UnsoundTable();
-        address named = outbox.outboxAt(source);
-        if (named != address(0)) domains[source] = Signing.attestationDomain(destination, address(this), named);
-        outbox.connect(source);
-    }
-
-    /// @notice Names the present validators of a source whose stream cannot bring them ([EPOCH-8]), once the notice of
-    /// `Outbox.announceReplacement` has passed. They certify what the source had sent before, too.
-    /// @param table as for `addSource`, of that chain's present epoch
-    function renewTable(uint64 source, bytes calldata table) external onlyAdmin {
-        uint64 last = _epochOf(sources[source].table);
-        if (_replace(source, table) <= last) revert UnsoundTable();
-    }
-
-    /// @notice As `renewTable`, after a forgery: the table may be of any epoch, and the stream goes back to its last genuine
-    /// entry ([EPOCH-9]). Nothing is delivered until `unwind` has got there.
-    /// @param count of that entry; `sequence` is its bundle
-    function reanchor(uint64 source, bytes calldata table, uint64 count, uint64 sequence) external onlyAdmin {
-        _replace(source, table);
-        Source storage s = sources[source];
-        if (count > s.count || sequence > count || sequence > type(uint40).max) revert WrongAnchor(count, sequence);
-        Recovery storage r = recoveryOf[source];
-        (r.isUnwinding, r.count, r.sequence) = (true, uint48(count), uint40(sequence));
-        if (s.count > r.voidUntil) r.voidUntil = s.count;
-        s.isMarkedPaused = true;
-        _rewind(source, s.count, s.acc);
-    }
-
-    /// @notice Takes the newest accepted entries off a stream that is being rewound, and makes them void. Anybody may call.
-    /// @param acc the accumulator before them
-    /// @param entryHashes in their order ([OUT-1])
-    function unwind(uint64 source, bytes32 acc, bytes32[] calldata entryHashes) external {
-        Source storage s = sources[source];
-        Recovery storage r = recoveryOf[source];
-        if (!r.isUnwinding || r.count + entryHashes.length > s.count) revert WrongEntryHashes();
-        bytes32 last = acc;
-        for (uint256 i = 0; i < entryHashes.length; i++) {
-            last = EntryData.extend(last, entryHashes[i]);
-            isVoid[source][entryHashes[i]] = true;
-        }
-        if (last != s.acc) revert WrongEntryHashes();
-        _rewind(source, s.count - uint48(entryHashes.length), acc);
-    }
-
-    function _rewind(uint64 source, uint48 count, bytes32 acc) private {
-        Source storage s = sources[source];
-        Recovery storage r = recoveryOf[source];
-        (s.count, s.acc) = (count, acc);
-        if (count == r.count) (r.isUnwinding, s.sequence) = (false, r.sequence);
-        emit Unwound(source, count, acc);
-    }
-
-    function _replace(uint64 source, bytes calldata table) private returns (uint64 epoch) {
-        if (sources[source].table == address(0)) revert UnknownSource(source);
-        outbox.endNotice(source);
-        StakeTable memory next = SystemPayload.decodeTable(table);
-        if (!_takeUp(source, next)) revert UnsoundTable();
-        if (next.end < block.timestamp) revert TableEnded(next.end);
-        recoveryOf[source].replacements++;
-        emit TableReplaced(source, next.epoch);
-        outbox.sendSystem(source, SystemPayload.encodeConfirmation(next.epoch));
-        return next.epoch;
-    }
-
-    /// @notice Reverts unless what an entry has left behind may still take effect: a payout, a retry, a claim.
-    function checkStanding(uint64 source, bytes32 entryHash) public view {
-        _checkWound(source);
-        if (isVoid[source][entryHash]) revert EntryIsVoid(entryHash);
-    }
-
-    function _checkWound(uint64 source) private view {
-        if (recoveryOf[source].isUnwinding) revert Unwinding(recoveryOf[source].count);
-    }
-
-    /// @notice Until when the validators count who certify a source now, in seconds; 0 if there are none.
-    function tableEnd(uint64 source) external view returns (uint64) {
-        return _endOf(sources[source].table);
-    }
-
     /// @notice What has been accepted of a source's stream.
     function stream(uint64 source) external view returns (uint64 count, uint64 sequence, uint64 epoch, bytes32 acc) {
         Source storage s = sources[source];
         return (s.count, s.sequence, _epochOf(s.table), s.acc);
-    }
-
-    /// @notice By whom certificates of a source are signed, or were in a former epoch.
-    function stakeTable(uint64 source, uint64 epoch)
-        external
-        view
-        returns (address[] memory keys, uint96[] memory stakes, uint256 u, uint256 r)
-    {
-        StakeTable memory t = _readTable(_tableOf(source, epoch));
-        keys = new address[](t.rows.length);
-        stakes = new uint96[](t.rows.length);
-        for (uint256 i = 0; i < keys.length; i++) {
-            (keys[i], stakes[i]) = (address(uint160(t.rows[i])), uint96(t.rows[i] >> 160));
-        }
-        return (keys, stakes, t.u, t.r);
-    }
-
-    /// @inheritdoc IStakeTables
-    function validatorAt(uint64 source, uint64 epoch, uint256 index)
-        external
-        view
-        returns (address bridgeKey, uint256 stake, uint256 total)
-    {
-        return _readRow(_tableOf(source, epoch), index);
-    }
-
-    function _tableOf(uint64 source, uint64 epoch) private view returns (address table) {
-        table = tables[source][epoch];
-        if (table == address(0)) revert UnknownSource(source);
-    }
-
-    /// @notice What validators sign ([CERT-1]).
-    function attestationDigest(
-        uint64 source,
-        uint64 epoch,
-        uint64 sequence,
-        uint64 count,
-        bytes32 acc,
-        bytes32 header
-    ) public view returns (bytes32) {
-        bytes32 named = domains[source];
-        return Signing.attestationDigest(named == 0 ? domain : named, source, destination, epoch, sequence, count, acc, header);
-    }
-
-    /// @notice Reverts unless a certificate holds: enough stake of a source's present epoch has signed, and nobody else.
-    /// @param digest what was signed, as `attestationDigest` says
-    function checkCertificate(uint64 source, bytes32 digest, Certificate calldata certificate) public view {
-        address table = sources[source].table;
-        if (table == address(0)) revert UnknownSource(source);
-        _verify(table, digest, certificate);
     }
 
     /// @notice Accepts certified entries in index order and executes each in isolation ([DLV-1]). Their fees go to this
@@ -340,7 +132,7 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
         }
     }
 
-    /// @notice Settles a claim for a cancelled payout (`Outbox.claims`, [DLV-6]); anybody may call. A transfer is refunded
+    /// @notice Settles a claim for a cancelled payout (`Outbox.claims`, [DLV-6]); permissionless. A transfer is refunded
     /// as one that failed, which takes `RETRY_GAS`.
     /// @param cause as `ClaimOpened` says
     /// @param entry as it was sent from here to that chain; the StakeRegistry must have noted the accumulator at its index
@@ -452,26 +244,6 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
         }
     }
 
-    /// What became of an entry before a rewind; 0 if it has yet to run. Forgers may have copied it, or a message like it that
-    /// failed and was refunded. A stake table can be looked at twice.
-    function _formerOutcome(uint64 source, Entry calldata e, bytes32 hash) private returns (uint8 outcome) {
-        if (isVoid[source][hash]) {
-            delete isVoid[source][hash];
-            outcome = EXECUTED;
-        }
-        if (e.flagsOf() & FLAG_SYSTEM == 0) {
-            if (isRefunded[_messageOf(source, e)]) outcome = FAILED;
-        } else if (SystemPayload.kindOf(e.payloadOf()) == SystemPayload.TABLE) {
-            return 0;
-        }
-        if (outcome != 0) emit EntryRepeated(source, e.index);
-    }
-
-    /// All that an answer says of a message.
-    function _messageOf(uint64 source, Entry calldata e) private pure returns (bytes32) {
-        return keccak256(abi.encode(source, e.sender, SystemPayload.refundOf(e.index, e.payload)));
-    }
-
     function _execute(uint64 source, Entry calldata e, bytes32 hash) private returns (uint8) {
         uint256 flags = e.flagsOf();
         if (flags & FLAG_SYSTEM != 0) return _executeSystem(source, e, hash);
@@ -557,7 +329,7 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
         return _refuse(source, e, abi.encodeWithSelector(UnknownSystemEntry.selector));
     }
 
-    /// Only a validator earns by submitting: anybody can copy a pending delivery. Receipts of version 1 name no submitter.
+    /// Only a validator earns by submitting: any account can copy a pending delivery. Receipts of version 1 name no submitter.
     function _credit(uint64 source, uint256 fees, address submitter) private {
         address table = sources[source].table;
         if (submitter == address(0)) return outbox.creditFees(source, _epochOf(table), fees);
@@ -578,16 +350,6 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
         return EXECUTED;
     }
 
-    function _takeUp(uint64 source, StakeTable memory next) private returns (bool) {
-        next.end = uint64(Math.min(next.end, block.timestamp + tableSecondsMax[source]));
-        address table = _storeTable(next);
-        if (table == address(0)) return false;
-        sources[source].table = table;
-        tables[source][next.epoch] = table;
-        emit TableTakenUp(source, next.epoch, table);
-        return true;
-    }
-
     function _tellSender(uint64 source, Entry calldata e, bytes32 hash) private {
         (uint64 index, uint8 outcome, address sender, bytes calldata answer, bytes calldata sent) =
             SystemPayload.decodeAnswer(e.payload);
@@ -601,20 +363,5 @@ contract Inbox is Guarded, EcdsaCertificates, IStakeTables {
             if (index <= sentCount) kept[keccak256(abi.encode(source, e))] = type(uint256).max;
         }
         emit AnswerReceived(source, index, outcome, answer, handled, e.index);
-    }
-
-    function _markPaused(uint64 source, bool mark) internal override {
-        Source storage s = sources[source];
-        s.isMarkedPaused = mark || recoveryOf[source].isUnwinding || recoveryOf[source].voidUntil > s.count;
-    }
-
-    /// Half of what the source's validators have left at most, so that the next ones can arrive ([EPOCH-5]).
-    function _pauseSeconds(uint64 source) internal view override returns (uint256) {
-        uint256 end = _endOf(sources[source].table);
-        return end < block.timestamp ? PAUSE_SECONDS_MAX : Math.min(PAUSE_SECONDS_MAX, (end - block.timestamp) / 2);
-    }
-
-    function _disturb(uint64 source) internal override returns (bool) {
-        return outbox.noteDisturbance(source);
     }
 }

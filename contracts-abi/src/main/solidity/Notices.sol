@@ -91,7 +91,7 @@ abstract contract Notices is Guarded {
     }
 
     /// @notice Restarts the notice here, because the other chain has reported a disturbance; for the Inbox.
-    /// @dev It may be a pause, and nobody reports its end.
+    /// @dev It may be a pause, whose end is not reported.
     function receiveDisturbance(uint64 chain) external {
         _requireInbox();
         _restart(chain, block.timestamp + Math.min(PAUSE_SECONDS_MAX, noticeSeconds));

@@ -74,7 +74,7 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
     error Reentered();
     /// @notice The Outbox's refusal of a cancellation: it does not name this bridge (`setBridge`).
     error OnlyBridge(address caller);
-    /// @notice Nothing could come back from that chain: the Inbox no longer believes its validators.
+    /// @notice Nothing could come back from that chain: the Inbox no longer trusts its validators.
     error RemoteSetExpired(uint64 chain, uint256 end);
     /// @notice The administrator has announced that it will replace that chain's validators.
     error ReplacementPending(uint64 chain);
@@ -117,7 +117,7 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
         sending = 1;
         (address bridge, bool paused,) = _readPeer(destination);
         if (bridge == address(0)) revert UnknownPeer(destination);
-        // Beyond the guardian's pause, tokens can go home.
+        // Beyond the guardian's pause, tokens can return to their origin chain.
         if (paused && (locals[chain][token].isKnown || _isPausedByGuardian(destination))) revert IsPaused();
         if ((callGas != 0 || data.length != 0) && (callGas < CALL_GAS_MIN || callGas > CALL_GAS_MAX)) {
             revert GasLimitOutside(callGas, CALL_GAS_MIN, CALL_GAS_MAX);
@@ -207,7 +207,7 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
 
     /// @notice Forgets a payment that waits, because it was forged: that is what the wait is for. Tokens of this chain are in
     /// escrow again, for those who hold what stands for them. If it was genuine, its sender can claim it (`Claims`). For the
-    /// administrator; for anybody once the payment is void.
+    /// administrator; permissionless once the payment is void.
     function cancel(uint256 id) external {
         bool isVoid = _isVoid(id);
         if (!isVoid && msg.sender != admin) revert OnlyAdmin(msg.sender);

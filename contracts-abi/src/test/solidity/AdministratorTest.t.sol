@@ -3,9 +3,11 @@ pragma solidity 0.8.37;
 
 import {Claims} from "mallard/Claims.sol";
 import {Guarded} from "mallard/Guarded.sol";
-import {Inbox} from "mallard/Inbox.sol";
 import {Notices} from "mallard/Notices.sol";
 import {Outbox} from "mallard/Outbox.sol";
+import {Prices} from "mallard/Prices.sol";
+import {RemoteSets} from "mallard/RemoteSets.sol";
+import {Streams} from "mallard/Streams.sol";
 import {TokenBridge} from "mallard/TokenBridge.sol";
 import {Entry} from "mallard/Types.sol";
 import {HostileWorld} from "./HostileWorld.sol";
@@ -73,7 +75,7 @@ contract AdministratorTest is HostileWorld {
     function test_theFirstSetCannotBeSwapped() public {
         relay(A);
         bytes memory own = thiefTable(1, time() + 1 days);
-        refused(Inbox.SourceExists.selector);
+        refused(RemoteSets.SourceExists.selector);
         a.inbox.addSource(B, own);
         refused(Outbox.CannotOpen.selector);
         a.outbox.open(B, thief, thief);
@@ -144,11 +146,11 @@ contract AdministratorTest is HostileWorld {
         assertEq(readyAt(), time() + 29 days);
         refused(Claims.OnlyBridge.selector);
         a.outbox.noteCancelled(B, 0, 0);
-        refused(Outbox.OnlyInbox.selector);
+        refused(Streams.OnlyInbox.selector);
         a.outbox.receiveCancellation(B, 0, 0);
-        refused(Outbox.OnlyInbox.selector);
+        refused(Streams.OnlyInbox.selector);
         a.outbox.receiveDisturbance(B);
-        refused(Outbox.OnlyInbox.selector);
+        refused(Streams.OnlyInbox.selector);
         a.outbox.endNotice(B);
     }
 
@@ -181,7 +183,7 @@ contract AdministratorTest is HostileWorld {
 
     function test_thePriceIsBoundedBeforeTheFirstMessageHome() public {
         assertEq(sentCount(B), 0);
-        refused(Outbox.PriceOutside.selector);
+        refused(Prices.PriceOutside.selector);
         b.outbox.setPrice(A, type(uint56).max, 550_000);
     }
 
@@ -197,11 +199,11 @@ contract AdministratorTest is HostileWorld {
         pass(26 days);
         a.outbox.setPrice(7, 20 gwei, 550_000);
         pass(29 days);
-        refused(Outbox.PriceOutside.selector);
+        refused(Prices.PriceOutside.selector);
         a.outbox.setPrice(7, 21 gwei, 550_000);
         pauseOf(a.bridge, 7);
         pass(36 days);
-        refused(Outbox.PriceOutside.selector);
+        refused(Prices.PriceOutside.selector);
         a.outbox.setPrice(7, 21 gwei, 550_000);
         a.outbox.announceReplacement(7);
         pass(1 days);

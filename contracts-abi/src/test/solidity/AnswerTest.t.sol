@@ -3,6 +3,7 @@ pragma solidity 0.8.37;
 
 import {Inbox} from "mallard/Inbox.sol";
 import {Outbox} from "mallard/Outbox.sol";
+import {RemoteSets} from "mallard/RemoteSets.sol";
 import {Entry} from "mallard/Types.sol";
 import {EXECUTED, EXPIRED, FAILED, IMessageReceiver, IReceiptReceiver} from "mallard/app/IMessageReceiver.sol";
 import {FLAG_ANSWER, FLAG_ASK, FLAG_RECEIPT, FLAG_REFUND} from "mallard/app/IOutbox.sol";
@@ -177,7 +178,7 @@ contract AnswerTest is World {
         Entry memory entry;
         ask(mirror, abi.encodeCall(Inbox.retry, (A, entry)));
         requireTold(1, EXECUTED, abi.encodeWithSelector(Inbox.OnlyPlainAccount.selector, mirror));
-        ask(mirror, abi.encodeCall(Inbox.tableEnd, (A)));
+        ask(mirror, abi.encodeCall(RemoteSets.tableEnd, (A)));
         requireTold(2, EXECUTED, abi.encode(b.inbox.tableEnd(A)));
     }
 

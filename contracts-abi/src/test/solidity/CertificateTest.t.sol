@@ -4,6 +4,7 @@ pragma solidity 0.8.37;
 import {Certificates} from "mallard/Certificates.sol";
 import {EcdsaCertificates} from "mallard/EcdsaCertificates.sol";
 import {Inbox} from "mallard/Inbox.sol";
+import {RemoteSets} from "mallard/RemoteSets.sol";
 import {SystemPayload} from "mallard/SystemPayload.sol";
 import {Certificate, Entry, StakeTable} from "mallard/Types.sol";
 import {Tables} from "mallard/testing/CertificateHarnesses.sol";
@@ -205,7 +206,7 @@ contract CertificateTest is World {
         collect();
         Certificate memory c = certify(A, 1, ALL);
         bytes32 digest = b.inbox.attestationDigest(A, EPOCH, c.sequence, 1, accOf(A, 1), c.header);
-        bytes memory call = abi.encodeCall(Inbox.checkCertificate, (A, digest, c));
+        bytes memory call = abi.encodeCall(RemoteSets.checkCertificate, (A, digest, c));
         // Selector, three words of arguments, five of the certificate, the codes' length, one byte of them.
         uint256 padding = 4 + 32 * 9 + 1;
         for (uint256 i = 0; i < 31; i++) {
@@ -354,7 +355,7 @@ contract CertificateTest is World {
     function test_unknownSourceIsRefused() public {
         Entry[] memory entries = one();
         Certificate memory c = certify(A, 1, ALL);
-        vm.expectRevert(abi.encodeWithSelector(Inbox.UnknownSource.selector, 7));
+        vm.expectRevert(abi.encodeWithSelector(RemoteSets.UnknownSource.selector, 7));
         submit(7, entries, c);
     }
 
@@ -397,7 +398,7 @@ contract CertificateTest is World {
         for (uint256 i = 0; i < 700; i++) {
             table.rows[i] = (uint256(type(uint96).max / 1000) << 160) | ((i + 1) << 150) | type(uint144).max;
         }
-        bytes memory call = abi.encodeCall(Inbox.addSource, (7, SystemPayload.encodeTable(table)));
+        bytes memory call = abi.encodeCall(RemoteSets.addSource, (7, SystemPayload.encodeTable(table)));
         uint256 before = gasleft();
         (bool ok,) = address(b.inbox).call(call);
         uint256 gas = before - gasleft() + 21_000 + 16 * call.length;

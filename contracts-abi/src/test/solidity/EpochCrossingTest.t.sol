@@ -5,6 +5,7 @@ import {Certificates} from "mallard/Certificates.sol";
 import {EcdsaCertificates} from "mallard/EcdsaCertificates.sol";
 import {Inbox} from "mallard/Inbox.sol";
 import {Outbox} from "mallard/Outbox.sol";
+import {RemoteSets} from "mallard/RemoteSets.sol";
 import {SystemPayload} from "mallard/SystemPayload.sol";
 import {Certificate, Entry, StakeTable} from "mallard/Types.sol";
 import {Recorder} from "./Receivers.sol";
@@ -130,7 +131,7 @@ contract EpochCrossingTest is World {
         send();
         uint256 last = sentCount(A);
         vm.expectEmit(address(b.inbox));
-        emit Inbox.EntryFailed(A, uint64(last - 1), abi.encodeWithSelector(Inbox.UnsoundTable.selector));
+        emit Inbox.EntryFailed(A, uint64(last - 1), abi.encodeWithSelector(RemoteSets.UnsoundTable.selector));
         relay(A);
         assertEq(countAtB(), last, why);
         assertEq(epochAtB(), 1, why);
@@ -156,14 +157,14 @@ contract EpochCrossingTest is World {
         join(b, newcomer, 400 ether);
         endEpoch(b);
         bytes memory second = b.registry.tableUpdate(2);
-        vm.expectRevert(abi.encodeWithSelector(Inbox.SourceExists.selector, B));
+        vm.expectRevert(abi.encodeWithSelector(RemoteSets.SourceExists.selector, B));
         a.inbox.addSource(B, second);
         vm.expectEmit(address(a.inbox));
-        emit Inbox.TableTakenUp(B, 2, vm.computeCreateAddress(address(a.inbox), vm.getNonce(address(a.inbox))));
+        emit RemoteSets.TableTakenUp(B, 2, vm.computeCreateAddress(address(a.inbox), vm.getNonce(address(a.inbox))));
         relay(B);
         vm.expectRevert();
         a.outbox.destinations(1);
-        vm.expectRevert(abi.encodeWithSelector(Inbox.SourceExists.selector, B));
+        vm.expectRevert(abi.encodeWithSelector(RemoteSets.SourceExists.selector, B));
         a.inbox.addSource(B, second);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {Epochs} from "mallard/Epochs.sol";
 import {Evidence} from "mallard/Evidence.sol";
 import {StakeLimits} from "mallard/StakeLimits.sol";
 import {StakeRegistry} from "mallard/StakeRegistry.sol";
@@ -111,8 +112,8 @@ contract EpochInvariant is TokenWorld {
         catch (bytes memory reason) {
             bytes4 why = bytes4(reason);
             assertTrue(
-                why == StakeRegistry.NotEnoughAwake.selector || why == StakeRegistry.NothingChanged.selector
-                    || why == StakeRegistry.NoStake.selector || why == StakeLimits.BelowStakeFloor.selector
+                why == Epochs.NotEnoughAwake.selector || why == Epochs.NothingChanged.selector
+                    || why == Epochs.NoStake.selector || why == StakeLimits.BelowStakeFloor.selector
             );
         }
     }

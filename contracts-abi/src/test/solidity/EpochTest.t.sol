@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {Epochs} from "mallard/Epochs.sol";
 import {StakeRegistry} from "mallard/StakeRegistry.sol";
 import {ValidatorList} from "mallard/ValidatorList.sol";
 import {RegistryWorld} from "./RegistryWorld.sol";
@@ -124,7 +125,7 @@ contract EpochTest is RegistryWorld {
             pass(1 days);
             wake(first);
             if (day == 31) needed = 55 ether + 1; // all others are silent
-            refuseEnd(abi.encodeWithSelector(StakeRegistry.NotEnoughAwake.selector, 30 ether, needed));
+            refuseEnd(abi.encodeWithSelector(Epochs.NotEnoughAwake.selector, 30 ether, needed));
         }
         wake(second);
         wake(third);
@@ -186,7 +187,7 @@ contract EpochTest is RegistryWorld {
             awake += stakeOf(all[i]);
         }
         uint256 needed = 100 ether - uint256(100 ether - 1) / 3;
-        if (awake < needed) refuseEnd(abi.encodeWithSelector(StakeRegistry.NotEnoughAwake.selector, awake, needed));
+        if (awake < needed) refuseEnd(abi.encodeWithSelector(Epochs.NotEnoughAwake.selector, awake, needed));
         else registry.endEpoch();
     }
 
@@ -202,7 +203,7 @@ contract EpochTest is RegistryWorld {
             pass(2 days);
             wake(first);
             if (i == 15) needed = 50 ether + 1; // all others are silent
-            refuseEnd(abi.encodeWithSelector(StakeRegistry.NotEnoughAwake.selector, 20 ether, needed));
+            refuseEnd(abi.encodeWithSelector(Epochs.NotEnoughAwake.selector, 20 ether, needed));
         }
         vm.revertToState(one);
         replaceKey(vm.addr(12), 15);
@@ -226,7 +227,7 @@ contract EpochTest is RegistryWorld {
         pass(EPOCH_SECONDS_MIN);
         wakeAll();
         uint256 needed = 100 ether - uint256(100 ether - 1) / 3;
-        refuseEnd(abi.encodeWithSelector(StakeRegistry.NotEnoughAwake.selector, 40 ether, needed));
+        refuseEnd(abi.encodeWithSelector(Epochs.NotEnoughAwake.selector, 40 ether, needed));
         uint256 left = vm.snapshotState();
         register(5, 30 ether);
         endEpoch();
@@ -246,7 +247,7 @@ contract EpochTest is RegistryWorld {
         leave(third);
         leave(fourth);
         pass(EPOCH_SECONDS_MAX);
-        refuseEnd(abi.encodeWithSelector(StakeRegistry.NoStake.selector));
+        refuseEnd(abi.encodeWithSelector(Epochs.NoStake.selector));
         register(5, 25 ether);
         endEpoch();
         assertEq(registry.candidates().length, 1, "a whole set may change at once");
@@ -276,14 +277,14 @@ contract EpochTest is RegistryWorld {
         for (uint256 key = 10; key < 20; key++) {
             address whale = register(key, 50 ether);
             wake(whale);
-            refuseEnd(abi.encodeWithSelector(StakeRegistry.EpochTooYoung.selector, earliest));
+            refuseEnd(abi.encodeWithSelector(Epochs.EpochTooYoung.selector, earliest));
             leave(whale);
             refuseWithdrawal(whale, endOfFirst());
             pass(12);
         }
         vm.warp(earliest);
         wakeAll();
-        refuseEnd(abi.encodeWithSelector(StakeRegistry.NothingChanged.selector, latest));
+        refuseEnd(abi.encodeWithSelector(Epochs.NothingChanged.selector, latest));
     }
 
     /// [EPOCH-1] Nor does dust that comes and changes its key each time.
@@ -292,9 +293,9 @@ contract EpochTest is RegistryWorld {
         address dust = register(5, 1);
         pass(EPOCH_SECONDS_MIN);
         wakeAll();
-        refuseEnd(abi.encodeWithSelector(StakeRegistry.NothingChanged.selector, latest));
+        refuseEnd(abi.encodeWithSelector(Epochs.NothingChanged.selector, latest));
         replaceKey(dust, 6);
-        refuseEnd(abi.encodeWithSelector(StakeRegistry.NothingChanged.selector, latest));
+        refuseEnd(abi.encodeWithSelector(Epochs.NothingChanged.selector, latest));
         replaceKey(first, 7);
         registry.endEpoch();
         assertEq(stakeOf(vm.addr(6)), 1);
@@ -306,7 +307,7 @@ contract EpochTest is RegistryWorld {
         addStake(first, 5 ether - 1);
         pass(EPOCH_SECONDS_MIN);
         wakeAll();
-        refuseEnd(abi.encodeWithSelector(StakeRegistry.NothingChanged.selector, latest));
+        refuseEnd(abi.encodeWithSelector(Epochs.NothingChanged.selector, latest));
         uint256 young = vm.snapshotState();
         addStake(first, 1);
         pass(EPOCH_SECONDS_MIN);

@@ -4,6 +4,7 @@ pragma solidity 0.8.37;
 import {Evidence} from "mallard/Evidence.sol";
 import {Guarded} from "mallard/Guarded.sol";
 import {Inbox} from "mallard/Inbox.sol";
+import {Replacements} from "mallard/Replacements.sol";
 import {Signing} from "mallard/Signing.sol";
 import {StakeRegistry} from "mallard/StakeRegistry.sol";
 import {TokenPayouts} from "mallard/TokenPayouts.sol";
@@ -143,7 +144,7 @@ contract ForgeryTest is HostileWorld {
         endEpoch(b);
         a.inbox.reanchor(B, b.registry.tableUpdate(2), anchorCount, anchorSequence);
         a.inbox.unwind(B, anchorAcc, forged);
-        refused(Inbox.EntryIsVoid.selector);
+        refused(Replacements.EntryIsVoid.selector);
         retry(B, e);
     }
 
@@ -239,7 +240,7 @@ contract ForgeryTest is HostileWorld {
         forge(B, theft(1));
         bytes32 between = lie.acc;
         forge(B, theft(2));
-        refused(Inbox.WrongEntryHashes.selector);
+        refused(Replacements.WrongEntryHashes.selector);
         a.inbox.unwind(B, anchorAcc, forged);
         reanchor();
         vm.prank(guardian);
@@ -248,17 +249,17 @@ contract ForgeryTest is HostileWorld {
         vm.prank(SUBMITTER, SUBMITTER);
         (bool ok, bytes memory why) = address(a.inbox).call(abi.encodeCall(Inbox.deliver, (B, next, certifyNothing())));
         assertFalse(ok);
-        assertEq(why, abi.encodeWithSelector(Inbox.Unwinding.selector, anchorCount));
+        assertEq(why, abi.encodeWithSelector(Replacements.Unwinding.selector, anchorCount));
 
         bytes32[] memory one = new bytes32[](1);
         one[0] = forged[0];
-        refused(Inbox.WrongEntryHashes.selector);
+        refused(Replacements.WrongEntryHashes.selector);
         a.inbox.unwind(B, between, one);
         one[0] = forged[1];
         a.inbox.unwind(B, between, one);
         bytes32[] memory tooMany = new bytes32[](2);
         (tooMany[0], tooMany[1]) = (hashes(B, 0, 1)[0], forged[0]);
-        refused(Inbox.WrongEntryHashes.selector);
+        refused(Replacements.WrongEntryHashes.selector);
         a.inbox.unwind(B, 0, tooMany);
         one[0] = forged[0];
         a.inbox.unwind(B, anchorAcc, one);
@@ -273,7 +274,7 @@ contract ForgeryTest is HostileWorld {
     function test_nobodyMovesAStreamForwardOrRewindsWithoutTheRole() public {
         outwaitNotice(B);
         bytes memory table = thiefTable(1, time() + 1 days);
-        refused(Inbox.WrongAnchor.selector);
+        refused(Replacements.WrongAnchor.selector);
         a.inbox.reanchor(B, table, anchorCount + 1, 1);
         vm.prank(thief);
         refused(Guarded.OnlyAdmin.selector);

@@ -2,11 +2,15 @@
 pragma solidity 0.8.37;
 
 import {Council} from "mallard/Council.sol";
+import {Epochs} from "mallard/Epochs.sol";
 import {Guarded} from "mallard/Guarded.sol";
-import {Inbox} from "mallard/Inbox.sol";
 import {Notices} from "mallard/Notices.sol";
 import {Outbox} from "mallard/Outbox.sol";
+import {Prices} from "mallard/Prices.sol";
+import {RemoteSets} from "mallard/RemoteSets.sol";
+import {Replacements} from "mallard/Replacements.sol";
 import {StakeRegistry} from "mallard/StakeRegistry.sol";
+import {Streams} from "mallard/Streams.sol";
 import {TokenBridge} from "mallard/TokenBridge.sol";
 import {Entry, FLAG_SYSTEM} from "mallard/Types.sol";
 import {WaryHolder} from "./WaryHolder.sol";
@@ -106,7 +110,7 @@ abstract contract HolderHandler is WaryHolder {
             uint256 present = here.outbox.quote(chain, 1, 0, 0) - here.outbox.quote(chain, 0, 0, 0);
             (weiPerGas, messageGas) = (uint56(2 * present), 550_000);
         }
-        rule(here, address(here.outbox), abi.encodeCall(Outbox.setPrice, (chain, weiPerGas, messageGas)));
+        rule(here, address(here.outbox), abi.encodeCall(Prices.setPrice, (chain, weiPerGas, messageGas)));
     }
 
     function announce(bool atA, bool withdraws) public move {
@@ -124,9 +128,9 @@ abstract contract HolderHandler is WaryHolder {
         if (waits && readyAt > time()) live(readyAt - time());
         (uint64 count,, uint64 epoch,) = here.inbox.stream(chain);
         uint64 kept = count - back % (count + 1);
-        bytes memory data = abi.encodeCall(Inbox.reanchor, (chain, thiefSet(epoch + 9), kept, kept));
-        if (how % 4 == 0) data = abi.encodeCall(Inbox.addSource, (chain, thiefSet(epoch + 9)));
-        if (how % 4 == 1) data = abi.encodeCall(Inbox.renewTable, (chain, thiefSet(epoch + 9)));
+        bytes memory data = abi.encodeCall(Replacements.reanchor, (chain, thiefSet(epoch + 9), kept, kept));
+        if (how % 4 == 0) data = abi.encodeCall(RemoteSets.addSource, (chain, thiefSet(epoch + 9)));
+        if (how % 4 == 1) data = abi.encodeCall(Replacements.renewTable, (chain, thiefSet(epoch + 9)));
         if (!rule(here, address(here.inbox), data)) return;
         isReplaced = true;
         unwind(here, kept);
@@ -140,15 +144,15 @@ abstract contract HolderHandler is WaryHolder {
         (uint64 count,,,) = here.inbox.stream(chain);
         if (count <= kept) return;
         bytes32[] memory undone = hashesAfter(chain, kept, count);
-        tryAs(thief, address(here.inbox), abi.encodeCall(Inbox.unwind, (chain, logged[chain][kept].acc, undone)));
+        tryAs(thief, address(here.inbox), abi.encodeCall(Replacements.unwind, (chain, logged[chain][kept].acc, undone)));
     }
 
     /// @notice Connects the chain C, whose only validator and whose bridge are the thief.
     function invent(bool atA) public move {
         Side storage here = side(atA);
         rule(here, address(here.outbox), abi.encodeCall(Outbox.open, (C, thief, thief)));
-        rule(here, address(here.inbox), abi.encodeCall(Inbox.addSource, (C, thiefSet(1))));
-        rule(here, address(here.outbox), abi.encodeCall(Outbox.setPrice, (C, 0, 550_000)));
+        rule(here, address(here.inbox), abi.encodeCall(RemoteSets.addSource, (C, thiefSet(1))));
+        rule(here, address(here.outbox), abi.encodeCall(Prices.setPrice, (C, 0, 550_000)));
         rule(here, address(here.bridge), abi.encodeCall(here.bridge.bindPeer, (C, thief)));
     }
 
@@ -196,7 +200,7 @@ abstract contract HolderHandler is WaryHolder {
 
     function settings(TokenBridge bridge) private pure returns (bytes4[14] memory) {
         return [
-            Outbox.setWriters.selector,
+            Streams.setWriters.selector,
             Notices.setBridge.selector,
             Notices.setNoticeSeconds.selector,
             Outbox.setBundleLimits.selector,
@@ -205,11 +209,11 @@ abstract contract HolderHandler is WaryHolder {
             bridge.registerHome.selector,
             bridge.registerWrapped.selector,
             bridge.setArrivalGas.selector,
-            StakeRegistry.setRules.selector,
+            Epochs.setRules.selector,
             StakeRegistry.admit.selector,
-            StakeRegistry.closeRegistration.selector,
-            StakeRegistry.leaveOut.selector,
-            StakeRegistry.activate.selector
+            Epochs.closeRegistration.selector,
+            Epochs.leaveOut.selector,
+            Epochs.activate.selector
         ];
     }
 }

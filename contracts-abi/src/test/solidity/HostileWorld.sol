@@ -45,7 +45,7 @@ abstract contract HostileWorld is TokenWorld {
         return abi.encodePacked(uint8(3), epoch, uint64(end), uint192(0), uint96(1), thief);
     }
 
-    /// @dev A transfer of A's token from B, which nobody has sent.
+    /// @dev A transfer of A's token from B, which B never sent.
     function theft(uint256 amount) internal view returns (Entry memory) {
         bytes memory payload = abi.encodePacked(A, a.token, amount, thief, thief);
         return Entry(0, address(b.bridge), address(a.bridge), 300_000, 0, 0, 0, payload);
@@ -60,7 +60,7 @@ abstract contract HostileWorld is TokenWorld {
         return keccak256(bytes.concat(head, abi.encode(e.gasLimit, e.flags, e.deadline, e.fee, keccak256(e.payload))));
     }
 
-    /// @dev All whom the destination believes certify an entry as the next one.
+    /// @dev All validators that the destination trusts certify an entry as the next one.
     function forge(uint64 source, Entry memory e) internal returns (bytes32 hash) {
         (uint64 count, uint64 sequence, uint64 epoch, bytes32 acc) = inboxFor(source).stream(source);
         e.index = count + 1;

@@ -2,10 +2,11 @@
 pragma solidity 0.8.37;
 
 import {Vm} from "forge-std/Vm.sol";
+import {Fees} from "mallard/Fees.sol";
 import {Guarded} from "mallard/Guarded.sol";
 import {Inbox} from "mallard/Inbox.sol";
 import {IsolatedCall} from "mallard/IsolatedCall.sol";
-import {Outbox} from "mallard/Outbox.sol";
+import {RemoteSets} from "mallard/RemoteSets.sol";
 import {Certificate, Entry} from "mallard/Types.sol";
 import {IReceiptReceiver} from "mallard/app/IMessageReceiver.sol";
 import {Burner, HugeAnswer, HugeReason, Recorder, Reenterer, StubbornSender} from "./Receivers.sol";
@@ -268,15 +269,15 @@ contract InboxTest is World {
             vm.prank(makeAddr("anybody"));
             a.outbox.payFees(B, EPOCH, i);
             assertEq(validators[i].balance, fee * stakes[i] / 100 ether);
-            vm.expectRevert(abi.encodeWithSelector(Outbox.NothingDue.selector, validators[i]));
+            vm.expectRevert(abi.encodeWithSelector(Fees.NothingDue.selector, validators[i]));
             a.outbox.payFees(B, EPOCH, i);
         }
         assertEq(SUBMITTER.balance, 0, "who delivers, or copies a delivery, earns nothing by it");
         assertEq(a.outbox.deliveryFeesWaiting(B), fee);
         assertLt(address(a.outbox).balance - fee, 4, "what else is left is rounding");
-        vm.expectRevert(abi.encodeWithSelector(Outbox.NothingDue.selector, address(0)));
+        vm.expectRevert(abi.encodeWithSelector(Fees.NothingDue.selector, address(0)));
         a.outbox.payFees(B, EPOCH, 4);
-        vm.expectRevert(abi.encodeWithSelector(Inbox.UnknownSource.selector, 7));
+        vm.expectRevert(abi.encodeWithSelector(RemoteSets.UnknownSource.selector, 7));
         a.outbox.payFees(7, EPOCH, 0);
     }
 
@@ -405,9 +406,9 @@ contract InboxTest is World {
         vm.prank(guardian);
         vm.expectRevert(abi.encodeWithSelector(Guarded.OnlyAdmin.selector, guardian));
         b.inbox.addSource(9, table);
-        vm.expectRevert(abi.encodeWithSelector(Inbox.SourceExists.selector, B));
+        vm.expectRevert(abi.encodeWithSelector(RemoteSets.SourceExists.selector, B));
         b.inbox.addSource(B, table);
-        vm.expectRevert(Inbox.UnsoundTable.selector);
+        vm.expectRevert(RemoteSets.UnsoundTable.selector);
         b.inbox.addSource(9, hex"02");
     }
 
@@ -416,7 +417,7 @@ contract InboxTest is World {
         assertEq(keccak256(abi.encode(k, s)), keccak256(abi.encode(validators, stakes)));
         assertEq(u, faulty);
         assertEq(r, faulty);
-        vm.expectRevert(abi.encodeWithSelector(Inbox.UnknownSource.selector, A));
+        vm.expectRevert(abi.encodeWithSelector(RemoteSets.UnknownSource.selector, A));
         b.inbox.stakeTable(A, 2);
     }
 }

@@ -4,7 +4,7 @@ pragma solidity 0.8.37;
 import {Vm} from "forge-std/Vm.sol";
 import {Claims} from "mallard/Claims.sol";
 import {Inbox} from "mallard/Inbox.sol";
-import {Outbox} from "mallard/Outbox.sol";
+import {Streams} from "mallard/Streams.sol";
 import {Certificate, Entry} from "mallard/Types.sol";
 import {TokenWorld} from "./TokenWorld.sol";
 
@@ -53,7 +53,7 @@ abstract contract LiveStreams is TokenWorld {
             uint64 here = logs[i].emitter == address(a.outbox) ? A : B;
             if (topics[0] == Claims.ClaimOpened.selector) {
                 openClaims.push(Claim(here, uint64(uint256(topics[1])), topics[2]));
-            } else if (topics[0] == Outbox.Sent.selector && uint256(topics[1]) == other(here)) {
+            } else if (topics[0] == Streams.Sent.selector && uint256(topics[1]) == other(here)) {
                 keepEntry(here, logs[i]);
             }
         }

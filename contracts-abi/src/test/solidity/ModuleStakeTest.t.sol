@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {CosmosStaking} from "mallard/CosmosStaking.sol";
+import {Epochs} from "mallard/Epochs.sol";
 import {Evidence} from "mallard/Evidence.sol";
 import {ModuleStake} from "mallard/ModuleStake.sol";
 import {Signing} from "mallard/Signing.sol";
@@ -107,7 +108,7 @@ contract ModuleStakeTest is RegistryWorld {
         registry.closeRegistration();
         stake(1, 4 ether);
         registry.noteLosses(0);
-        vm.expectRevert(abi.encodeWithSelector(StakeRegistry.OthersRegistered.selector, 1, 4 ether));
+        vm.expectRevert(abi.encodeWithSelector(Epochs.OthersRegistered.selector, 1, 4 ether));
         registry.activate(1, 40 ether);
         activate();
         assertEq(stakeOf(first), 4 ether);

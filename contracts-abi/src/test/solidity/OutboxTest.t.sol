@@ -4,6 +4,8 @@ pragma solidity 0.8.37;
 import {Guarded} from "mallard/Guarded.sol";
 import {IOutboxErrors} from "mallard/app/IOutbox.sol";
 import {Outbox} from "mallard/Outbox.sol";
+import {Prices} from "mallard/Prices.sol";
+import {Streams} from "mallard/Streams.sol";
 import {Entry} from "mallard/Types.sol";
 import {World} from "./World.sol";
 
@@ -124,18 +126,18 @@ contract OutboxTest is World {
     }
 
     function test_onlyTheBridgeWritesSystemEntriesAndCreditsFees() public {
-        vm.expectRevert(abi.encodeWithSelector(Outbox.OnlyInbox.selector, address(this)));
+        vm.expectRevert(abi.encodeWithSelector(Streams.OnlyInbox.selector, address(this)));
         a.outbox.sendSystem(B, "");
-        vm.expectRevert(abi.encodeWithSelector(Outbox.OnlyInbox.selector, address(this)));
+        vm.expectRevert(abi.encodeWithSelector(Streams.OnlyInbox.selector, address(this)));
         a.outbox.creditFees(B, EPOCH, 1);
-        vm.expectRevert(abi.encodeWithSelector(Outbox.OnlyInbox.selector, address(this)));
+        vm.expectRevert(abi.encodeWithSelector(Streams.OnlyInbox.selector, address(this)));
         a.outbox.connect(7);
-        vm.expectRevert(abi.encodeWithSelector(Outbox.OnlyInbox.selector, address(this)));
+        vm.expectRevert(abi.encodeWithSelector(Streams.OnlyInbox.selector, address(this)));
         a.outbox.confirm(B, 1, address(b.inbox));
         vm.expectRevert(abi.encodeWithSelector(Outbox.OnlyRegistry.selector, address(this)));
         a.outbox.announce(2, "");
         vm.expectRevert(
-            abi.encodeWithSelector(Outbox.WritersAlreadySet.selector, address(a.inbox), address(a.registry))
+            abi.encodeWithSelector(Streams.WritersAlreadySet.selector, address(a.inbox), address(a.registry))
         );
         a.outbox.setWriters(address(this), address(this));
     }
@@ -223,7 +225,7 @@ contract OutboxTest is World {
     /// never are dearer.
     function test_priceRisesSlowlyAndHasACeilingForGood() public {
         beginAt(10 gwei);
-        vm.expectRevert(abi.encodeWithSelector(Outbox.PriceSetTooRecently.selector, time() + 1 days));
+        vm.expectRevert(abi.encodeWithSelector(Prices.PriceSetTooRecently.selector, time() + 1 days));
         a.outbox.setPrice(B, 11 gwei, 700_000);
         pass(1 days);
         refusePrice(type(uint56).max, 700_000, type(uint56).max, 5 gwei, 20 gwei);
@@ -279,7 +281,7 @@ contract OutboxTest is World {
     }
 
     function refusePrice(uint56 weiPerGas, uint32 messageGas, uint256 given, uint256 min, uint256 max) private {
-        vm.expectRevert(abi.encodeWithSelector(Outbox.PriceOutside.selector, given, min, max));
+        vm.expectRevert(abi.encodeWithSelector(Prices.PriceOutside.selector, given, min, max));
         a.outbox.setPrice(B, weiPerGas, messageGas);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {Epochs} from "mallard/Epochs.sol";
 import {Evidence} from "mallard/Evidence.sol";
 import {Inbox} from "mallard/Inbox.sol";
 import {StakeRegistry} from "mallard/StakeRegistry.sol";
@@ -261,7 +262,7 @@ contract SlashingTest is World {
         (StakeRegistry.Validator[] memory v,,) = registry.table(3);
         assertEq(v.length, 3);
         for (uint256 i = 0; i < 3; i++) assertEq(v[i].bridgeKey, validators[i + 1]);
-        vm.expectRevert(abi.encodeWithSelector(StakeRegistry.EpochTooYoung.selector, earliest));
+        vm.expectRevert(abi.encodeWithSelector(Epochs.EpochTooYoung.selector, earliest));
         registry.endEpoch();
         settle();
         assertEq(a.outbox.confirmedEpoch(B), 3);
@@ -277,7 +278,7 @@ contract SlashingTest is World {
         vm.prank(owner);
         registry.resign(validators[0]);
         lie(dust);
-        vm.expectRevert(abi.encodeWithSelector(StakeRegistry.EpochTooYoung.selector, time() + 1 days));
+        vm.expectRevert(abi.encodeWithSelector(Epochs.EpochTooYoung.selector, time() + 1 days));
         registry.endEpoch();
     }
 }

@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {Council} from "mallard/Council.sol";
+import {Epochs} from "mallard/Epochs.sol";
 import {Evidence} from "mallard/Evidence.sol";
 import {Guarded} from "mallard/Guarded.sol";
 import {StakeLimits} from "mallard/StakeLimits.sol";
@@ -46,7 +47,7 @@ contract StakeLimitsTest is World {
             pass(1 days);
             wake(outsider);
             for (uint256 i = 0; i < validators.length; i++) wake(validators[i]);
-            (bool isEnded,) = address(a.registry).call(abi.encodeCall(StakeRegistry.endEpoch, ()));
+            (bool isEnded,) = address(a.registry).call(abi.encodeCall(Epochs.endEpoch, ()));
             uint256 room = a.registry.bondRoom();
             vm.deal(outsider, room + 1);
             vm.startPrank(outsider);
@@ -79,7 +80,7 @@ contract StakeLimitsTest is World {
     function test_onlyAdmittedOwnersJoin() public {
         bond(b.registry, 1 ether, StakeLimits.NotAdmitted.selector);
         vm.prank(outsider);
-        vm.expectPartialRevert(StakeRegistry.OnlyAdmin.selector);
+        vm.expectPartialRevert(Epochs.OnlyAdmin.selector);
         b.registry.admit(outsider, true);
         b.registry.admit(outsider, true);
         bond(b.registry, 1 ether, 0);
@@ -87,7 +88,7 @@ contract StakeLimitsTest is World {
     }
 
     function test_theRulesAreFixedWithTheFirstEpoch() public {
-        vm.expectPartialRevert(StakeRegistry.AlreadyActive.selector);
+        vm.expectPartialRevert(Epochs.AlreadyActive.selector);
         a.registry.setRules(1, 0, false);
     }
 
@@ -105,7 +106,7 @@ contract StakeLimitsTest is World {
     function test_theOthersGoOnWhenAThirdIsGone() public {
         pass(30 days);
         for (uint256 i = 1; i < validators.length; i++) wake(validators[i]);
-        vm.expectPartialRevert(StakeRegistry.NotEnoughAwake.selector);
+        vm.expectPartialRevert(Epochs.NotEnoughAwake.selector);
         a.registry.endEpoch();
         pass(1);
         a.registry.endEpoch();
@@ -125,7 +126,7 @@ contract StakeLimitsTest is World {
         pass(365 days);
         wake(validators[0]);
         wake(validators[3]);
-        vm.expectRevert(abi.encodeWithSelector(StakeRegistry.NotEnoughAwake.selector, 50 ether, 50 ether + 1));
+        vm.expectRevert(abi.encodeWithSelector(Epochs.NotEnoughAwake.selector, 50 ether, 50 ether + 1));
         a.registry.endEpoch();
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {Epochs} from "mallard/Epochs.sol";
 import {StakeRegistry} from "mallard/StakeRegistry.sol";
 import {ValidatorList} from "mallard/ValidatorList.sol";
 import {RegistryWorld} from "./RegistryWorld.sol";
@@ -31,7 +32,7 @@ contract StakeRegistryTest is RegistryWorld {
     function test_whoComesLastIsNotTakenInUnseen() public {
         register(1, 3 ether);
         register(2, 2 ether);
-        vm.expectRevert(abi.encodeWithSelector(StakeRegistry.OthersRegistered.selector, 2, 5 ether));
+        vm.expectRevert(abi.encodeWithSelector(Epochs.OthersRegistered.selector, 2, 5 ether));
         registry.activate(1, 3 ether);
         registry.activate(2, 5 ether);
         assertEq(registry.epoch(), 1);
@@ -57,7 +58,7 @@ contract StakeRegistryTest is RegistryWorld {
         registry.activate(1, 3 ether);
         register(2, 1 ether);
         assertEq(registry.candidates().length, 2, "open again for the next epoch");
-        vm.expectRevert(abi.encodeWithSelector(StakeRegistry.AlreadyActive.selector, 1));
+        vm.expectRevert(abi.encodeWithSelector(Epochs.AlreadyActive.selector, 1));
         registry.closeRegistration();
     }
 
@@ -65,14 +66,14 @@ contract StakeRegistryTest is RegistryWorld {
     function test_registrationIsOpenHalfOfTheTimeAtLeast() public {
         address member = register(1, 1 ether);
         vm.prank(owner);
-        vm.expectRevert(abi.encodeWithSelector(StakeRegistry.OnlyAdmin.selector, owner));
+        vm.expectRevert(abi.encodeWithSelector(Epochs.OnlyAdmin.selector, owner));
         registry.closeRegistration();
         uint256 start = time();
         registry.closeRegistration();
         for (uint256 later = 0; later < 2 hours; later += 30 minutes) {
             vm.warp(start + later);
             assertFalse(registry.canClose());
-            vm.expectRevert(abi.encodeWithSelector(StakeRegistry.ClosedTooRecently.selector, start + 2 hours));
+            vm.expectRevert(abi.encodeWithSelector(Epochs.ClosedTooRecently.selector, start + 2 hours));
             registry.closeRegistration();
         }
         vm.startPrank(owner);
@@ -112,7 +113,7 @@ contract StakeRegistryTest is RegistryWorld {
     function test_onlyTheAdministratorLeavesOutAndOnlyBefore() public {
         address member = register(1, 1 ether);
         vm.prank(owner);
-        vm.expectRevert(abi.encodeWithSelector(StakeRegistry.OnlyAdmin.selector, owner));
+        vm.expectRevert(abi.encodeWithSelector(Epochs.OnlyAdmin.selector, owner));
         registry.leaveOut(member);
         address[2] memory nobody = [vm.addr(3), address(0)];
         for (uint256 i = 0; i < 2; i++) {
@@ -120,9 +121,9 @@ contract StakeRegistryTest is RegistryWorld {
             registry.leaveOut(nobody[i]);
         }
         activate();
-        vm.expectRevert(abi.encodeWithSelector(StakeRegistry.AlreadyActive.selector, 1));
+        vm.expectRevert(abi.encodeWithSelector(Epochs.AlreadyActive.selector, 1));
         registry.leaveOut(member);
-        vm.expectRevert(abi.encodeWithSelector(StakeRegistry.AlreadyActive.selector, 1));
+        vm.expectRevert(abi.encodeWithSelector(Epochs.AlreadyActive.selector, 1));
         registry.activate(1, 1 ether);
     }
 
@@ -152,7 +153,7 @@ contract StakeRegistryTest is RegistryWorld {
         vm.startPrank(owner);
         vm.expectRevert(abi.encodeWithSelector(ValidatorList.EndpointTooLong.selector, 260, 259));
         registry.register{value: 1}(vm.addr(2), string(new bytes(260)), proof);
-        vm.expectRevert(abi.encodeWithSelector(StakeRegistry.OnlyAdmin.selector, owner));
+        vm.expectRevert(abi.encodeWithSelector(Epochs.OnlyAdmin.selector, owner));
         registry.activate(0, 0);
     }
 
@@ -272,14 +273,14 @@ contract StakeRegistryTest is RegistryWorld {
     }
 
     function test_noEpochWithoutStake() public {
-        vm.expectRevert(StakeRegistry.NoStake.selector);
+        vm.expectRevert(Epochs.NoStake.selector);
         registry.activate(0, 0);
-        vm.expectRevert(abi.encodeWithSelector(StakeRegistry.UnknownEpoch.selector, 0));
+        vm.expectRevert(abi.encodeWithSelector(Epochs.UnknownEpoch.selector, 0));
         registry.endEpoch();
         for (uint64 epoch = 0; epoch < 2; epoch++) {
-            vm.expectRevert(abi.encodeWithSelector(StakeRegistry.UnknownEpoch.selector, epoch));
+            vm.expectRevert(abi.encodeWithSelector(Epochs.UnknownEpoch.selector, epoch));
             registry.table(epoch);
-            vm.expectRevert(abi.encodeWithSelector(StakeRegistry.UnknownEpoch.selector, epoch));
+            vm.expectRevert(abi.encodeWithSelector(Epochs.UnknownEpoch.selector, epoch));
             registry.tableUpdate(epoch);
         }
     }

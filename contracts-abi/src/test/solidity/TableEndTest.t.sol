@@ -3,7 +3,7 @@ pragma solidity 0.8.37;
 
 import {Certificates} from "mallard/Certificates.sol";
 import {Guarded} from "mallard/Guarded.sol";
-import {Inbox} from "mallard/Inbox.sol";
+import {RemoteSets} from "mallard/RemoteSets.sol";
 import {SystemPayload} from "mallard/SystemPayload.sol";
 import {Certificate, Entry, StakeTable} from "mallard/Types.sol";
 import {Recorder} from "./Receivers.sol";
@@ -57,14 +57,14 @@ contract TableEndTest is World {
         submit(A, entries, c);
     }
 
-    /// Nobody replaces validators before the notice has passed, nor names others than later ones.
+    /// A set is replaced only after the notice, and only by one of a later epoch.
     function test_onlyALaterTableIsNamedAndAfterTheNotice() public {
         bytes memory table = a.registry.tableUpdate(3);
         bytes memory same = a.registry.tableUpdate(1);
         vm.prank(guardian);
         vm.expectRevert(abi.encodeWithSelector(Guarded.OnlyAdmin.selector, guardian));
         b.inbox.renewTable(A, table);
-        vm.expectRevert(abi.encodeWithSelector(Inbox.UnknownSource.selector, 7));
+        vm.expectRevert(abi.encodeWithSelector(RemoteSets.UnknownSource.selector, 7));
         b.inbox.renewTable(7, table);
         vm.expectPartialRevert(Certificates.TableEnded.selector);
         b.inbox.renewTable(A, same);
@@ -79,7 +79,7 @@ contract TableEndTest is World {
         relay(B);
         assertEq(a.outbox.confirmedEpoch(B), 3);
         outwaitNotice(A);
-        vm.expectRevert(Inbox.UnsoundTable.selector);
+        vm.expectRevert(RemoteSets.UnsoundTable.selector);
         b.inbox.renewTable(A, table);
     }
 

@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {Outbox} from "mallard/Outbox.sol";
+import {Prices} from "mallard/Prices.sol";
 import {World} from "./World.sol";
 
 /// @title Two chains, and people who send tokens between them
@@ -58,7 +59,7 @@ abstract contract TokenWorld is World {
 
     /// @dev A third chain, 7, to which everything is free, and nothing really leaves.
     function bindThird(Side storage here, address bridge) internal {
-        vm.mockCall(address(here.outbox), abi.encodeWithSelector(Outbox.quote.selector, 7), abi.encode(0));
+        vm.mockCall(address(here.outbox), abi.encodeWithSelector(Prices.quote.selector, 7), abi.encode(0));
         vm.mockCall(address(here.outbox), abi.encodeWithSelector(Outbox.send.selector, 7), abi.encode(1));
         vm.mockCall(address(here.inbox), abi.encodeWithSignature("tableEnd(uint64)", 7), abi.encode(type(uint64).max));
         here.bridge.bindPeer(7, bridge);

@@ -6,6 +6,7 @@ import {BridgedToken} from "mallard/BridgedToken.sol";
 import {Inbox} from "mallard/Inbox.sol";
 import {Outbox} from "mallard/Outbox.sol";
 import {StakeRegistry} from "mallard/StakeRegistry.sol";
+import {Streams} from "mallard/Streams.sol";
 import {TokenBridge} from "mallard/TokenBridge.sol";
 import {Certificate, Entry, FLAG_SYSTEM} from "mallard/Types.sol";
 import {TestToken} from "mallard/testing/TestToken.sol";
@@ -161,7 +162,7 @@ abstract contract World is SortedKeys {
     function collect() internal {
         Vm.Log[] memory logs = vm.getRecordedLogs();
         for (uint256 i = 0; i < logs.length; i++) {
-            if (logs[i].topics[0] != Outbox.Sent.selector) continue;
+            if (logs[i].topics[0] != Streams.Sent.selector) continue;
             uint64 source = logs[i].emitter == address(a.outbox) ? A : B;
             Entry memory e;
             e.index = uint64(uint256(logs[i].topics[2]));
