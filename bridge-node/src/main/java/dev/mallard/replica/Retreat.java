@@ -39,16 +39,16 @@ final class Retreat {
    * The frontier that the reports support, once it is certain that it is lower.
    *
    * @param table of the replicas that report
-   * @param believed the frontier that their earlier reports gave
+   * @param accepted the frontier that their earlier reports gave
    */
-  OptionalLong look(StakeTable table, long believed, long nowMillis) {
+  OptionalLong look(StakeTable table, long accepted, long nowMillis) {
     if (nowMillis < lookAtMillis) {
       return OptionalLong.empty();
     }
     lookAtMillis = nowMillis + LOOK_MILLIS;
     reports.keySet().removeIf(replica -> table.indexOf(replica).isEmpty());
-    boolean isStill = believed == frontier;
-    frontier = believed;
+    boolean isStill = accepted == frontier;
+    frontier = accepted;
     if (!isStill || lower(table, Long.MIN_VALUE).isEmpty()) {
       sinceMillis = NEVER;
       return OptionalLong.empty();

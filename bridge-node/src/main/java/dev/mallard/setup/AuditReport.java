@@ -53,7 +53,7 @@ public record AuditReport(
     }
   }
 
-  /** Who administers and guards a contract; the zero address for nobody. */
+  /** Who administers and guards a contract; the zero address if the role has ended. */
   public record Roles(
       String contract, BridgeAddress admin, boolean isCouncil, BridgeAddress guardian) {}
 

@@ -14,17 +14,17 @@ public sealed interface BondPlan {
   record Whole() implements BondPlan {}
 
   /**
-   * Only a part, perhaps no more than is bonded already.
+   * Only a part, perhaps nothing beyond the present bond.
    *
    * @param bond in all, afterwards
-   * @param moreAt from when there can be room for the rest, or else for a whole allowance
+   * @param moreAt from when the allowance can cover the rest, or else is full
    */
   record Part(BigInteger bond, Instant moreAt) implements BondPlan {}
 
   /**
    * Not even the least with which the key gets a place.
    *
-   * @param roomAt from when there can be room for it
+   * @param roomAt from when the allowance can cover it
    */
   record NotYet(BigInteger least, Instant roomAt) implements BondPlan {}
 
@@ -75,7 +75,7 @@ public sealed interface BondPlan {
   }
 
   /**
-   * The room to three digits, and nothing below a hundredth of the allowance: room comes back every
+   * The unused allowance to three digits, and nothing below a hundredth of it: it recovers every
    * second, and each top-up makes all stake that does not count yet wait again.
    */
   private static BigInteger worthBonding(BigInteger room, StakeLimits.Cap cap) {

@@ -22,7 +22,7 @@ import org.web3j.tx.Contract;
 import org.web3j.utils.Convert;
 
 /**
- * Makes one chain take up another one, in three stages that are each the work of that chain's
+ * Registers one chain on another, in three stages that are each the work of that chain's
  * administrator. None can be undone, so each waits until the other chain shows that it is right:
  *
  * <ol>
@@ -51,7 +51,7 @@ public final class ChainConnection {
   private final BigInteger remote;
 
   /**
-   * @param here the chain that is to take up the other one
+   * @param here the chain that is to register the other one
    */
   public ChainConnection(ChainEnd here, RsmId other) {
     this.here = here;
@@ -59,7 +59,7 @@ public final class ChainConnection {
     this.remote = BigInteger.valueOf(other.value());
   }
 
-  /** Whether this chain has taken up the other one. */
+  /** Whether this chain has registered the other one. */
   public boolean isMade() throws IOException {
     return isKnown() && isBound();
   }
@@ -216,7 +216,7 @@ public final class ChainConnection {
 
   /**
    * All steps for a chain without contracts, also those that are done. It has no tokens, and cannot
-   * be asked: its file is believed.
+   * be asked: its file is trusted.
    */
   public Work work(NamedTable there, BigInteger weiPerGas) throws IOException {
     RsmId ledger = there.table().rsm();

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Compares what two chains hold about each other with what each holds about itself: contract
- * addresses, validator sets and accumulators. It only reads, and believes both RPC nodes.
+ * addresses, validator sets and accumulators. It only reads, and trusts both RPC nodes.
  */
 public final class ConnectionComparison {
   /** The remedy for everything that is only not done yet. */
@@ -245,7 +245,7 @@ public final class ConnectionComparison {
               log -> true)
           .map(log -> Outbox.getSentEventFromLog(log).acc);
     } catch (IOException pruned) {
-      long _ = source.chain().latestBlock(); // throws if the chain is away
+      long _ = source.chain().latestBlock(); // throws if the chain is unreachable
       return Optional.empty();
     }
   }

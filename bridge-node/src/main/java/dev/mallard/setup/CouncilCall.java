@@ -148,7 +148,7 @@ public record CouncilCall(
     }
     if (function.equals("prolongPause") && !contract.equals("TokenBridge")) {
       return Optional.of(
-          "nobody can prolong a pause of the "
+          "no role can prolong a pause of the "
               + contract
               + " in contracts version 2: hold payouts with TokenBridge.prolongPause");
     }

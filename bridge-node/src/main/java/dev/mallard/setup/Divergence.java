@@ -85,8 +85,10 @@ public final class Divergence {
         .findFirst();
   }
 
-  /** The deliveries whose certificates the source's StakeRegistry takes as lies ([EPOCH-7]). */
-  List<Delivery> lies() {
+  /**
+   * The deliveries whose certificates the source's StakeRegistry takes as misbehaviour ([EPOCH-7]).
+   */
+  List<Delivery> falseDeliveries() {
     return accepted.all().stream()
         .filter(one -> one.sequence() > one.count() || !sent.has(one.count(), one.acc()))
         .toList();

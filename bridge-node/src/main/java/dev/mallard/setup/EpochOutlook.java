@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * @param isKnownEverywhere whether all connected chains have taken up its validators
  * @param members who validates, who will, and whose bond is still held; by key
  * @param formerKeys replaced keys that no longer validate, but can still get their bond slashed
- * @param evidence how long a key stays liable once no connected chain believes it
+ * @param evidence how long a key stays liable once no connected chain trusts it
  * @param limits empty on contracts version 1
  */
 public record EpochOutlook(
@@ -233,9 +233,9 @@ public record EpochOutlook(
   }
 
   /**
-   * When enough of the silent validators stop counting for the others to end the epoch. Empty if
-   * nobody has to wait for that, or if waiting cannot help: on contracts version 1, and where those
-   * who are awake have no more than half of the stake, or less than the floor.
+   * When enough of the silent validators stop counting for the others to end the epoch. Empty if no
+   * wait is needed, or if waiting cannot help: on contracts version 1, and where the validators
+   * with a heartbeat have at most half of the stake, or less than the floor.
    */
   public Optional<Instant> endWithoutSilent() {
     List<Member> listed = members.stream().filter(Member::isListed).toList();
@@ -261,7 +261,7 @@ public record EpochOutlook(
     return time.filter(end -> isEnough && end.isAfter(now));
   }
 
-  /** A validator whose node is not awake gains no stake. */
+  /** A validator without a recent heartbeat gains no stake. */
   private static BigInteger kept(Member member) {
     return member.bonded().min(member.stakeBehind());
   }

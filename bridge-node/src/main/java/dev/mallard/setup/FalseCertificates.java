@@ -31,11 +31,11 @@ public final class FalseCertificates {
   private final DeployedChain source;
   private final ContractsVersion version;
   private final StakeRegistry registry;
-  private final List<Lie> lies = new ArrayList<>();
+  private final List<Forgery> forgeries = new ArrayList<>();
   private final Set<BridgeAddress> signers = new HashSet<>();
 
   /** A false certificate, with the signers that no earlier one has. */
-  private record Lie(
+  private record Forgery(
       Delivery delivery,
       StakeRegistry.Attestation attestation,
       Map<BridgeAddress, Signature> signatures) {}
@@ -50,7 +50,7 @@ public final class FalseCertificates {
   /** Takes them from the delivery transactions. */
   public static FalseCertificates read(Divergence divergence) throws IOException {
     FalseCertificates found = new FalseCertificates(divergence);
-    for (Delivery delivery : divergence.lies()) {
+    for (Delivery delivery : divergence.falseDeliveries()) {
       found.add(delivery);
     }
     return found;
@@ -88,11 +88,11 @@ public final class FalseCertificates {
       }
     }
     if (!signatures.isEmpty()) {
-      lies.add(new Lie(delivery, said, signatures));
+      forgeries.add(new Forgery(delivery, said, signatures));
     }
   }
 
-  /** Whether more of an epoch's stake than may lie has signed one, or is slashed. */
+  /** Whether more of an epoch's stake than may be Byzantine has signed one, or is slashed. */
   boolean taint(BigInteger epoch) throws IOException {
     var table = ChainContracts.ask(registry.table(epoch));
     List<?> rows = table.component1();
@@ -110,16 +110,16 @@ public final class FalseCertificates {
   /** The signers that still have a bond to lose. */
   List<BridgeAddress> slashable() throws IOException {
     List<BridgeAddress> keys = new ArrayList<>();
-    for (Lie lie : lies) {
-      keys.addAll(slashable(lie));
+    for (Forgery forgery : forgeries) {
+      keys.addAll(slashable(forgery));
     }
     return keys;
   }
 
-  private List<BridgeAddress> slashable(Lie lie) throws IOException {
+  private List<BridgeAddress> slashable(Forgery forgery) throws IOException {
     BigInteger now = ChainTime.now(source.chain());
     List<BridgeAddress> keys = new ArrayList<>();
-    for (BridgeAddress key : lie.signatures().keySet()) {
+    for (BridgeAddress key : forgery.signatures().keySet()) {
       if (!isSlashed(key)
           && ChainContracts.ask(registry.bondFreeAt(key.toHex())).compareTo(now) > 0) {
         keys.add(key);
@@ -150,14 +150,14 @@ public final class FalseCertificates {
    */
   public Work reporting(Wallet reporter) throws IOException {
     List<Step> steps = new ArrayList<>();
-    for (Lie lie : lies) {
-      List<BridgeAddress> keys = slashable(lie);
+    for (Forgery forgery : forgeries) {
+      List<BridgeAddress> keys = slashable(forgery);
       if (!keys.isEmpty()) {
-        noting(reporter, lie.delivery()).ifPresent(steps::add);
+        noting(reporter, forgery.delivery()).ifPresent(steps::add);
       }
       for (int from = 0; from < keys.size(); from += SIGNERS_A_STEP) {
         int to = Math.min(keys.size(), from + SIGNERS_A_STEP);
-        steps.add(slashing(reporter, lie, keys.subList(from, to)));
+        steps.add(slashing(reporter, forgery, keys.subList(from, to)));
       }
     }
     if (!steps.isEmpty() && !canBeJudged()) {
@@ -171,10 +171,10 @@ public final class FalseCertificates {
     return new Work(source.chain(), reporter, BigInteger.ZERO, steps);
   }
 
-  private Step slashing(Wallet reporter, Lie lie, List<BridgeAddress> keys) {
+  private Step slashing(Wallet reporter, Forgery forgery, List<BridgeAddress> keys) {
     Bytes signatures =
         Bytes.concatenate(
-            lie.signatures().entrySet().stream()
+            forgery.signatures().entrySet().stream()
                 .filter(signed -> keys.contains(signed.getKey()))
                 .map(signed -> signed.getValue().compact())
                 .toList());
@@ -182,14 +182,14 @@ public final class FalseCertificates {
         "slash "
             + keys.stream().map(BridgeAddress::toHex).collect(Collectors.joining(", "))
             + " for the certificate in transaction "
-            + lie.delivery().transaction(),
+            + forgery.delivery().transaction(),
         SIGNER_GAS * (keys.size() + 1),
-        () -> slashable(lie).stream().noneMatch(keys::contains),
+        () -> slashable(forgery).stream().noneMatch(keys::contains),
         ChainContracts.transaction(
             source.chain(),
             reporter,
             registry,
-            registry.report(lie.attestation(), signatures.toArray())));
+            registry.report(forgery.attestation(), signatures.toArray())));
   }
 
   /** A count that was not reached, or an impossible sequence, needs no note. */

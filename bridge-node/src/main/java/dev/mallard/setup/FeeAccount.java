@@ -167,7 +167,9 @@ public final class FeeAccount {
     return remote.feePerGas().multiply(BigInteger.valueOf(CLAIM_GAS));
   }
 
-  /** One transaction for each epoch. Whoever pays the gas, the bridge key's account is paid. */
+  /**
+   * One transaction for each epoch. Any account may pay the gas; the bridge key's gets the fees.
+   */
   public Work claim(Wallet payer, List<EpochFees> epochs) {
     List<Step> steps = new ArrayList<>();
     for (EpochFees fees : epochs) {
@@ -185,7 +187,7 @@ public final class FeeAccount {
               CLAIM_GAS,
               isPaid,
               () -> {
-                if (!isPaid.holds()) { // anybody may have claimed since the plan was shown
+                if (!isPaid.holds()) { // another account may have claimed since the plan was shown
                   pay.carryOut();
                 }
               }));

@@ -29,7 +29,7 @@ public final class HolderDues {
     return found;
   }
 
-  /** Those of one transfer, whoever they go to. */
+  /** Those of one transfer, for any recipient. */
   public static List<Owed> of(MessageId id, ChainEnd source, ChainEnd destination)
       throws IOException {
     Sent sent =

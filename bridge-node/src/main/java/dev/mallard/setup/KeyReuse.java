@@ -30,7 +30,7 @@ import org.web3j.protocol.core.methods.response.Log;
 public final class KeyReuse {
   private static final Duration SEARCH_TIMEOUT = Duration.ofMinutes(2);
 
-  /** Anybody can write logs that look like a registry's. */
+  /** Any contract can write logs that look like a registry's. */
   private static final int CONTRACTS_MAX = 64;
 
   /** Both have the key as their second indexed argument. */

@@ -18,13 +18,14 @@ import java.util.stream.Collectors;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * A forged transfer that fails is answered like any other, so the source refunds what nobody paid.
- * The answer is genuine: no rewind voids it, and only the source's administrator can cancel it.
+ * A forged transfer that fails is answered like any other, so the source refunds what was never
+ * paid. The answer is genuine: no rewind voids it, and only the source's administrator can cancel
+ * it.
  *
- * @param underWay answers that the source has not received
+ * @param inFlight answers that the source has not received
  * @param waiting refunds that wait on the source; version 1 does not record which they are
  */
-record ProvokedRefunds(int underWay, List<ForgedPayout> waiting) {
+record ProvokedRefunds(int inFlight, List<ForgedPayout> waiting) {
   // The layout of an answer in SystemPayload.sol.
   private static final int ANSWER = 2;
   private static final int SENDER_AT = 10;
@@ -32,7 +33,7 @@ record ProvokedRefunds(int underWay, List<ForgedPayout> waiting) {
 
   static ProvokedRefunds find(Divergence divergence) throws IOException {
     Map<Hash32, OutboxEntry> answers = new HashMap<>();
-    for (Delivery delivery : divergence.lies()) {
+    for (Delivery delivery : divergence.falseDeliveries()) {
       addAnswers(divergence, delivery, answers);
     }
     if (answers.isEmpty()) {
@@ -56,8 +57,8 @@ record ProvokedRefunds(int underWay, List<ForgedPayout> waiting) {
                             Hash32.of(
                                 ChainContracts.ask(source.contracts().bridge().causeOf(event.id)))))
             : List.of();
-    long underWay = answers.values().stream().filter(entry -> entry.index() > received).count();
-    return new ProvokedRefunds(Math.toIntExact(underWay), waiting);
+    long inFlight = answers.values().stream().filter(entry -> entry.index() > received).count();
+    return new ProvokedRefunds(Math.toIntExact(inFlight), waiting);
   }
 
   private static void addAnswers(

@@ -50,7 +50,7 @@ public final class RecoveryStatus {
         && rewind.isEmpty()
         && payouts.isEmpty()
         && slashable.isEmpty()
-        && refunds.underWay() == 0
+        && refunds.inFlight() == 0
         && refunds.waiting().isEmpty();
   }
 
@@ -96,16 +96,16 @@ public final class RecoveryStatus {
         refunds.waiting().stream()
             .map(refund -> "on chain " + source.id() + ", as a refund: " + describe(refund))
             .toList());
-    if (refunds.underWay() > 0) {
+    if (refunds.inFlight() > 0) {
       lines.add(
-          "  refunds of forged transfers under way to chain "
+          "  refunds of forged transfers in flight to chain "
               + source.id()
               + ": "
-              + refunds.underWay());
+              + refunds.inFlight());
     }
     list(lines, slashable.stream().map(key -> "signer with a bond: " + key.toHex()).toList());
-    if (!divergence.lies().isEmpty() && !certificates.canBeJudged()) {
-      lines.add("  nobody can be slashed: the source's Outbox does not know this Inbox");
+    if (!divergence.falseDeliveries().isEmpty() && !certificates.canBeJudged()) {
+      lines.add("  no signer can be slashed: the source's Outbox does not know this Inbox");
     }
     if (!isSound()) {
       lines.add("  Next: " + next());
@@ -133,7 +133,7 @@ public final class RecoveryStatus {
   }
 
   private String next() throws IOException {
-    if (refunds.underWay() > 0 && canPause(source, destination)) {
+    if (refunds.inFlight() > 0 && canPause(source, destination)) {
       return "the source's guardian holds payouts: " + pausing(source, destination, true);
     }
     if (rewind.isPresent() || (!needsAnchor() && !payouts.isEmpty())) {
@@ -155,11 +155,11 @@ public final class RecoveryStatus {
       return "cancel the refunds: "
           + administering(source, "TokenBridge.cancel " + refunds.waiting().getFirst().id());
     }
-    if (refunds.underWay() > 0) {
+    if (refunds.inFlight() > 0) {
       return "new validators on chain " + source.id() + " deliver the refunds; then cancel them";
     }
     if (!destination.version().has(REWIND)) {
-      return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy anew";
+      return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy a successor";
     }
     if (hasForgersInOffice()) {
       return "new validators bond on chain "

@@ -6,16 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a chain's StakeRegistry keeps to for good.
+ * What a chain's StakeRegistry keeps to permanently.
  *
  * @param stakePlace where the validators' stake is
  * @param bondMin least stake that counts, in wei
  * @param validatorsMax places in a stake table: each other chain must store it in one transaction
  * @param epochMin how long an epoch lasts at the least; to a second
  * @param epochMax after which one may end though nothing has changed; to a second
- * @param table how long other chains believe an epoch's validators ([EPOCH-5]); to a second
- * @param evidence how long a bond is kept once no other chain believes its key any more; to a
- *     second
+ * @param table how long other chains trust an epoch's validators ([EPOCH-5]); to a second
+ * @param evidence how long a bond is kept once no other chain trusts its key; to a second
  */
 public record RegistryRules(
     StakePlace stakePlace,
@@ -40,7 +39,7 @@ public record RegistryRules(
 
   /** Where stake may be. */
   public enum StakePlace {
-    /** Validators bond coins in the StakeRegistry. */
+    /** Validators bond native tokens in the StakeRegistry. */
     REGISTRY,
     /** A Cosmos chain's staking module holds it. */
     STAKING_MODULE
@@ -59,7 +58,7 @@ public record RegistryRules(
   }
 
   /**
-   * For chains with a staking module. Nobody may believe keys whose stake is free: a table's life
+   * For chains with a staking module. No chain may trust keys that have unbonded: a table's life
    * and the time for evidence are together a twelfth shorter than the unbonding, because the
    * registry hears of it an hour late.
    *

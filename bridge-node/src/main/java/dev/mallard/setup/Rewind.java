@@ -21,7 +21,7 @@ public final class Rewind {
 
   private Rewind() {}
 
-  /** The count that a rewind under way goes back to. */
+  /** The count that a pending rewind goes back to. */
   static OptionalLong target(Divergence divergence) throws IOException {
     DeployedChain destination = divergence.destination();
     if (!destination.version().has(REWIND)) {

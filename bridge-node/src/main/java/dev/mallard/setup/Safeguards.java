@@ -44,7 +44,9 @@ public record Safeguards(
         + (stakeFloor.signum() == 0
             ? "half of the first epoch's stake"
             : "a stake of " + coins(stakeFloor) + " native tokens")
-        + (needsAdmission ? "; only admitted owners may join later" : "; anybody may join later");
+        + (needsAdmission
+            ? "; only admitted owners may join later"
+            : "; any account may join later");
   }
 
   private String describeGrowth() {

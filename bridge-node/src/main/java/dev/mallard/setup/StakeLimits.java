@@ -21,10 +21,10 @@ public record StakeLimits(BigInteger floor, Optional<Cap> cap, boolean needsAdmi
    * The allowance for new bonds, which all owners share.
    *
    * @param room wei that may be bonded now
-   * @param allowance the most room that there can be; it comes back evenly within {@code period}
+   * @param allowance the most that may be bonded at once; it recovers evenly within {@code period}
    */
   public record Cap(BigInteger room, BigInteger allowance, Duration period) {
-    /** How long it takes at least until there is so much room, or else all of the allowance. */
+    /** How long it takes at least until so much may be bonded, or else all of the allowance. */
     public Duration timeUntil(BigInteger wei) {
       BigInteger missing = wei.min(allowance).subtract(room).max(BigInteger.ZERO);
       BigInteger seconds =

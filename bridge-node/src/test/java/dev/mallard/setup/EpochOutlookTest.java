@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class EpochOutlookTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
-  /** It is awake if it has 30 days left. */
+  /** Its heartbeat is recent if it has 30 days left. */
   private static Member member(long stake, int daysLeft) {
     BigInteger wei = BigInteger.valueOf(stake);
     return new Member(

@@ -88,7 +88,7 @@ public final class ConnectCommand implements Callable<Integer> {
       names = "--coin-value",
       paramLabel = "N",
       description =
-          "One coin of the first chain is worth so many of the second (default: 1). The price of messages hangs on it, and can later change only slowly.")
+          "One native token of the first chain is worth so many of the second (default: 1). The price of messages depends on it, and can later change only slowly.")
   private BigDecimal coinValue = BigDecimal.ONE;
 
   @Option(

@@ -104,7 +104,7 @@ public final class DeployCommand implements Callable<Integer> {
       names = "--admission",
       paramLabel = "WHO",
       description =
-          "Who may join after the first epoch began: 'open' to anybody (default), or only owners"
+          "Who may join after the first epoch began: 'open' to any account (default), or only owners"
               + " that the administrator or the 'council' admits.")
   private Admission admission = Admission.OPEN;
 

@@ -66,9 +66,9 @@ final class LimitsText {
         + amount(cap.allowance())
         + " in "
         + period(cap.period())
-        + ", for all owners together; there is room for "
+        + ", for all owners together; the allowance now covers "
         + amount(cap.room())
-        + " now.";
+        + ".";
   }
 
   /**
@@ -88,7 +88,7 @@ final class LimitsText {
                   + ", of the "
                   + amount(wanted)
                   + " that you want.",
-              "Repeat the command to top it up. Room for the rest, or for a full allowance, comes not before "
+              "Repeat the command to top it up. The allowance covers the rest, or is full, not before "
                   + part.moreAt()
                   + ".");
       case BondPlan.NotYet wait ->

@@ -139,7 +139,7 @@ public final class RecoverCommand implements Runnable {
       Work work =
           FalseCertificates.read(Divergence.read(source, destination))
               .reporting(Wallet.open(source.chain(), key));
-      return carryOut(work, options, name(source, destination) + ": nobody to slash");
+      return carryOut(work, options, name(source, destination) + ": no signer to slash");
     });
   }
 

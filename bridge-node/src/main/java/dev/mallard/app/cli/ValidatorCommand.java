@@ -85,7 +85,7 @@ public final class ValidatorCommand implements Runnable {
         "",
         "New stake counts from the first epoch that begins when others had time to",
         "answer it: hours later on most chains. The node must run by then.",
-        "Where new stake is capped, it bonds what there is room for, and says when",
+        "Where new stake is capped, it bonds what the allowance covers, and says when",
         "to repeat it."
       })
   int join(

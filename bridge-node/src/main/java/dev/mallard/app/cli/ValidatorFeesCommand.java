@@ -85,7 +85,8 @@ final class ValidatorFeesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Optional<BridgeAddress> key = chosenKey.map(this::address);
+    Optional<BridgeAddress> key =
+        chosenKey.map(text -> new Arguments(spec).address("--bridge-key", text));
     if (toEpoch.filter(epoch -> epoch < 1).isPresent()) {
       throw new ParameterException(spec.commandLine(), "--to-epoch: the first epoch is 1");
     }
@@ -107,14 +108,6 @@ final class ValidatorFeesCommand implements Callable<Integer> {
         key.isPresent()
             ? key.get()
             : node.get().identity().key().open(SignatureSchemes.fastest()).address());
-  }
-
-  private BridgeAddress address(String text) {
-    if (!text.matches("0x\\p{XDigit}{40}")) {
-      throw new ParameterException(
-          spec.commandLine(), "--bridge-key: write the key's address, 0x and 40 hex digits");
-    }
-    return BridgeAddress.fromHex(text);
   }
 
   private int ofNode(NodeConfig node, BridgeAddress key) throws IOException {

@@ -89,7 +89,7 @@ final class BareDeployment {
     chain.transact(Wallet.open(chain, 0), to.getContractAddress(), wei, call.encodeFunctionCall());
   }
 
-  /** As any account or contract, which gets a coin for the gas. */
+  /** As any account or contract, which gets a native token for the gas. */
   void sendAs(String from, Contract to, RemoteFunctionCall<?> call) throws IOException {
     anvil.order("anvil_setBalance", from, "0x" + COIN.toString(16));
     anvil.order("anvil_impersonateAccount", from);

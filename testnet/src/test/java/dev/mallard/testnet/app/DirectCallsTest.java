@@ -82,7 +82,7 @@ final class DirectCallsTest {
       Forger relay = new Forger(home, source, List.of(a.validator));
       relay.deliver(relay.pending(), 2);
       assertTrue(run("recover report").contains("done: slash " + b.validator.address().toHex()));
-      assertTrue(run("recover report").contains("Chain 96 to chain 95: nobody to slash"));
+      assertTrue(run("recover report").contains("Chain 96 to chain 95: no signer to slash"));
     }
   }
 

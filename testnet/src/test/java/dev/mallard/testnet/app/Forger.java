@@ -58,7 +58,9 @@ final class Forger {
         .toList();
   }
 
-  /** A transfer of the destination's native token to {@link #ACCOUNT}, which nobody sent. */
+  /**
+   * A transfer of the destination's native token to {@link #ACCOUNT}, which the source never sent.
+   */
   Inbox.Entry payout(long index, BigInteger wei) {
     byte[] account = BridgeAddress.fromHex(ACCOUNT).toBytes();
     ByteBuffer payload = ByteBuffer.allocate(100).putLong(destination.id.longValueExact());

@@ -87,7 +87,7 @@ final class RecoverCommandsTest {
         run("recover status"),
         "Chain 93 to chain 94: the Inbox agrees",
         "Chain 94 to chain 93: the Inbox agrees");
-    assertSays(run("recover report" + holder), "Chain 94 to chain 93: nobody to slash");
+    assertSays(run("recover report" + holder), "Chain 94 to chain 93: no signer to slash");
     assertSays(run("recover unwind" + holder), "Chain 94 to chain 93: nothing to unwind");
     assertSays(refused("recover status --from 7"), "none of these chains receives from chain 7");
     assertSays(refused("council propose Inbox.reanchor 94" + validator(0)), "nothing to rewind");
@@ -121,7 +121,7 @@ final class RecoverCommandsTest {
     assertEquals(BigInteger.ZERO, source.registry.slashed().send());
     run("recover report" + holder);
     assertEquals(BigInteger.valueOf(60), source.registry.slashed().send());
-    assertSays(run("recover report --from 94" + holder), "nobody to slash");
+    assertSays(run("recover report --from 94" + holder), "no signer to slash");
     assertSays(refused("recover status"), "call TokenBridge.cancelRange 94 2 3 --at 93");
     run("council call TokenBridge.cancelRange 94 2 2" + admin);
 
@@ -218,7 +218,7 @@ final class RecoverCommandsTest {
 
     String status = refused("recover status --from 94");
     assertSays(status, "accepted: count 3, sequence 3", "count 1, sequence 1", "forged sequence");
-    assertSays(run("recover report --from 94" + holder), "nobody to slash");
+    assertSays(run("recover report --from 94" + holder), "no signer to slash");
   }
 
   @Test
@@ -237,7 +237,7 @@ final class RecoverCommandsTest {
     Inbox.Entry tooMuch = forger.payout(2, coins(11));
     forger.deliver(List.of(Forger.withFlags(tooMuch, OutboxEntry.RECEIPT)), 2);
     String pause = "council call TokenBridge.setPaused 93 true --at 94";
-    assertSays(refused("recover status --from 94"), "under way to chain 94: 1", pause);
+    assertSays(refused("recover status --from 94"), "in flight to chain 94: 1", pause);
 
     run(pause + admin);
     Forger relay = new Forger(home, source, List.of(home.key(0), home.key(1)));
@@ -255,7 +255,7 @@ final class RecoverCommandsTest {
     assertSays(refused(propose + "Inbox.setAdmin " + SAVINGS + validator(0)), "give its role away");
     assertSays(
         refused(propose + "Inbox.prolongPause 94" + validator(0)), "TokenBridge.prolongPause");
-    assertSays(refused(propose + "Outbox.prolongPause 94" + validator(0)), "nobody can prolong");
+    assertSays(refused(propose + "Outbox.prolongPause 94" + validator(0)), "no role can prolong");
     assertSays(
         refused(propose + "Outbox.setBridge " + SAVINGS + validator(0)), "another TokenBridge");
     assertSays(

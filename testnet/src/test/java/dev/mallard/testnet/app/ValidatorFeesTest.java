@@ -236,6 +236,8 @@ final class ValidatorFeesTest {
     credit(1, coins(4));
     assertSays(Typed.refused(fees("--claim")), "--key");
     assertEquals(2, Typed.execute(fees("--bridge-key", "0x12")));
+    String wrongChecksum = "0xF39Fd6e51aad88F6F4ce6aB8827279cffFb92267";
+    assertEquals(2, Typed.execute(fees("--bridge-key", wrongChecksum)));
     assertEquals(2, Typed.execute(fees("--to-epoch", "0")));
     assertSays(Typed.refused("validator", "fees"), "--config", "--bridge-key");
     String empty = Files.createTempDirectory(folder, "empty").toString();

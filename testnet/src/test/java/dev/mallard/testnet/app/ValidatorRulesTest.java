@@ -136,7 +136,10 @@ final class ValidatorRulesTest {
     BareDeployment contracts = deploy(2);
     Home first = activate(contracts, 100).getFirst();
     assertSays(
-        status(first), "less than 50 native tokens", "10 native tokens in 7 days", "room for 10 ");
+        status(first),
+        "less than 50 native tokens",
+        "10 native tokens in 7 days",
+        "now covers 10 ");
 
     Home late = node(contracts);
     assertSays(

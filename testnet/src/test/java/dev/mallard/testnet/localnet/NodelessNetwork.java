@@ -139,7 +139,7 @@ public final class NodelessNetwork implements AutoCloseable {
     }
   }
 
-  /** The other chain takes up the present epoch of one, which hears of it. Needs a notice of 0. */
+  /** The other chain adopts one chain's present set, and confirms it. Needs a notice of 0. */
   public void takeUp(int side) throws IOException {
     int other = 1 - side;
     BigInteger id = BigInteger.valueOf(chains.get(side).id().value());
