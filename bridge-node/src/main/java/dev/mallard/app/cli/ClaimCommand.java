@@ -80,7 +80,8 @@ public final class ClaimCommand implements Callable<Integer> {
 
   private static ChainFile file(List<ChainFile> files, RsmId id) throws IOException {
     return MessageCommand.chain(files, id)
-        .orElseThrow(() -> new IOException("give the file of chain " + id + " with --chain"));
+        .orElseThrow(() ->
+            new IOException("check the ID, or give the file of chain " + id + " with --chain"));
   }
 
   /** One that fails does not keep the others from their holders. */

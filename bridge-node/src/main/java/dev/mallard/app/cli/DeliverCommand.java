@@ -72,7 +72,8 @@ public final class DeliverCommand implements Callable<Integer> {
     RsmId to = id.stream().destination();
     ChainFile destination =
         MessageCommand.chain(chains, to)
-            .orElseThrow(() -> new IOException("give the file of chain " + to + " with --chain"));
+            .orElseThrow(() ->
+                new IOException("check the ID, or give the file of chain " + to + " with --chain"));
     Optional<ChainFile> source = MessageCommand.chain(chains, id.stream().source());
     try (HttpClient http = NodeApi.newHttpClient();
         ChainClient chain = ChainClient.connect(destination)) {
