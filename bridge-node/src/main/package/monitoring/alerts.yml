@@ -116,9 +116,9 @@ groups:
           remedy: "Repair the disk or free space, then restart. Nothing was acknowledged that is not on it."
 
       - alert: MallardMemory
-        expr: mallard_process_resident_memory_bytes > 300 * 1024 * 1024
+        expr: mallard_process_resident_memory_bytes > 512 * 1024 * 1024
         for: 30m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} takes {{ $value | humanize1024 }}B of memory."
-          remedy: "It should stay below 300 MiB: please report it, with the log."
+          remedy: "It should stay below 512 MiB: please report it, with the log."

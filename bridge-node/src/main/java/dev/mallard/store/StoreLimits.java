@@ -54,7 +54,7 @@ public record StoreLimits(
     checkOrder("writeBuffersBytes", writeBuffersBytes, "walBytesMax", walBytesMax);
   }
 
-  /** For a node that stays below 300 MiB resident. */
+  /** For a node that stays below 512 MiB resident. */
   public static StoreLimits defaults() {
     return new StoreLimits(
         8_192,
