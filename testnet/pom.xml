@@ -86,6 +86,7 @@
               <excludedGroups>${compute.excludedGroups}</excludedGroups>
               <argLine>${tests.jvm}</argLine>
               <forkCount>2</forkCount>
+              <runOrder>reversealphabetical</runOrder>
             </configuration>
           </execution>
         </executions>

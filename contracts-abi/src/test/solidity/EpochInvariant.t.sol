@@ -119,12 +119,19 @@ contract EpochInvariant is TokenWorld {
     }
 
     /// Below the floor no epoch begins, so a set that has expired is replaced only after somebody has bonded more.
-    function restoreFloor(StakeRegistry registry) private {
+    function beforeReplacement(Side storage from) internal override {
+        StakeRegistry registry = from.registry;
         StakeRegistry.Validator[] memory all = registry.candidates();
         uint256 total = 0;
         for (uint256 i = 0; i < all.length; i++) total += all[i].stake;
         if (total >= registry.stakeFloor()) return;
         uint256 missing = registry.stakeFloor() - total;
+        if (all.length == 0) {
+            uint256 key = uint256(keccak256(abi.encode("newcomer", pool.length)));
+            secretOf[vm.addr(key)] = key;
+            pool.push(key);
+            return join(from, key, missing);
+        }
         hoax(owner, owner.balance + missing);
         registry.addStake{value: missing}(all[0].bridgeKey);
     }
@@ -152,7 +159,6 @@ contract EpochInvariant is TokenWorld {
 
     /// Validators with Δ − u, from a place in the table on, none of whom can be missed at the end.
     function fewest(uint64 source, uint256 first) private returns (uint256 mask) {
-        if (time() > inboxFor(source).tableEnd(source)) restoreFloor(sideOf(source).registry);
         renewIfEnded(source);
         (StakeRegistry.Validator[] memory v, uint256 u,) = sideOf(source).registry.table(epochs[source]);
         uint256 missing = 0;
@@ -223,7 +229,7 @@ contract EpochInvariant is TokenWorld {
     }
 
     function bondsAt(StakeRegistry registry) private view returns (uint256 bonds) {
-        for (uint256 i = 0; i < KEYS; i++) {
+        for (uint256 i = 0; i < pool.length; i++) {
             (, uint96 stake) = registry.links(vm.addr(pool[i]));
             bonds += stake;
         }

@@ -290,12 +290,16 @@ abstract contract World is SortedKeys {
         if (time() <= inboxFor(source).tableEnd(source)) return;
         outwaitNotice(source);
         Side storage from = sideOf(source);
+        beforeReplacement(from);
         (,, uint64 believed,) = inboxFor(source).stream(source);
         (, uint64 startedAt) = from.registry.epochs(from.registry.epoch());
         if (believed == from.registry.epoch() || time() > startedAt + 29 days) endEpoch(from);
         epochs[source] = from.registry.epoch();
         inboxFor(source).renewTable(source, from.registry.tableUpdate(epochs[source]));
     }
+
+    /// @dev For a test whose source may be unable to end an epoch by then.
+    function beforeReplacement(Side storage from) internal virtual {}
 
     /// @dev The destination announces that it will replace a source's validators, and the notice passes.
     function outwaitNotice(uint64 source) internal {

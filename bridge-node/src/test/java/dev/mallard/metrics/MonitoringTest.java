@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.FakeNodeView;
+import dev.mallard.net.PeerTraffic;
 import dev.mallard.store.StoreMetrics;
 import java.io.File;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -36,9 +38,13 @@ final class MonitoringTest {
 
   private static Set<String> published() {
     MetricSource store = new StoreSamples(() -> new StoreMetrics().snapshot());
+    PeerTraffic traffic = new PeerTraffic(Map.of("ack", 1L), 0, 0, 0, 0);
     return metrics(
         new NodeMetrics(
-                new FakeNodeView(), List.of(store, new EmptyBlocksMetric(() -> true)), () -> 0)
+                new FakeNodeView(),
+                List.of(
+                    store, new EmptyBlocksMetric(() -> true), new TrafficMetrics(() -> traffic)),
+                () -> 0)
             .scrape());
   }
 

@@ -20,7 +20,11 @@ class GoldenFramesTest {
 
   @Test
   void theFormatIsTheOneOfItsVersion() throws IOException {
-    List<PeerMessage> messages = new PeerMessages(2026).oneOfEach();
+    List<PeerMessage> messages =
+        new PeerMessages(2026)
+            .oneOfEach().stream()
+                .filter(message -> message.wireVersion() < WireFormat.VERSION_LINEAR)
+                .toList();
     List<String> golden = golden("frames-v" + WireFormat.VERSION_MIN + ".hex");
 
     assertEquals(golden, messages.stream().map(this::hex).toList());

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code mallard bench scale} at its smallest. */
+@Tag("system")
 final class ScaleCommandTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
