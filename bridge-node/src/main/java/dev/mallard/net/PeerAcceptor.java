@@ -19,6 +19,7 @@ final class PeerAcceptor {
   private final AdmissionGate gate;
   private final AcceptLimit limit;
   private final AtomicLong refused = new AtomicLong();
+  private final AtomicLong overLimit = new AtomicLong();
 
   PeerAcceptor(PeerConnections connections, TlsSockets tls, AdmissionGate gate, AcceptLimit limit) {
     this.connections = connections;
@@ -37,6 +38,7 @@ final class PeerAcceptor {
     }
     Visit visit = new Visit(socket);
     if (!gate.tryEnter(visit.source, visit, System.nanoTime())) {
+      overLimit.incrementAndGet();
       refuse(socket, "too many connections from there");
       return;
     }
@@ -48,6 +50,11 @@ final class PeerAcceptor {
   /** Connections turned away: strangers, and floods of connections. */
   long refused() {
     return refused.get();
+  }
+
+  /** Those of them that an admission limit turned away; the others failed or timed out. */
+  long overLimit() {
+    return overLimit.get();
   }
 
   private void refuse(NetSocketInternal socket, String reason) {
@@ -76,6 +83,7 @@ final class PeerAcceptor {
 
     @Override
     public void run() {
+      overLimit.incrementAndGet();
       refuse("it has not said who it is, and others wait");
     }
 

@@ -385,7 +385,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
   /** Counters since the start. */
   public PeerTraffic traffic() {
-    return traffic.snapshot(acceptor.refused());
+    return traffic.snapshot(acceptor.overLimit());
   }
 
   @Override

@@ -9,7 +9,7 @@ import java.util.TreeMap;
  *
  * @param received messages by kind, such as {@code ack} or {@code version_offer}
  * @param handshakes completed TLS handshakes, inbound and outbound
- * @param refused inbound connections that ended without authentication
+ * @param refused inbound connections that an admission limit turned away
  * @param throttled times that a rate limit paused reading from a peer
  * @param bans times that a peer was banned
  */

@@ -191,8 +191,18 @@ final class RecoveryTest {
         status.lines().anyMatch(line -> line.contains("Next:") && line.contains(step)), status);
   }
 
+  /** A validator's key may lose a nonce to its own node; the command then says to try again. */
   private String run(String command) {
-    return Typed.run(words(command + dir()));
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return Typed.run(words(command + dir()));
+      } catch (AssertionError failed) {
+        if (attempt == 3
+            || !String.valueOf(failed.getMessage()).contains("its own node: try again")) {
+          throw failed;
+        }
+      }
+    }
   }
 
   private String dir() {
