@@ -41,7 +41,7 @@
     -->
     <lint>-Xlint:all,-classfile,-processing,-serial</lint>
     <nullaway.options>-XepOpt:NullAway:AnnotatedPackages=dev.mallard -XepOpt:NullAway:JSpecifyMode=true</nullaway.options>
-    <!-- JVMs for tests, many of which mostly wait. -->
+    <!-- JVMs for untagged tests, many of which mostly wait. -->
     <tests.forks>3</tests.forks>
     <!-- Bounded, so that several forks and the processes they start fit on a small machine. -->
     <tests.jvm>-Xmx768m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</tests.jvm>
@@ -706,7 +706,8 @@
                 <configuration>
                   <groups>system</groups>
                   <excludedGroups>alone,compute</excludedGroups>
-                  <forkCount>${tests.forks}</forkCount>
+                  <!-- A waiting network costs CPU too, so more forks only slow each other down. -->
+                  <forkCount>2</forkCount>
                   <!-- The longest start early then. -->
                   <runOrder>reversealphabetical</runOrder>
                 </configuration>
