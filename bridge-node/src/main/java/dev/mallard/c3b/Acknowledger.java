@@ -200,7 +200,9 @@ final class Acknowledger {
     return phi.build();
   }
 
-  /** Goes by a quorum's word: one liar's claim would keep this replica awake for ever. */
+  /**
+   * Goes by a quorum's word: one Byzantine replica's claim would keep this replica awake for ever.
+   */
   private boolean isOutstanding() {
     return lastKnown(source.progress().top()) > held.cumulative();
   }

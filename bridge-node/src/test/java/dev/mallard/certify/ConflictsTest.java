@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A liar among replicas that use collectors. */
+/** A Byzantine replica among replicas that use collectors. */
 @Tag("CERT-5")
 @Tag("CERT-3")
 class ConflictsTest {
@@ -18,13 +18,13 @@ class ConflictsTest {
 
   private final TimedCluster cluster = new TimedCluster(SIZE);
   private final List<Integer> collectors = cluster.collectors(1);
-  private final int liar = collectors.getLast();
+  private final int byzantine = collectors.getLast();
   private final Attestation truth = cluster.statement(1);
   private final Attestation lie = withNumber(truth.sequence());
 
   @BeforeEach
   void theLiarSpeaksOnlyThroughTheTest() {
-    cluster.silent.set(liar);
+    cluster.silent.set(byzantine);
   }
 
   @Test
@@ -100,13 +100,13 @@ class ConflictsTest {
     cluster.step(
         replica,
         new CertifyInput.AttestationArrived(
-            cluster.table.replica(liar), TimedCluster.signed(said)));
+            cluster.table.replica(byzantine), TimedCluster.signed(said)));
   }
 
   private void assertEverybodyHasEvidence() {
     cluster.pass(100);
     assertEquals(
-        IntStream.range(0, SIZE).filter(i -> i != liar).boxed().toList(),
+        IntStream.range(0, SIZE).filter(i -> i != byzantine).boxed().toList(),
         cluster.events(CertifyEffect.EquivocationFound.class).stream()
             .map(TimedCluster.Event::replica)
             .sorted()

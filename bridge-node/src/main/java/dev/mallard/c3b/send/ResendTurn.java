@@ -76,7 +76,7 @@ public final class ResendTurn {
   }
 
   /** How long after place 1 a place of the first lap is due. */
-  public static long delayMillis(long place, long timeoutMillis) {
+  private static long delayMillis(long place, long timeoutMillis) {
     if (place <= QUICK_PLACES) {
       int step = Long.SIZE - 1 - Long.numberOfLeadingZeros(Math.max(place, 1));
       return step * timeoutMillis / STEPS_A_TIMEOUT;

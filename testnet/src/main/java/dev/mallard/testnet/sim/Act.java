@@ -51,7 +51,7 @@ public enum Act {
   SILENT_SUBMITTER,
   /** Submits out of turn, twice, and with wrong certificates. */
   RUDE_SUBMITTER,
-  /** Certifies with too little stake, liars together, something false; shares such certificates. */
+  /** Certifies with too little stake, in collusion, something false; shares such certificates. */
   SHORT_CERTIFICATES,
   /**
    * Shows, and submits, false bundles that the validators of another epoch certified; lies in the

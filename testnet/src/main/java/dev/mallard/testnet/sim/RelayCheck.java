@@ -22,9 +22,9 @@ final class RelayCheck extends PairCheck {
   /** A run may end before what was relayed so late is durable. */
   private static final long LAST_MILLIS = 2_000;
 
-  private record Evidence(int node, int liar) {}
+  private record Evidence(int node, int byzantine) {}
 
-  private record Told(int node, int liar, long sequence) {}
+  private record Told(int node, int byzantine, long sequence) {}
 
   private final List<CollectorOrder> orders;
   private final boolean isLossless;
@@ -60,7 +60,7 @@ final class RelayCheck extends PairCheck {
     } else if (message instanceof PeerMessage.ConflictMessage(var signer, var statements)) {
       long sequence = statements.getFirst().attestation().sequence();
       nodesOf(from, signer)
-          .forEach(liar -> unrelayed.remove(new Told(from.node(), liar, sequence)));
+          .forEach(byzantine -> unrelayed.remove(new Told(from.node(), byzantine, sequence)));
     }
   }
 
@@ -72,7 +72,7 @@ final class RelayCheck extends PairCheck {
   public void onArrival(int from, SimReplica to, PeerMessage message) {
     if (message instanceof PeerMessage.ConflictMessage(var signer, var statements)) {
       if (statements.size() == 2) {
-        nodesOf(to, signer).forEach(liar -> relayed.add(new Evidence(to.node(), liar)));
+        nodesOf(to, signer).forEach(byzantine -> relayed.add(new Evidence(to.node(), byzantine)));
       }
     } else if (message instanceof PeerMessage.AttestationMessage(var signed)
         && isLossless
@@ -84,10 +84,10 @@ final class RelayCheck extends PairCheck {
   }
 
   /** A relay is owed by a replica that is at this bundle, and is told nothing else about it. */
-  private void onStatement(int liar, SimReplica to, SignedAttestation signed) {
+  private void onStatement(int byzantine, SimReplica to, SignedAttestation signed) {
     Attestation said = signed.attestation();
     long sequence = said.sequence();
-    Told told = new Told(to.node(), liar, sequence);
+    Told told = new Told(to.node(), byzantine, sequence);
     if (!heard.add(told)) {
       unrelayed.remove(told);
     } else if (isWatched(to)
@@ -113,14 +113,14 @@ final class RelayCheck extends PairCheck {
     }
   }
 
-  private void onEvidence(SimReplica replica, int liar) {
-    Evidence own = new Evidence(replica.node(), liar);
+  private void onEvidence(SimReplica replica, int byzantine) {
+    Evidence own = new Evidence(replica.node(), byzantine);
     kept.add(own);
     boolean wasConnected = pair.time().now() > CollectorCheck.connectedBy(plan) + LAST_MILLIS;
     if (isWatched(replica) && wasConnected && !relayed.contains(own)) {
       plan.nodesOf(replica.side())
           .filter(peer -> pair.replica(peer).isHonest() && !plan.isReleased(replica.node(), peer))
-          .forEach(peer -> owed.putIfAbsent(new Evidence(peer, liar), pair.time().now()));
+          .forEach(peer -> owed.putIfAbsent(new Evidence(peer, byzantine), pair.time().now()));
     }
   }
 
@@ -133,7 +133,7 @@ final class RelayCheck extends PairCheck {
             () ->
                 plan.nameOf(told.node())
                     + " does not relay what "
-                    + plan.nameOf(told.liar())
+                    + plan.nameOf(told.byzantine())
                     + " says of bundle "
                     + told.sequence()));
     owed.forEach((evidence, since) ->
@@ -143,6 +143,6 @@ final class RelayCheck extends PairCheck {
             () ->
                 plan.nameOf(evidence.node())
                     + " has no evidence against "
-                    + plan.nameOf(evidence.liar())));
+                    + plan.nameOf(evidence.byzantine())));
   }
 }
