@@ -6,6 +6,7 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.LogSearch;
+import dev.mallard.chain.evm.NonceTakenException;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.TransactionClient;
 import dev.mallard.chain.evm.TransactionTemplate;
@@ -59,6 +60,9 @@ public final class ChainClient implements AutoCloseable {
   private static final Pattern REFUSED = Pattern.compile("(?i)revert|out ?of ?gas");
   private static final ContractErrors ERRORS = new ContractErrors();
   private static final Duration RECEIPT_PATIENCE = Duration.ofMinutes(3);
+
+  /** A validator's key shares its nonces with its node. */
+  private static final int NONCES_TRIED_MAX = 8;
 
   private static final Duration STRANGERS_PATIENCE = Duration.ofSeconds(3);
   private static final int STRANGERS_BYTES_MAX = 1 << 20;
@@ -205,15 +209,26 @@ public final class ChainClient implements AutoCloseable {
       throws IOException {
     TransactionTemplate template =
         new TransactionTemplate(to, valueWei, data, gasFor(from, to, valueWei, data));
-    SubmissionStatus.Mined mined =
-        transactions.transact(
-            from.signer(),
-            from.nonce().longValueExact(),
-            template,
-            hash -> progress.accept("sending transaction " + hash.toHex()),
-            receiptWait());
-    from.onSent();
-    return awaitReceipt(mined.transaction().toHex());
+    for (int attempt = 1; ; attempt++) {
+      try {
+        SubmissionStatus.Mined mined =
+            transactions.transact(
+                from.signer(),
+                from.nonce().longValueExact(),
+                template,
+                hash -> progress.accept("sending transaction " + hash.toHex()),
+                receiptWait());
+        from.onSent();
+        return awaitReceipt(mined.transaction().toHex());
+      } catch (NonceTakenException taken) {
+        // A new contract's address depends on the nonce, and was planned.
+        if (to.isEmpty() || attempt == NONCES_TRIED_MAX) {
+          throw taken;
+        }
+        progress.accept("another program used nonce " + from.nonce() + "; taking the next one");
+        from.skipTo(nonce(from.address()));
+      }
+    }
   }
 
   private TimedWait receiptWait() {

@@ -92,4 +92,9 @@ public final class Wallet {
   void onSent() {
     nonce = nonce.add(BigInteger.ONE);
   }
+
+  /** Gives up the current nonce, and any others below {@code firstFree}. */
+  void skipTo(BigInteger firstFree) {
+    nonce = firstFree.max(nonce.add(BigInteger.ONE));
+  }
 }

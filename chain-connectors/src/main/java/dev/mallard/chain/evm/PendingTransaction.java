@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One transaction of a command, from its first broadcast to its receipt. Unlike a delivery it must
@@ -37,6 +38,9 @@ final class PendingTransaction {
   private State state = State.UNSENT;
   private int refusals;
   private String status = "";
+
+  /** Set once the chain node has called the nonce used. */
+  private @Nullable String nonceRefusal;
 
   private enum State {
     /** Nothing has left this program. */
@@ -64,11 +68,12 @@ final class PendingTransaction {
   }
 
   /** As {@link TransactionClient#transact}. */
-  SubmissionStatus.Mined await(FlightCheck check, TimedWait wait) throws IOException {
+  SubmissionStatus.Mined await(FlightCheck check, NonceCheck nonces, TimedWait wait)
+      throws IOException {
     Duration sentAt = Duration.ZERO;
     do {
       Duration interval = state == State.ACCEPTED ? FlightQueue.BLOCKS_TIMEOUT : RETRY_INTERVAL;
-      Optional<String> rejection = Optional.empty();
+      Optional<IOException> rejection = Optional.empty();
       if (state == State.UNSENT || wait.elapsed().minus(sentAt).compareTo(interval) >= 0) {
         rejection = broadcast();
         sentAt = wait.elapsed();
@@ -80,7 +85,10 @@ final class PendingTransaction {
         }
         state = sight.isPooled() ? State.ACCEPTED : state;
         if (rejection.isPresent() && !sight.isPooled()) {
-          throw new IOException(rejection.get());
+          throw rejection.get();
+        }
+        if (nonceRefusal != null && nonces.isTakenByAnother(account.address(), nonce, hashes)) {
+          throw new NonceTakenException(nonceRefusal);
         }
       } catch (ChainUnavailableException unreachable) {
         status = String.valueOf(unreachable.getMessage());
@@ -94,7 +102,7 @@ final class PendingTransaction {
   }
 
   /** Returns the refusal if it is the response to the first broadcast, and leaves no doubt. */
-  private Optional<String> broadcast() {
+  private Optional<IOException> broadcast() {
     boolean isFirst = state == State.UNSENT;
     try {
       if (state == State.ACCEPTED) {
@@ -109,10 +117,16 @@ final class PendingTransaction {
         return Optional.empty();
       }
       refusals++;
-      boolean isClear =
-          isFirst && (sent.verdict().isRejection() || sent.verdict() == SendVerdict.OUTBID);
       status = "the chain node says " + sent.response();
-      return isClear ? Optional.of(sent.refusal()) : Optional.empty();
+      if (sent.verdict() == SendVerdict.NONCE_USED) {
+        nonceRefusal = sent.refusal();
+      }
+      if (isFirst && sent.verdict() == SendVerdict.OUTBID) {
+        return Optional.of(new NonceTakenException(sent.refusal()));
+      }
+      return isFirst && sent.verdict().isRejection()
+          ? Optional.of(new IOException(sent.refusal()))
+          : Optional.empty();
     } catch (ChainUnavailableException noResponse) {
       status = String.valueOf(noResponse.getMessage());
       return Optional.empty();

@@ -60,6 +60,7 @@ public final class TransactionClient {
    * most one is mined.
    *
    * @param beforeSending receives the hash of each version before it leaves
+   * @throws NonceTakenException if another transaction has the nonce
    * @throws UnconfirmedException if it may still be mined; after any other exception it cannot
    */
   public SubmissionStatus.Mined transact(
@@ -75,7 +76,7 @@ public final class TransactionClient {
       throw new IOException(bound.get().detail() + ": " + bound.get().remedy());
     }
     return new PendingTransaction(sender, account(signer), nonce, template, now, beforeSending)
-        .await(new FlightCheck(pool), wait);
+        .await(new FlightCheck(pool), new NonceCheck(pool), wait);
   }
 
   private SenderAccount account(TransactionSigner signer) {

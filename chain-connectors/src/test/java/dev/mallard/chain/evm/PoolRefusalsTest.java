@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -202,6 +203,37 @@ final class PoolRefusalsTest {
       }
     });
     assertEquals(List.of(pay()), printed);
+  }
+
+  @Test
+  void aCommandLearnsThatItsAcceptedTransactionWasReplaced() {
+    anvil.stopMining();
+    proxy.with((method, params, answer) -> {
+      if (method.equals("eth_sendRawTransaction") && answer.has("result")) {
+        anvil.rpc("anvil_dropAllTransactions");
+        useNonceZero();
+        anvil.mine(5);
+      }
+    });
+    assertThrows(NonceTakenException.class, this::pay);
+    assertEquals("0x0", anvil.rpc("eth_getBalance", PAYMENT.to(), "latest").stringValue());
+  }
+
+  @Test
+  void aMinedTransactionThatTheIndexHidesIsNotTakenForAnothers() {
+    proxy.with((method, params, answer) -> {
+      if (method.equals("eth_getTransactionByHash")) {
+        answer.putNull("result");
+      }
+    });
+    assertThrows(UnconfirmedException.class, this::pay);
+    assertEquals("0x1", anvil.rpc("eth_getBalance", PAYMENT.to(), "latest").stringValue());
+  }
+
+  private void useNonceZero() {
+    String account = TestBridge.KEY.getAddress();
+    anvil.rpc("anvil_impersonateAccount", account);
+    anvil.transact(Map.of("from", account, "to", account, "nonce", "0x0"));
   }
 
   @Test

@@ -191,18 +191,8 @@ final class RecoveryTest {
         status.lines().anyMatch(line -> line.contains("Next:") && line.contains(step)), status);
   }
 
-  /** A validator's key may lose a nonce to its own node; the command then says to try again. */
   private String run(String command) {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return Typed.run(words(command + dir()));
-      } catch (AssertionError failed) {
-        if (attempt == 3
-            || !String.valueOf(failed.getMessage()).contains("its own node: try again")) {
-          throw failed;
-        }
-      }
-    }
+    return Typed.run(words(command + dir()));
   }
 
   private String dir() {

@@ -1,0 +1,73 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds out whose transaction used a nonce. A missing receipt does not tell: an index may lag, and
+ * a gateway may ask another backend each time. The block in which the nonce rose does.
+ */
+final class NonceCheck {
+  /** Chain nodes keep the state of at least so many blocks. */
+  private static final int DEPTH_MAX = 64;
+
+  private final RpcPool pool;
+
+  NonceCheck(RpcPool pool) {
+    this.pool = pool;
+  }
+
+  /** True if a recent block used the nonce, and holds none of {@code own}. */
+  boolean isTakenByAnother(BridgeAddress account, long nonce, Set<Hash32> own)
+      throws ChainUnavailableException {
+    return pool.read("who used a nonce", endpoint -> isTaken(endpoint, account, nonce, own));
+  }
+
+  private static boolean isTaken(
+      RpcEndpoint endpoint, BridgeAddress account, long nonce, Set<Hash32> own)
+      throws EndpointFaultException {
+    long used = ask(endpoint, "eth_blockNumber").asNumber();
+    long unused = Math.max(0, used - DEPTH_MAX);
+    if (count(endpoint, account, used) <= nonce || count(endpoint, account, unused) > nonce) {
+      return false;
+    }
+    while (used - unused > 1) {
+      long middle = unused + (used - unused) / 2;
+      if (count(endpoint, account, middle) > nonce) {
+        used = middle;
+      } else {
+        unused = middle;
+      }
+    }
+    List<RpcObject> transactions =
+        ask(endpoint, "eth_getBlockByNumber", quantity(used), false)
+            .field("transactions")
+            .elements();
+    for (RpcObject transaction : transactions) {
+      if (own.contains(transaction.asHash())) {
+        return false;
+      }
+    }
+    return !transactions.isEmpty();
+  }
+
+  private static long count(RpcEndpoint endpoint, BridgeAddress account, long block)
+      throws EndpointFaultException {
+    return ask(endpoint, "eth_getTransactionCount", account.toHex(), quantity(block)).asNumber();
+  }
+
+  private static RpcObject ask(RpcEndpoint endpoint, String method, Object... parameters)
+      throws EndpointFaultException {
+    return endpoint
+        .ask(List.of(new RpcCall(method, List.of(parameters))))
+        .getFirst()
+        .object(method);
+  }
+
+  private static String quantity(long number) {
+    return "0x" + Long.toHexString(number);
+  }
+}

@@ -1,0 +1,36 @@
+package dev.mallard.testnet.localnet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.mallard.chain.evm.NonceTakenException;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.Wallet;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A command sends from an account that another program uses too, as a validator's node does. */
+final class SharedAccountTest {
+  private static final String PAYEE = "0x" + "5a".repeat(20);
+
+  @Test
+  void aCallMovesToAFreeNonceAndADeploymentDoesNot(@TempDir Path folder) throws Exception {
+    try (AnvilProcess anvil = AnvilProcess.start(folder, 7_001, List.of());
+        ChainClient chain = ChainClient.connect(anvil.url())) {
+      Wallet command = Wallet.open(chain, 0);
+      Wallet deployer = Wallet.open(chain, 0);
+      Wallet node = Wallet.open(chain, 0);
+      chain.transact(node, PAYEE, BigInteger.ONE, "0x");
+      chain.transact(node, PAYEE, BigInteger.ONE, "0x");
+
+      chain.transact(command, PAYEE, BigInteger.TEN, "0x");
+      assertEquals(BigInteger.valueOf(12), chain.balance(PAYEE));
+      assertThrows(
+          NonceTakenException.class, () -> chain.transact(deployer, "", BigInteger.ZERO, "0x00"));
+      assertEquals(BigInteger.valueOf(3), chain.nonce(node.address()));
+    }
+  }
+}
