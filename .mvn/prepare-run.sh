@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Usage: .mvn/prepare-run.sh FOLDER
+# Usage: .mvn/prepare-run.sh FOLDER [NATIVE]
 # Copies the modules' jars into FOLDER, lets the JVM prepare its start (AOT cache), and writes FOLDER/mallard.args, an
 # argument file for java. ./mallard and the system tests start nodes with it. Needs JAVA_HOME.
+# NATIVE is a folder with the unpacked linux-x64 libraries, which no node then has to unpack.
 set -eu
 
 root=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
@@ -24,6 +25,9 @@ class_path+=$(<"$root/testnet/target/mallard.classpath")
   printf '%s\n' '-Dstdout.encoding=UTF-8' '-Dstderr.encoding=UTF-8'
   printf -- '-Dmallard.args="%s"\n' "$(quoted "$args")"
   printf -- '-Dmallard.home="%s"\n' "$(quoted "$root")"
+  if [ -n "${2-}" ] && [ "$(uname -sm)" = 'Linux x86_64' ]; then
+    printf -- '-D%s="%s"\n' java.library.path "$(quoted "$2")" fr.acinq.secp256k1.lib.path "$(quoted "$2")"
+  fi
   printf -- '-cp "%s"\n' "$(quoted "$class_path")"
 } >"$home/mallard.args"
 if "$JAVA_HOME/bin/java" "@$home/mallard.args" "-XX:AOTCacheOutput=$home/mallard.aot" -Xlog:disable \

@@ -15,6 +15,10 @@
 
   <properties>
     <compute.excludedGroups>system,long</compute.excludedGroups>
+    <!-- Where the tests tagged "compute" run: in Surefire, or in the background of the system tests. -->
+    <compute.skipSurefire>${skipTests}</compute.skipSurefire>
+    <compute.skipBackground>${skipTests}</compute.skipBackground>
+    <skipTests>false</skipTests>
   </properties>
 
   <dependencies>
@@ -82,6 +86,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
+              <skipTests>${compute.skipSurefire}</skipTests>
               <groups>compute</groups>
               <excludedGroups>${compute.excludedGroups}</excludedGroups>
               <argLine>${tests.jvm}</argLine>
@@ -119,7 +124,15 @@
       <id>system</id>
       <properties>
         <compute.excludedGroups>long</compute.excludedGroups>
+        <compute.skipSurefire>true</compute.skipSurefire>
       </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-console</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
@@ -136,10 +149,48 @@
                   <executable>${maven.multiModuleProjectDirectory}/.mvn/prepare-run.sh</executable>
                   <arguments>
                     <argument>${project.build.directory}/run</argument>
+                    <argument>${maven.multiModuleProjectDirectory}/bridge-node/target/native</argument>
                   </arguments>
                   <environmentVariables>
                     <JAVA_HOME>${java.home}</JAVA_HOME>
                   </environmentVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- The simulator's tests use the time in which the system tests wait for blocks. -->
+                <id>start-compute-test</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${compute.skipBackground}</skip>
+                  <async>true</async>
+                  <executable>${maven.multiModuleProjectDirectory}/.mvn/background.sh</executable>
+                  <classpathScope>test</classpathScope>
+                  <commandlineArgs>
+                    run "${project.build.directory}/compute-test.log"
+                    "${java.home}/bin/java" -ea ${tests.jvm} -cp %classpath org.junit.platform.console.ConsoleLauncher execute
+                    --scan-class-path "${project.build.testOutputDirectory}" --include-tag compute --exclude-tag long
+                    --fail-if-no-tests --config jqwik.database=target/jqwik-database-compute
+                    --reports-dir "${project.build.directory}/surefire-reports"
+                    --details summary --disable-banner --disable-ansi-colors
+                  </commandlineArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>await-compute-test</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${compute.skipBackground}</skip>
+                  <executable>${maven.multiModuleProjectDirectory}/.mvn/background.sh</executable>
+                  <arguments>
+                    <argument>await</argument>
+                    <argument>${project.build.directory}/compute-test.log</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>
@@ -170,6 +221,19 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Only Surefire understands -Dtest. -->
+      <id>chosen-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <compute.skipSurefire>${skipTests}</compute.skipSurefire>
+        <compute.skipBackground>true</compute.skipBackground>
+      </properties>
     </profile>
     <profile>
       <!-- Tests ask nodes with the client for Java, which ./mallard doesn't need and so doesn't build. -->
