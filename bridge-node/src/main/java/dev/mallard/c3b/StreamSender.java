@@ -5,7 +5,6 @@ import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.c3b.loss.LossJudge;
 import dev.mallard.c3b.quack.QuackSharing;
 import dev.mallard.c3b.quack.QuackTracker;
-import dev.mallard.c3b.receive.ServeBudget;
 import dev.mallard.c3b.schedule.Schedule;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.c3b.schedule.TransmissionSchedule;
@@ -39,9 +38,6 @@ import org.jspecify.annotations.Nullable;
  * nothing is sent for them until a loss shows ([CATCH-1]), or who was to carry them is down.
  */
 public final class StreamSender {
-  /** Each replica of the destination may ask for one more signature so often ([EPOCH-8]). */
-  private static final long RENEWAL_MILLIS = 250;
-
   /** The place of a replica that is not in the newest table. */
   private static final int NOWHERE = FormerSenders.SELF_GONE;
 
@@ -72,8 +68,7 @@ public final class StreamSender {
   private Walks walks;
   private Polls polls;
   private QuackSharing sharing;
-  private ServeBudget serves;
-  private ServeBudget renewals;
+  private SourceRequests requests;
 
   /**
    * @param self one of the source
@@ -139,10 +134,7 @@ public final class StreamSender {
         new Walks(replica, sources, source, schedule, then -> schedules.apply(then, destination));
     polls = new Polls(window, parameters);
     sharing = new QuackSharing(parameters.ackIntervalMillis(), self);
-    serves =
-        new ServeBudget(
-            destination.size(), parameters.ackIntervalMillis(), parameters.windowBundles());
-    renewals = new ServeBudget(destination.size(), RENEWAL_MILLIS, 0);
+    requests = new SourceRequests(parameters, destination, clock);
   }
 
   /**
@@ -162,8 +154,8 @@ public final class StreamSender {
       case Input.RoutesChanged changed -> routes = changed;
       case Input.PeersChanged changed -> onPeers(changed.down(), out);
       case Input.TablesChanged changed -> onTables(out);
-      case Input.FetchAsked asked -> onFetchAsked(asked, out);
-      case Input.RenewalAsked asked -> onRenewalAsked(asked, out);
+      case Input.FetchAsked asked -> requests.onFetchAsked(asked, quacked(), out);
+      case Input.RenewalAsked asked -> requests.onRenewalAsked(asked, out);
     }
     checkInvariants();
   }
@@ -291,6 +283,8 @@ public final class StreamSender {
     losses.onAck(receiver, ack.crossing());
     if (hasCollectors() && !routes.released().contains(ack.replica())) {
       losses.onCollectedAck(receiver, ack.crossing(), self);
+    } else {
+      losses.onSweptAck(receiver, before, cumulative);
     }
     onHeld(receiver, before, cumulative, ack.phi(), out);
     if (quacks.onAck(receiver, cumulative, ack.proof())) {
@@ -353,36 +347,6 @@ public final class StreamSender {
     announcer.onQuacked();
     out.accept(new Effect.QuackAdvanced(quacked(), quacks.proofs()));
     admit(out);
-  }
-
-  /**
-   * A quack says that somebody correct holds a bundle, not that it will for ever: its disk may be
-   * lost, or more may lie than should. Then the source has it still, for a while ([EPOCH-4]).
-   */
-  private void onFetchAsked(Input.FetchAsked asked, Consumer<Effect.Sender> out) {
-    int receiver = destination.indexOf(asked.peer()).orElse(NOWHERE);
-    long last = Math.min(quacked(), asked.from() + asked.count() - 1L);
-    if (receiver != NOWHERE
-        && asked.from() >= 1
-        && asked.from() <= last
-        && asked.count() <= parameters.fetchBatchBundles()
-        && serves.take(receiver, clock.now())) {
-      int count = serves.takeBundles(receiver, (int) (last - asked.from() + 1));
-      if (count > 0) {
-        out.accept(new Effect.ServeBundles(asked.peer(), asked.from(), count));
-      }
-    }
-  }
-
-  /**
-   * Who certified a bundle is believed no more, because it waited for too long: whoever validates
-   * now says the same ([EPOCH-8]), even if it has built the bundle and never saw its certificate.
-   */
-  private void onRenewalAsked(Input.RenewalAsked asked, Consumer<Effect.Sender> out) {
-    int receiver = destination.indexOf(asked.peer()).orElse(NOWHERE);
-    if (receiver != NOWHERE && renewals.take(receiver, clock.now())) {
-      out.accept(new Effect.AttestAgain(asked.peer(), asked.epoch(), asked.sequence()));
-    }
   }
 
   // --- resends ---

@@ -56,6 +56,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   private final InboxCheck inbox;
   private final SharedBytes.Account memory;
   private final Retreat retreat = new Retreat();
+  private final VerificationQueue unverified = new VerificationQueue(this::verify);
   private boolean isProbing;
   private long crossed;
   private long finalCount;
@@ -255,7 +256,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
 
   private void carryOut(Effect.Receiver effect) {
     switch (effect) {
-      case Effect.VerifyBundle verify -> verify(verify);
+      case Effect.VerifyBundle verify -> unverified.add(verify);
       case Effect.JournalBundle made -> journalBundle(made.bundle());
       case Effect.BroadcastBundle made -> broadcasts.show(made.bundle(), topology.localPeers());
       case Effect.SendAck ack ->
@@ -279,7 +280,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   }
 
   private void refuse(Effect.VerifyBundle verify, PeerFault fault) {
-    loop.post(() -> refuse(verify, Optional.of(fault)));
+    onVerdict(() -> refuse(verify, Optional.of(fault)));
   }
 
   private void refuse(Effect.VerifyBundle verify, Optional<PeerFault> fault) {
@@ -302,7 +303,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
         .filter(renewed -> !renewed.equals(old.proof()))
         .map(renewed -> new OfferedBundle(old.header(), old.body(), renewed))
         .ifPresentOrElse(
-            bundle -> verify(new Effect.VerifyBundle(verify.from(), bundle)),
+            bundle -> unverified.add(new Effect.VerifyBundle(verify.from(), bundle)),
             () -> refuse(verify, Optional.empty()));
   }
 
@@ -320,7 +321,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
         index.onEntries(
             stream, bundle.sequence(), bundle.header().epoch().number(), entries, List.of());
         stage(bundle, MessageStage.CROSSED);
-        loop.post(() -> {
+        onVerdict(() -> {
           if (hasCrossed(verify.from())) {
             crossed++;
           }
@@ -329,9 +330,17 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
           step(new Input.BundleVerified(verify.from(), bundle));
         });
       }
-      case BundleVerdict.Unbelieved unbelieved -> loop.post(() -> renew(verify));
+      case BundleVerdict.Unbelieved unbelieved -> onVerdict(() -> renew(verify));
       case BundleVerdict.Refused(PeerFault fault) -> refuse(verify, fault);
     }
+  }
+
+  /** From a worker, once for each bundle that it was given. */
+  private void onVerdict(Runnable consequence) {
+    loop.post(() -> {
+      unverified.onDone();
+      consequence.run();
+    });
   }
 
   private void onEpoch(EpochStart next, boolean isNews) {

@@ -19,7 +19,6 @@ final class RocksSettings implements AutoCloseable {
   private static final long MIB = 1L << 20;
   private static final int BACKGROUND_JOBS = 2;
   private static final int INFO_LOGS_KEPT = 2;
-  private static final long SMALL_BUFFER_BYTES = MIB;
   private static final long SMALL_ARENA_BYTES = 16 << 10;
   private static final long LARGE_ARENA_BYTES = 256 << 10;
 
@@ -60,12 +59,14 @@ final class RocksSettings implements AutoCloseable {
   ColumnFamilyOptions family(Family family) {
     boolean large = family.size() == Family.Size.LARGE;
     return own(new ColumnFamilyOptions())
-        .setWriteBufferSize(large ? limits.writeBuffersBytes() / 2 : SMALL_BUFFER_BYTES)
+        .setWriteBufferSize(limits.writeBuffersBytes() / (large ? 2 : 8))
         .setArenaBlockSize(large ? LARGE_ARENA_BYTES : SMALL_ARENA_BYTES)
         .setMaxWriteBufferNumber(2)
         .setTargetFileSizeBase(8 * MIB)
         .setMaxBytesForLevelBase(32 * MIB)
-        .setCompressionType(CompressionType.LZ4_COMPRESSION)
+        // Most records are deleted soon, so only those that survive a compaction are compressed.
+        .setCompressionPerLevel(
+            List.of(CompressionType.NO_COMPRESSION, CompressionType.LZ4_COMPRESSION))
         .setTableFormatConfig(
             new BlockBasedTableConfig()
                 .setBlockCache(cache)

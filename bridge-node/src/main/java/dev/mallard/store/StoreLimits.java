@@ -66,8 +66,8 @@ public record StoreLimits(
         100_000,
         1_000,
         8 * MIB,
-        8 * MIB,
         32 * MIB,
+        96 * MIB,
         128);
   }
 

@@ -17,7 +17,7 @@ final class SenderBench {
   final EpochTables sources;
   final EpochTables destinations;
   final StreamSender sender;
-  final FakeStream stream = new FakeStream(200);
+  final FakeStream stream = new FakeStream(1_001);
   private final List<Effect> effects = new ArrayList<>();
   private long now = 5_000;
 

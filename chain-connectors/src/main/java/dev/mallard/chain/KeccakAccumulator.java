@@ -15,6 +15,10 @@ public final class KeccakAccumulator implements Accumulator {
   private static final int WORD_BYTES = 32;
   private static final int WORDS = 10;
 
+  /** Making a digest costs about as much as hashing a block; finishing a hash resets it. */
+  private static final ThreadLocal<KeccakDigest> DIGESTS =
+      ThreadLocal.withInitial(() -> new KeccakDigest(256));
+
   @Override
   public Hash32 extend(StreamId stream, Hash32 acc, OutboxEntry entry) {
     return extend(acc, entryHash(stream, entry));
@@ -46,7 +50,7 @@ public final class KeccakAccumulator implements Accumulator {
 
   /** keccak256 of bytes. */
   public static Hash32 keccak(byte[] bytes) {
-    KeccakDigest digest = new KeccakDigest(256);
+    KeccakDigest digest = DIGESTS.get();
     digest.update(bytes, 0, bytes.length);
     byte[] hash = new byte[WORD_BYTES];
     digest.doFinal(hash, 0);

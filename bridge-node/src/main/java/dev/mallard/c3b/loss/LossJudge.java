@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Judges which bundles are lost ([LOSS-1]). The witnesses are the replicas of the destination: an
@@ -27,6 +28,9 @@ import java.util.stream.IntStream;
  * LossTimer}) and by pair of replicas ({@link SlowPairs}).
  */
 public final class LossJudge {
+  /** A window that is filled beyond this part holds a backlog. */
+  private static final int BACKLOG_PART = 4;
+
   private final StakeTable source;
   private final Schedule schedule;
   private final OutboundWindow window;
@@ -48,9 +52,16 @@ public final class LossJudge {
   private long first = 1;
   private long last;
 
+  /** The bytes in flight from which on delays are mostly those of queues. */
+  private final long backlogBytes;
+
+  private final int backlogBundles;
+  private boolean hasHadBacklog;
+
   /** What one replica of the destination has said so far. */
   private static final class Witness {
     private final LossTimer delays;
+    private final InOrderFlow flow = new InOrderFlow();
     private LastCrossing crossing = LastCrossing.NONE;
 
     /** When an ack of it was judged last: the earlier one of the next two. */
@@ -100,6 +111,8 @@ public final class LossJudge {
     this.clock = clock;
     this.delayMillisMin = parameters.lossTimeoutMillisMin();
     this.delayMillisMax = parameters.lossTimeoutMillisMax();
+    this.backlogBytes = parameters.windowBytes() / BACKLOG_PART;
+    this.backlogBundles = parameters.windowBundles() / BACKLOG_PART;
     this.confirmMillis = parameters.lossConfirmMillis();
     this.slowPairs = new SlowPairs(initialMillis, delayMillisMin, delayMillisMax);
     this.certifiedAt = new long[2 * parameters.windowBundles()];
@@ -121,6 +134,20 @@ public final class LossJudge {
     first = Math.max(first, last - certifiedAt.length + 1);
     certifiedAt[slot(sequence)] = clock.active();
     heldUp.clear(slot(sequence));
+    if (window.inFlight() == 1 && hasHadBacklog) {
+      forgetBacklog();
+    } else if (window.inFlight() > InOrderFlow.BUNDLES_MIN) {
+      hasHadBacklog |= window.inFlight() > backlogBundles || window.flightBytes() > backlogBytes;
+    }
+  }
+
+  /** The queues are empty again, so the delays that they caused predict nothing. */
+  private void forgetBacklog() {
+    hasHadBacklog = false;
+    quorumTimeoutMillis = 0;
+    for (Witness witness : witnesses) {
+      witness.delays.forgetIfSlow();
+    }
   }
 
   /**
@@ -149,6 +176,20 @@ public final class LossJudge {
       }
     }
     witness.crossing = crossing;
+  }
+
+  /**
+   * After {@link #onAck}, from a replica that acks to everybody, and so often enough to show a
+   * flow.
+   *
+   * @param before what its earlier acks covered
+   */
+  public void onSweptAck(int receiver, long before, long cumulative) {
+    if (cumulative > before
+        && LongStream.rangeClosed(before + 1, cumulative).allMatch(this::isTelling)) {
+      Witness witness = witnesses[receiver];
+      witness.flow.onBundles(cumulative - before, clock.active(), witness.delays.timeoutMillis());
+    }
   }
 
   /**
@@ -251,6 +292,7 @@ public final class LossJudge {
    */
   private boolean isOverdue(OutboundBundle bundle, Witness witness) {
     return witness.judgedAt >= bundle.openedAt() + witness.patienceMillis(bundle)
+        && witness.judgedAt >= witness.flow.flowedAt() + witness.delays.timeoutMillis()
         && witness.judgedAt >= bundle.certifiedAt() + slowPairs.patienceMillis(bundle.pair());
   }
 

@@ -24,7 +24,7 @@ final class LossTimer {
   private boolean isMeasured;
   private long smoothedEighths;
   private long variationQuarters;
-  private final QuickDelays quick = new QuickDelays();
+  private QuickDelays quick = new QuickDelays();
 
   /**
    * @param initialMillis before the first sample
@@ -51,6 +51,14 @@ final class LossTimer {
     long deviation = Math.abs(delayMillis - smoothedEighths / 8);
     variationQuarters += deviation - variationQuarters / 4;
     smoothedEighths += delayMillis - smoothedEighths / 8;
+  }
+
+  /** Returns to the initial timeout, if the samples have led to a longer one. */
+  void forgetIfSlow() {
+    if (timeoutMillis() > initialMillis) {
+      isMeasured = false;
+      quick = new QuickDelays();
+    }
   }
 
   /** The timeout of the first round. */

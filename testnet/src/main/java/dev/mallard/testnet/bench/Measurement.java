@@ -51,6 +51,28 @@ record Measurement(Contender contender, Scene scene, int millis) {
   }
 
   Figures run() throws IOException {
+    return contender.isSlowToSettle() ? runWhole() : runSteady();
+  }
+
+  /**
+   * From the first message until the last has arrived. Where the window holds seconds of work, a
+   * part of the run would show one side's work only.
+   */
+  private Figures runWhole() throws IOException {
+    Sample[] samples = new Sample[2];
+    double wireBytes =
+        fromStart(run -> {
+          Sample now = Sample.of(contender, run.clusters(), run.running());
+          samples[0] = new Sample(now.nanos(), now.cpuNanos(), 0);
+          TimeUnit.MILLISECONDS.sleep(millis);
+          awaitMoreThan(0, run.clusters(), run.running());
+          awaitAll(run.clusters(), run.running(), run.batches().messagesUpTo(run.goal().end()));
+          samples[1] = Sample.of(contender, run.clusters(), run.running());
+        });
+    return figures(samples[0], samples[1], wireBytes);
+  }
+
+  private Figures runSteady() throws IOException {
     Sample[] samples = new Sample[2];
     double wireBytes =
         during(run -> {
@@ -132,22 +154,29 @@ record Measurement(Contender contender, Scene scene, int millis) {
     return course;
   }
 
+  /** As {@link #fromStart}, after a warm-up. */
+  private double during(Course course) throws IOException {
+    return fromStart(run -> {
+      int settleMillis = contender.isSlowToSettle() ? millis : 0;
+      TimeUnit.MILLISECONDS.sleep(
+          contender.warmMillis() + settleMillis + scene.network().fillMillis());
+      awaitMoreThan(0, run.clusters(), run.running());
+      course.take(run);
+    });
+  }
+
   /**
-   * Starts all, warms up, and lets all arrive in the end.
+   * Starts all, and lets all arrive in the end.
    *
    * @return bytes that crossed for each byte of payload
    */
-  private double during(Course course) throws IOException {
+  private double fromStart(Course course) throws IOException {
     Path folder = Files.createTempDirectory(Checkout.home().resolve("target"), "bench");
     Batches batches = contender.batches(scene.messageBytes());
     Goal goal = new Goal();
     try (AtExit _ = new AtExit(() -> Await.until(TIDY_UP, () -> isDeleted(folder)));
         Clusters clusters = Clusters.connected(scene, contender, batches, folder);
         Contender.Running running = contender.start(clusters, scene, batches, goal, folder)) {
-      int settleMillis = contender.isSlowToSettle() ? millis : 0;
-      TimeUnit.MILLISECONDS.sleep(
-          contender.warmMillis() + settleMillis + scene.network().fillMillis());
-      awaitMoreThan(0, clusters, running);
       course.take(new Run(clusters, running, batches, goal));
       running.check();
       long messages = batches.messagesUpTo(goal.end());

@@ -1,0 +1,80 @@
+package dev.mallard.c3b;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.c3b.fixture.Tables;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Bundles that wait in a receiver's queue are not lost, and their delay is not remembered. */
+@Tag("LOSS-1")
+final class BacklogTest {
+  private static final int BACKLOG = 1_000;
+  private static final int REPLICAS = 4;
+
+  private final SenderBench bench =
+      new SenderBench(
+              C3bParameters.defaults(), 0, Tables.bft(1, 1, 1, 1, 1), Tables.bft(2, 1, 1, 1, 1), 0)
+          .started();
+
+  /** Every 250 ms, all replicas acknowledge so many more bundles. */
+  private void drain(int from, int to, int bundlesPerStep, int top) {
+    for (int held = from + bundlesPerStep; held <= to; held += bundlesPerStep) {
+      bench.pass(250);
+      acknowledge(held, top);
+    }
+  }
+
+  private void acknowledge(int held, int top) {
+    for (int replica = 0; replica < REPLICAS; replica++) {
+      bench.missing(replica, held, Math.min(top - held, bench.parameters.phiBits()));
+    }
+  }
+
+  private void stall(int held, int top, int millis) {
+    for (int passed = 0; passed < millis; passed += 250) {
+      bench.pass(250);
+      acknowledge(held, top);
+    }
+  }
+
+  private List<Effect.RoundOpened> losses() {
+    return bench.take(Effect.RoundOpened.class);
+  }
+
+  @Test
+  void aBacklogThatDrainsInOrderIsNotResent() {
+    bench.certify(1, BACKLOG);
+    drain(0, BACKLOG, 10, BACKLOG);
+    assertEquals(BACKLOG, bench.sender.quacked());
+    assertEquals(List.of(), losses());
+  }
+
+  @Test
+  void aLossWithinABacklogIsFound() {
+    bench.certify(1, BACKLOG);
+    drain(0, 50, 10, BACKLOG);
+    stall(50, BACKLOG, 5_000);
+    assertEquals(51, losses().getFirst().sequence());
+  }
+
+  @Test
+  void aTrickleDoesNotHideLosses() {
+    bench.certify(1, BACKLOG);
+    drain(0, 24, 1, BACKLOG);
+    assertFalse(losses().isEmpty());
+  }
+
+  @Test
+  void afterABacklogALossIsFoundWithinTheInitialTimeout() {
+    bench.certify(1, BACKLOG);
+    drain(0, BACKLOG, 10, BACKLOG);
+    bench.forget();
+    bench.certify(BACKLOG + 1, BACKLOG + 1);
+    stall(BACKLOG, BACKLOG + 1, bench.parameters.lossTimeoutMillisInitial() + 1_000);
+    assertTrue(losses().stream().anyMatch(round -> round.sequence() == BACKLOG + 1));
+  }
+}
