@@ -144,6 +144,7 @@ public final class MallardNode implements AutoCloseable {
     this.api = new ApiServer(config.api(), view, metrics::scrape, guide);
     HealthLog healthLog = new HealthLog();
     long _ = vertx.setPeriodic(HEALTH_MILLIS, timer -> log(healthLog));
+    HeapTrimmer.startIfWanted();
   }
 
   /** Certificates in the store would be refused for ever by peers that go by the other kind. */

@@ -121,6 +121,10 @@ final class PeerLink {
     return connection != null;
   }
 
+  boolean isDependable() {
+    return isConnected() && !penalty.isSuspect(System.nanoTime());
+  }
+
   /** The agreed wire version; the lowest one without a connection. */
   int wireVersion() {
     return isConnected() ? wireVersion : WireFormat.VERSION_MIN;

@@ -409,6 +409,11 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   }
 
   @Override
+  public boolean isDependable(ReplicaId peer) {
+    return peers.find(peer).filter(PeerLink::isDependable).isPresent();
+  }
+
+  @Override
   public boolean isHeard(ReplicaId peer) {
     return peers.find(peer).filter(link -> link.penaltyMillis() == 0).isPresent();
   }

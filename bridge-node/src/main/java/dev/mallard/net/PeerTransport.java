@@ -44,6 +44,11 @@ public interface PeerTransport {
   /** Whether a connection to the peer is up; false for who is no peer yet. */
   boolean isConnected(ReplicaId peer);
 
+  /** Whether it is connected and has not been caught lying lately: a hint ([DLV-5]). */
+  default boolean isDependable(ReplicaId peer) {
+    return isConnected(peer);
+  }
+
   /**
    * The wire version agreed with a peer ([WIRE-1]). It is the lowest one without a connection and
    * until the peer's offer arrives, so it may fall as well as rise.

@@ -17,20 +17,28 @@ final class Penalty {
   /** A lie weighs as much as so many other faults: 30 of them at once, and one a second. */
   static final int LIE_WEIGHT = 100;
 
+  /** So long after a lie, nobody waits for the peer ([DLV-5]). */
+  static final long SUSPECT_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   private final long nanosMin;
   private final long nanosMax;
   private final MessageRate forgiven;
   private long nanos;
   private long startNanos;
+  private volatile long suspectUntilNanos;
 
   Penalty(NetLimits.Retry limits, long nowNanos) {
     this.nanosMin = TimeUnit.MILLISECONDS.toNanos(limits.penaltyMillisMin());
     this.nanosMax = TimeUnit.MILLISECONDS.toNanos(limits.penaltyMillisMax());
     this.forgiven = new MessageRate(FAULTS_PER_SECOND, FAULTS_MAX, nowNanos);
+    this.suspectUntilNanos = nowNanos;
   }
 
   /** Whether the peer is to be left alone from now on; false while it already is. */
   boolean onFault(PeerFault fault, long nowNanos) {
+    if (fault.isLie()) {
+      suspectUntilNanos = nowNanos + SUSPECT_NANOS;
+    }
     int weight = fault == PeerFault.BAD_FRAME ? FAULTS_MAX + 1 : fault.isLie() ? LIE_WEIGHT : 1;
     if (leftNanos(nowNanos) > 0 || forgiven.isWithin(weight, nowNanos)) {
       return false;
@@ -39,6 +47,11 @@ final class Penalty {
     nanos = forgotten ? nanosMin : Math.min(nanosMax, 2 * nanos);
     startNanos = nowNanos;
     return true;
+  }
+
+  /** Any thread. */
+  boolean isSuspect(long nowNanos) {
+    return suspectUntilNanos - nowNanos > 0;
   }
 
   long leftNanos(long nowNanos) {

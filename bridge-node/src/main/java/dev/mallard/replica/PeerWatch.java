@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Whom this replica sees to be down ([DLV-5]): who has had no connection with it for a moment.
- * Nobody's word counts, and who is cut off itself draws no conclusions. Belongs to one loop, which
- * looks with every tick.
+ * Whom this replica sees to be down ([DLV-5]): who has had no connection with it for a moment, or
+ * has lately been caught lying. Nobody's word counts, and who is cut off itself draws no
+ * conclusions. Belongs to one loop, which looks with every tick.
  */
 final class PeerWatch {
   /**
@@ -62,7 +62,7 @@ final class PeerWatch {
     Set<ReplicaId> gone = new HashSet<>();
     ReplicaId self = topology.self();
     for (ReplicaId replica : table.replicas()) {
-      if (replica.equals(self) || peers.isConnected(replica)) {
+      if (replica.equals(self) || peers.isDependable(replica)) {
         goneAt.remove(replica);
       } else if (nowMillis - goneAt.computeIfAbsent(replica, any -> nowMillis) >= GONE_MILLIS) {
         gone.add(replica);

@@ -22,6 +22,7 @@ final class PeerWatchTest {
   private static final long LONG_AGO = -1L << 50;
 
   private final Set<ReplicaId> gone = new HashSet<>();
+  private final Set<ReplicaId> liars = new HashSet<>();
   private final PeerWatch watch =
       new PeerWatch(
           TOPOLOGY,
@@ -35,6 +36,11 @@ final class PeerWatchTest {
             public boolean isConnected(ReplicaId peer) {
               assertFalse(peer.equals(local(0)), "nobody is its own peer");
               return !gone.contains(peer);
+            }
+
+            @Override
+            public boolean isDependable(ReplicaId peer) {
+              return isConnected(peer) && !liars.contains(peer);
             }
           });
 
@@ -58,6 +64,14 @@ final class PeerWatchTest {
     gone.clear();
     assertTrue(watch.isNews(LONG_AGO + 5_001));
     assertEquals(Set.of(), watch.down());
+  }
+
+  @Test
+  void aConnectedLiarIsNotWaitedFor() {
+    liars.addAll(List.of(local(2), remote(3)));
+    watch.isNews(0);
+    assertTrue(watch.isNews(PeerWatch.GONE_MILLIS));
+    assertEquals(liars, watch.down());
   }
 
   @Test

@@ -8,24 +8,35 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
 /**
- * The bytes of version 9, as released nodes know them: one frame a line, in hex. These layouts must
- * not change: add a message instead, and raise {@link WireFormat#VERSION_MAX}.
+ * The bytes of version 9, as released nodes know them, and of later messages: one frame a line, in
+ * hex. These layouts must not change: add a message instead, and raise {@link
+ * WireFormat#VERSION_MAX}.
  */
 class GoldenFramesTest {
   private final FrameCodec codec = new FrameCodec(WireLimits.defaults());
 
   @Test
   void theFormatIsTheOneOfItsVersion() throws IOException {
+    assertGolden(WireFormat.VERSION_MIN, version -> version < WireFormat.VERSION_LINEAR);
+  }
+
+  @Test
+  void theMessagesOfCollectorsKeepTheirLayout() throws IOException {
+    assertGolden(WireFormat.VERSION_LINEAR, version -> version == WireFormat.VERSION_LINEAR);
+  }
+
+  private void assertGolden(int fileVersion, IntPredicate isIncluded) throws IOException {
     List<PeerMessage> messages =
         new PeerMessages(2026)
             .oneOfEach().stream()
-                .filter(message -> message.wireVersion() < WireFormat.VERSION_LINEAR)
+                .filter(message -> isIncluded.test(message.wireVersion()))
                 .toList();
-    List<String> golden = golden("frames-v" + WireFormat.VERSION_MIN + ".hex");
+    List<String> golden = golden("frames-v" + fileVersion + ".hex");
 
     assertEquals(golden, messages.stream().map(this::hex).toList());
     for (int i = 0; i < messages.size(); i++) {

@@ -33,6 +33,10 @@ final class ScaleCommand implements Callable<Integer> {
   private static final int BUNDLES_MAX = 10_000;
   private static final int BLOCK_MILLIS_MIN = 20;
   private static final int BLOCK_MILLIS_MAX = 20_000;
+  private static final int BLOCK_MILLIS_USUAL = 1_000;
+  private static final int BLOCK_MILLIS_PER_VALIDATOR = 40;
+  private static final int BUNDLES_USUAL = 30;
+  private static final int BUNDLES_USUAL_LARGE = 16;
   private static final int BACKLOG_MIB_MAX = 128;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -54,23 +58,24 @@ final class ScaleCommand implements Callable<Integer> {
   @Option(
       names = "--bundles",
       paramLabel = "N",
-      defaultValue = "30",
       description =
-          "Bundles without faults, and as many with 1/3 silent; one a block (default: ${DEFAULT-VALUE}).")
-  private int bundles;
+          "Bundles without faults, and as many with 1/3 silent; one a block (default: 30, or 16"
+              + " with blocks slower than 1 s).")
+  private @Nullable Integer bundles;
 
   @Option(
       names = "--block-millis",
       paramLabel = "N",
-      defaultValue = "1000",
-      description = "Block interval (default: ${DEFAULT-VALUE}).")
-  private int blockMillis;
+      description =
+          "Block interval (default: 40 for each validator, and at least 1000). Above 1000, the"
+              + " nodes' ticks and timeouts grow with it.")
+  private @Nullable Integer blockMillis;
 
   @Option(
       names = "--backlog",
       paramLabel = "MIB",
       description =
-          "MiB that each stream gets at once, in full bundles (default: 128 / validators, rounded up).")
+          "MiB that each stream gets at once, in full bundles (default: 128 / validators, at least 1).")
   private @Nullable Integer backlogMiB;
 
   @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures as JSON.")
@@ -79,14 +84,20 @@ final class ScaleCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     OutputFile.check(spec, "--json", json);
+    int size = within("--validators", validators, VALIDATORS_MIN, VALIDATORS_MAX);
+    int millis =
+        blockMillis == null
+            ? Math.max(BLOCK_MILLIS_USUAL, BLOCK_MILLIS_PER_VALIDATOR * size)
+            : within("--block-millis", blockMillis, BLOCK_MILLIS_MIN, BLOCK_MILLIS_MAX);
+    int usualBundles = millis > BLOCK_MILLIS_USUAL ? BUNDLES_USUAL_LARGE : BUNDLES_USUAL;
     ScaleSettings settings =
         new ScaleSettings(
-            within("--validators", validators, VALIDATORS_MIN, VALIDATORS_MAX),
+            size,
             within("--remotes", remotes, 1, NodeConfig.REMOTES_MAX),
-            within("--bundles", bundles, 1, BUNDLES_MAX),
-            within("--block-millis", blockMillis, BLOCK_MILLIS_MIN, BLOCK_MILLIS_MAX),
+            bundles == null ? usualBundles : within("--bundles", bundles, 1, BUNDLES_MAX),
+            millis,
             backlogMiB == null
-                ? Math.ceilDiv(BACKLOG_MIB_MAX, validators)
+                ? Math.max(1, BACKLOG_MIB_MAX / validators)
                 : within("--backlog", backlogMiB, 1, BACKLOG_MIB_MAX));
     PrintWriter out = spec.commandLine().getOut();
     ScaleReport report = ScaleBench.run(settings, out);

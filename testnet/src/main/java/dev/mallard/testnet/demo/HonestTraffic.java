@@ -47,10 +47,11 @@ public final class HonestTraffic implements AutoCloseable {
     for (NetworkState.Side side : state.sides()) {
       chains.add(ChainClient.open(side.chainId(), side.rpcUrl()));
     }
+    // Virtual threads would queue behind the thousands of an attack, and measure that queue.
     threads =
         List.of(
-            Thread.ofVirtual().start(() -> repeat(this::sendFromEach, BETWEEN_TRANSFERS)),
-            Thread.ofVirtual().start(() -> repeat(this::look, BETWEEN_LOOKS)));
+            Thread.ofPlatform().daemon().start(() -> repeat(this::sendFromEach, BETWEEN_TRANSFERS)),
+            Thread.ofPlatform().daemon().start(() -> repeat(this::look, BETWEEN_LOOKS)));
   }
 
   /** Begins at once. */

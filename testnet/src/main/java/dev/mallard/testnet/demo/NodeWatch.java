@@ -122,10 +122,10 @@ public final class NodeWatch {
     return nodes;
   }
 
-  /** Asks all nodes, side by side. */
+  /** Asks all nodes side by side, on platform threads: attacks crowd the virtual ones. */
   public synchronized void refresh() {
     findNewcomers();
-    try (ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor()) {
+    try (ExecutorService workers = Executors.newCachedThreadPool()) {
       List<Callable<Optional<NodeFigures>>> questions = new ArrayList<>();
       nodes.forEach(watched -> questions.add(() -> network.api(watched.node()).figures()));
       List<Future<Optional<NodeFigures>>> answers = workers.invokeAll(questions);

@@ -34,7 +34,11 @@ final class Fleet implements AutoCloseable {
           List.of(
               "-Xms" + heapMiB / 4 + "m",
               "-Xmx" + heapMiB + "m",
-              "-XX:MaxDirectMemorySize=" + heapMiB + "m");
+              "-XX:MaxDirectMemorySize=" + heapMiB + "m",
+              "-Dmallard.heap.trim=false",
+              // Among hundreds of busy threads a background compiler starves, and all stays slow.
+              "-XX:TieredStopAtLevel=1",
+              "-Xbatch");
       launch("host-" + processes.size(), options, new Host.Job(plan, nodes));
     }
   }

@@ -7,6 +7,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.net.PeerTraffic;
 import dev.mallard.replica.DestinationStatus;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.MessageIndex;
 import dev.mallard.store.MessageStage;
 import dev.mallard.store.StoreException;
 import java.io.BufferedReader;
@@ -165,10 +166,11 @@ final class Host {
     for (Running one : nodes) {
       HostedNode node = one.environment();
       if (!node.isMute() && layout.chainOf(node.number()).equals(stream.destination())) {
+        MessageIndex messages = one.node().view().messages();
+        messages.tellReadsTo(
+            message -> {}); // or each read asks the other chain's nodes for details
         Optional<Long> millis =
-            one.node()
-                .view()
-                .messages()
+            messages
                 .find(stream, index)
                 .map(message -> message.fate().times().get(MessageStage.HELD));
         if (millis.isEmpty()) {

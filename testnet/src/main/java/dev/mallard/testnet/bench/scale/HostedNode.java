@@ -57,6 +57,11 @@ record HostedNode(int number, Layout layout, ScriptedBlocks blocks, BooleanSuppl
     }
 
     @Override
+    public boolean isDependable(ReplicaId peer) {
+      return network.isDependable(peer);
+    }
+
+    @Override
     public int wireVersion(ReplicaId peer) {
       return network.wireVersion(peer);
     }

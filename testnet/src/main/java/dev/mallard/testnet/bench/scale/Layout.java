@@ -141,8 +141,29 @@ final class Layout {
         new NodeConfig.Net(Optional.empty(), HOST, endpoint(node).port(), Protection.SIGNED),
         new NodeConfig.Api(HOST, 0, Optional.empty()),
         folder,
-        C3bParameters.defaults(),
+        parameters(),
         DELIVERY);
+  }
+
+  /**
+   * The default times suit blocks of a second. Nodes that share cores need slower blocks, and would
+   * take each other's slowness for losses.
+   */
+  private C3bParameters parameters() {
+    C3bParameters usual = C3bParameters.defaults();
+    int factor = Math.max(1, plan.settings().blockMillis() / 1_000);
+    return new C3bParameters(
+        usual.windowBundles(),
+        usual.windowBytes(),
+        usual.phiBits(),
+        usual.quantum(),
+        factor * usual.tickMillis(),
+        factor * usual.lossTimeoutMillisInitial(),
+        factor * usual.lossTimeoutMillisMin(),
+        factor * usual.lossTimeoutMillisMax(),
+        factor * usual.ackIntervalMillis(),
+        factor * usual.heartbeatMillis(),
+        usual.fetchBatchBundles());
   }
 
   private NodeConfig.Remote remote(RsmId chain, int node) {
