@@ -365,13 +365,14 @@ public final class StreamSender {
   }
 
   private ResendTurn turnOf(OutboundBundle bundle) {
-    return bundle.turn(() ->
-        new ResendTurn(
-            walks.walk(bundle.bundle()),
-            self,
-            bundle.certifiedAt() + losses.timeoutMillis(),
-            losses.timeoutMillis(),
-            parameters.lossTimeoutMillisMax()));
+    return bundle.turn(() -> {
+      long bytes = window.flightBytes() + (destination.size() - 1L) * bundle.sizeBytes();
+      long timeoutMax = parameters.lossTimeoutMillisMax();
+      long timeout =
+          Math.min(timeoutMax, losses.timeoutMillis() + ResendTurn.transferMillis(bytes));
+      return new ResendTurn(
+          walks.walk(bundle.bundle()), self, bundle.certifiedAt() + timeout, timeout, timeoutMax);
+    });
   }
 
   /**

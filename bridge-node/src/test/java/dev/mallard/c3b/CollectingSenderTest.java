@@ -8,6 +8,7 @@ import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.c3b.fixture.FakeStream;
 import dev.mallard.c3b.fixture.Tables;
+import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import java.util.HashMap;
@@ -120,6 +121,20 @@ final class CollectingSenderTest {
     assertEquals(
         List.of(3_500L, 4_500L, 4_500L, 5_500L, 5_500L, 6_500L, 6_500L, 9_500L, 9_500L, 12_500L),
         millis);
+  }
+
+  @Test
+  @Tag("LOSS-3")
+  void aLargeBundleGetsTimeForItsBroadcast() {
+    SenderBench bench = new SenderBench(C3bParameters.defaults(), 2, SOURCE, DESTINATION, 0);
+    bench.step(new Input.RoutesChanged(true, Set.of()));
+    bench.pass(2_000);
+    CertifiedBundle small = bench.stream.get(1);
+    bench.step(
+        new Input.BundleCertified(
+            new CertifiedBundle(small.header(), FakeStream.body(256 << 10, 1), small.proof())));
+    bench.forget();
+    assertEquals(3_500 + 5_000, untilResend(bench, QUORUM, 0), "40 copies at 2 MiB/s");
   }
 
   @Test

@@ -14,6 +14,8 @@ public final class ResendTurn {
   private static final int PAIRS_AT_ONCE = 8;
   private static final int QUICK_PLACES = 2 * PAIRS_AT_ONCE - 1;
   private static final int DOUBLINGS_MAX = 20;
+  private static final long QUEUE_UNIT_BYTES = 256 << 10;
+  private static final long QUEUE_UNIT_MILLIS = 125;
   private static final long NO_PLACE = Long.MAX_VALUE;
 
   private final List<SendPair> walk;
@@ -42,6 +44,14 @@ public final class ResendTurn {
     this.timeoutMillis = timeoutMillis;
     this.timeoutMillisMax = timeoutMillisMax;
     this.place = ownPlaceAfter(0);
+  }
+
+  /**
+   * What a timeout must allow for bytes that are queued or broadcast, at 2 MiB/s. Each resend is
+   * broadcast too, so on a slow link several early ones would delay everything further.
+   */
+  public static long transferMillis(long bytes) {
+    return bytes / QUEUE_UNIT_BYTES * QUEUE_UNIT_MILLIS;
   }
 
   /** Whether a place of this sender has come due, so that it needs fresh acks. */

@@ -1,6 +1,8 @@
 package dev.mallard.testnet.attack;
 
 import dev.mallard.client.NodeFigures;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.setup.ChainClient;
 import dev.mallard.testnet.attack.Attack.Attacker;
 import dev.mallard.testnet.demo.HonestTraffic;
 import dev.mallard.testnet.demo.Latencies;
@@ -18,6 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import org.web3j.tx.gas.DefaultGasProvider;
+import org.web3j.utils.Numeric;
 
 /**
  * Attacks on one network, while honest transfers go on. One validator of each side lies if an
@@ -215,12 +219,32 @@ public final class AttackRun implements AutoCloseable {
     if (liars.isEmpty()) {
       becomeLiars();
     }
-    liars.clear();
+    for (LyingNode liar : List.copyOf(liars)) {
+      if (isSlashed(liar)) {
+        progress.onStep(
+            liar.node().process().name() + " was slashed for equivocation, and stays stopped");
+      } else {
+        liars.remove(liar);
+      }
+    }
     progress.onStep(
         "the stopped nodes come back, while unauthenticated clients fill all peer ports");
     try (Scene crowd = new Scene(network, watch, List.of(), progress)) {
       StrangerAttacks.crowd(crowd, honest().stream().map(NodeWatch.Watched::node).toList());
       return mend();
+    }
+  }
+
+  /** Its node would not be ready again: it is no validator from the next epoch on. */
+  private boolean isSlashed(LyingNode liar) throws IOException {
+    NetworkState.Side side = network.state().side(liar.id().rsm().value());
+    String registry = side.contracts().orElseThrow().registry();
+    try (ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl())) {
+      String question =
+          StakeRegistry.load(registry, chain.web3j(), chain.reader(), new DefaultGasProvider())
+              .isSlashed(liar.node().key())
+              .encodeFunctionCall();
+      return Numeric.toBigInt(chain.call(registry, question)).signum() != 0;
     }
   }
 

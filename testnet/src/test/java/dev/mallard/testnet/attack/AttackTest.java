@@ -36,7 +36,7 @@ final class AttackTest {
         AttackRun run = new AttackRun(network, line -> {}, PATIENCE)) {
       AttackResult result = run.run("all at once", attacks, TIME);
       assertEquals(List.of(), result.harms(), result::toString);
-      assertTrue(run.restore(), "the liar's own node is one of them again");
+      assertTrue(run.restore(), "all nodes that were not slashed are ready");
     }
   }
 }
