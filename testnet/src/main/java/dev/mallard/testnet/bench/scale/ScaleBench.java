@@ -19,9 +19,9 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Starts a network and produces its blocks: idle, paced, a backlog, and paced with silent
- * validators. A bundle is executed once all correct destination nodes hold it, so execution hides
- * no loss.
+ * Starts a network and produces its blocks: idle, paced, paced with silent validators, and a
+ * backlog. A bundle is executed once all correct destination nodes hold it, so execution hides no
+ * loss.
  */
 public final class ScaleBench {
   private static final int IDLE_BLOCKS = 10;
@@ -83,9 +83,11 @@ public final class ScaleBench {
     long idleMiB = fleet.alone().usage().rssMiB();
     phase("warm-up", paced(Math.max(streams, settings.bundles() / 3)));
     ScaleReport.Phase faultFree = phase("fault-free", paced(settings.bundles()));
-    ScaleReport.Phase load = phase("backlog", List.of(backlog()));
     isSilence = true;
     ScaleReport.Phase silent = phase("1/3 silent", paced(settings.bundles()));
+    isSilence = false;
+    // Last, because it overloads a small machine, and nodes then time out on each other.
+    ScaleReport.Phase load = phase("backlog", List.of(backlog()));
     ScaleReport.Alone alone =
         new ScaleReport.Alone(
             settings.peers(settings.alone()),
@@ -232,7 +234,9 @@ public final class ScaleBench {
 
   private long heldByAll(int stream) {
     long sent = finalMillis.get(stream).size();
-    return statuses.stream().mapToLong(host -> host.held().get(stream)).reduce(sent, Math::min);
+    long least =
+        statuses.stream().mapToLong(host -> host.held().get(stream)).reduce(sent, Math::min);
+    return Math.max(least, held.get(stream)); // nodes that were silent may lag
   }
 
   private long outstanding() {
