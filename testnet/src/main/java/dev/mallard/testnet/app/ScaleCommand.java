@@ -35,6 +35,7 @@ final class ScaleCommand implements Callable<Integer> {
   private static final int BLOCK_MILLIS_MAX = 20_000;
   private static final int BLOCK_MILLIS_USUAL = 1_000;
   private static final int BLOCK_MILLIS_PER_VALIDATOR = 40;
+  private static final int BACKLOG_MIB_OF_ALL = 256;
   private static final int BUNDLES_USUAL = 30;
   private static final int BUNDLES_USUAL_LARGE = 16;
   private static final int BACKLOG_MIB_MAX = 128;
@@ -75,7 +76,7 @@ final class ScaleCommand implements Callable<Integer> {
       names = "--backlog",
       paramLabel = "MIB",
       description =
-          "MiB that each stream gets at once, in full bundles (default: 128 / validators, at least 1).")
+          "MiB that each stream gets at once, in full bundles (default: 256 / nodes, at least 1).")
   private @Nullable Integer backlogMiB;
 
   @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures as JSON.")
@@ -97,7 +98,7 @@ final class ScaleCommand implements Callable<Integer> {
             bundles == null ? usualBundles : within("--bundles", bundles, 1, BUNDLES_MAX),
             millis,
             backlogMiB == null
-                ? Math.max(1, BACKLOG_MIB_MAX / validators)
+                ? Math.max(1, BACKLOG_MIB_OF_ALL / (size * (remotes + 1)))
                 : within("--backlog", backlogMiB, 1, BACKLOG_MIB_MAX));
     PrintWriter out = spec.commandLine().getOut();
     ScaleReport report = ScaleBench.run(settings, out);

@@ -213,7 +213,7 @@ public final class AttackRun implements AutoCloseable {
    * Gives the liars' places back to their own nodes, while strangers stand in the way: a validator
    * that starts again must reach its peers all the same.
    *
-   * @return whether all nodes are ready then and transfers arrive
+   * @return whether all nodes but the slashed ones are ready then, and transfers arrive
    */
   public boolean restore() throws IOException, StartFailedException {
     if (liars.isEmpty()) {
@@ -221,8 +221,7 @@ public final class AttackRun implements AutoCloseable {
     }
     for (LyingNode liar : List.copyOf(liars)) {
       if (isSlashed(liar)) {
-        progress.onStep(
-            liar.node().process().name() + " was slashed for equivocation, and stays stopped");
+        progress.onStep(liar.node().process().name() + " was slashed for equivocation");
       } else {
         liars.remove(liar);
       }
@@ -231,7 +230,13 @@ public final class AttackRun implements AutoCloseable {
         "the stopped nodes come back, while unauthenticated clients fill all peer ports");
     try (Scene crowd = new Scene(network, watch, List.of(), progress)) {
       StrangerAttacks.crowd(crowd, honest().stream().map(NodeWatch.Watched::node).toList());
-      return mend();
+      boolean isWell = mend();
+      for (NodeWatch.Watched watched : watch.nodes()) {
+        if (!honest().contains(watched)) {
+          restart(watched); // commands need every process of the network
+        }
+      }
+      return isWell;
     }
   }
 
