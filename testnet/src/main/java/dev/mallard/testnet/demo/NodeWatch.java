@@ -125,7 +125,7 @@ public final class NodeWatch {
   /** Asks all nodes side by side, on platform threads: attacks crowd the virtual ones. */
   public synchronized void refresh() {
     findNewcomers();
-    try (ExecutorService workers = Executors.newCachedThreadPool()) {
+    try (ExecutorService workers = Executors.newThreadPerTaskExecutor(Thread::new)) {
       List<Callable<Optional<NodeFigures>>> questions = new ArrayList<>();
       nodes.forEach(watched -> questions.add(() -> network.api(watched.node()).figures()));
       List<Future<Optional<NodeFigures>>> answers = workers.invokeAll(questions);
