@@ -20,7 +20,10 @@ final class NonceCheck {
     this.pool = pool;
   }
 
-  /** True if a recent block used the nonce, and holds none of {@code own}. */
+  /**
+   * True if a recent finalized block used the nonce, and holds none of {@code own}. A reorg may
+   * replace any newer block by one that holds one of them.
+   */
   boolean isTakenByAnother(BridgeAddress account, long nonce, Set<Hash32> own)
       throws ChainUnavailableException {
     return pool.read("who used a nonce", endpoint -> isTaken(endpoint, account, nonce, own));
@@ -29,7 +32,7 @@ final class NonceCheck {
   private static boolean isTaken(
       RpcEndpoint endpoint, BridgeAddress account, long nonce, Set<Hash32> own)
       throws EndpointFaultException {
-    long used = ask(endpoint, "eth_blockNumber").asNumber();
+    long used = ask(endpoint, "eth_getBlockByNumber", "finalized", false).number("number");
     long unused = Math.max(0, used - DEPTH_MAX);
     if (count(endpoint, account, used) <= nonce || count(endpoint, account, unused) > nonce) {
       return false;

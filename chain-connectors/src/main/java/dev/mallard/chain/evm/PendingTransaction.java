@@ -39,7 +39,7 @@ final class PendingTransaction {
   private int refusals;
   private String status = "";
 
-  /** Set once the chain node has called the nonce used. */
+  /** Set once the chain node has reported another transaction with the nonce. */
   private @Nullable String nonceRefusal;
 
   private enum State {
@@ -93,12 +93,16 @@ final class PendingTransaction {
       } catch (ChainUnavailableException unreachable) {
         status = String.valueOf(unreachable.getMessage());
       }
-    } while ((state == State.ACCEPTED || refusals < REFUSALS_MAX) && wait.pause(status));
+    } while (isWorthWaiting() && wait.pause(status));
     if (hashes.isEmpty()) {
       throw new IOException(status);
     }
     throw new UnconfirmedException(
         hashes.stream().map(Hash32::toHex).collect(Collectors.joining(" or ")), status);
+  }
+
+  private boolean isWorthWaiting() {
+    return state == State.ACCEPTED || nonceRefusal != null || refusals < REFUSALS_MAX;
   }
 
   /** Returns the refusal if it is the response to the first broadcast, and leaves no doubt. */
@@ -118,11 +122,8 @@ final class PendingTransaction {
       }
       refusals++;
       status = "the chain node says " + sent.response();
-      if (sent.verdict() == SendVerdict.NONCE_USED) {
+      if (sent.verdict() == SendVerdict.NONCE_USED || sent.verdict() == SendVerdict.OUTBID) {
         nonceRefusal = sent.refusal();
-      }
-      if (isFirst && sent.verdict() == SendVerdict.OUTBID) {
-        return Optional.of(new NonceTakenException(sent.refusal()));
       }
       return isFirst && sent.verdict().isRejection()
           ? Optional.of(new IOException(sent.refusal()))

@@ -60,7 +60,7 @@ public final class TransactionClient {
    * most one is mined.
    *
    * @param beforeSending receives the hash of each version before it leaves
-   * @throws NonceTakenException if another transaction has the nonce
+   * @throws NonceTakenException if another, finalized transaction has the nonce
    * @throws UnconfirmedException if it may still be mined; after any other exception it cannot
    */
   public SubmissionStatus.Mined transact(

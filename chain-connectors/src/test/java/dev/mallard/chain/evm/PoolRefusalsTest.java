@@ -220,6 +220,32 @@ final class PoolRefusalsTest {
   }
 
   @Test
+  void aNonceIsNotTakenUntilItsBlockIsFinal() {
+    anvil.stopMining();
+    useNonceZero();
+    anvil.mine(1);
+    assertThrows(UnconfirmedException.class, this::pay);
+    anvil.mine(2);
+    assertThrows(NonceTakenException.class, this::pay);
+  }
+
+  /** Another backend of a gateway may have accepted it. */
+  @Test
+  void anOutbidTransactionMayStillBeMined() {
+    anvil.stopMining();
+    proxy.with((method, params, answer) -> {
+      if (method.equals("eth_sendRawTransaction")) {
+        answer.putObject("error").put("message", "replacement transaction underpriced");
+      } else if (method.equals("eth_getTransactionByHash")) {
+        answer.putNull("result");
+      }
+    });
+    assertThrows(UnconfirmedException.class, this::pay);
+    anvil.mine(1);
+    assertEquals("0x1", anvil.rpc("eth_getBalance", PAYMENT.to(), "latest").stringValue());
+  }
+
+  @Test
   void aMinedTransactionThatTheIndexHidesIsNotTakenForAnothers() {
     proxy.with((method, params, answer) -> {
       if (method.equals("eth_getTransactionByHash")) {
