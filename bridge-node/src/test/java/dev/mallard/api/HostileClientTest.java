@@ -283,7 +283,10 @@ final class HostileClientTest {
   @Test
   void slowReadsNeitherPileUpNorHoldTheRestBack() throws Exception {
     CountDownLatch latch = new CountDownLatch(1);
-    try (RestFixture rest = tight();
+    // With room for spare connections: the client repeats the request of one that is evicted.
+    ApiLimits fourReads =
+        new ApiLimits(8 << 20, 30, 2_048, 8_192, 200, 400, 16, 4, 2, EventLimits.defaults());
+    try (RestFixture rest = new RestFixture(fourReads, "127.0.0.1", Optional.empty());
         ExecutorService clients = Executors.newFixedThreadPool(6)) {
       rest.view().index().add(FakeNodeView.OUT, 1, MessageStage.SENT, Optional.empty());
       rest.view().index().holdReads(latch);

@@ -32,7 +32,8 @@ final class Fleet implements AutoCloseable {
       long heapMiB = 256 + 2 * Machine.memoryOf(settings, nodes);
       List<String> options =
           List.of(
-              "-Xms" + heapMiB / 4 + "m",
+              "-Xms" + heapMiB / 2 + "m",
+              "-Xmn" + heapMiB / 4 + "m",
               "-Xmx" + heapMiB + "m",
               "-XX:MaxDirectMemorySize=" + heapMiB + "m",
               "-Dmallard.heap.trim=false",

@@ -19,6 +19,12 @@ final class HostProcess implements AutoCloseable {
   private static final Duration REPLY_TIMEOUT = Duration.ofMinutes(2);
   private static final int LOG_LINES = 3;
 
+  /**
+   * Linux shares the cores equally among sessions. Without its own, a process collects its garbage
+   * in one thread against the hundreds of the others, and stops for so long that peers give it up.
+   */
+  private static final Path SETSID = Path.of("/usr/bin/setsid");
+
   private final String name;
   private final Path log;
   private final Process process;
@@ -43,6 +49,9 @@ final class HostProcess implements AutoCloseable {
     List<String> command = JavaCommand.shippedJvm(home);
     command.addAll(options);
     command.add(Host.class.getName());
+    if (Files.isExecutable(SETSID)) {
+      command.addFirst(SETSID.toString());
+    }
     this.process =
         new ProcessBuilder(command).directory(home.toFile()).redirectError(log.toFile()).start();
     this.orders = process.outputWriter(StandardCharsets.UTF_8);
