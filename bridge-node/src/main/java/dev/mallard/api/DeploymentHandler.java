@@ -83,8 +83,8 @@ final class DeploymentHandler implements Operation {
   private static JsonObject json(ChainFile chain) {
     return new JsonObject()
         .put("id", chain.id().value())
-        .put("name", "Chain " + chain.id())
-        .put("rpc", chain.rpc().toString())
+        .put("name", chain.name())
+        .put("rpc", chain.publicRpc().toString())
         .put("outbox", chain.outbox().toHex())
         .put("inbox", chain.inbox().toHex())
         .put("registry", chain.registry().toHex())

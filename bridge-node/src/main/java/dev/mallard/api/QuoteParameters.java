@@ -124,9 +124,7 @@ final class QuoteParameters {
   }
 
   private static Optional<BridgeAddress> token(String text) {
-    return Optional.of(BridgeAddress.fromHex(text))
-        .filter(BridgeAddress.ZERO::equals)
-        .or(() -> Eip55.read(text));
+    return Optional.of(Eip55.parseOrZero(text));
   }
 
   private static Optional<BigInteger> amount(String text) {

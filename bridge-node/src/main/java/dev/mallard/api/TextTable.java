@@ -1,5 +1,6 @@
 package dev.mallard.api;
 
+import dev.mallard.chain.Printable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,8 +28,7 @@ public final class TextTable {
 
   /** Adds a row of anything; control characters are shown as question marks. */
   public TextTable row(Object... cells) {
-    return row(
-        Arrays.stream(cells).map(cell -> cell.toString().replaceAll("\\p{Cntrl}", "?")).toList());
+    return row(Arrays.stream(cells).map(cell -> Printable.of(cell.toString())).toList());
   }
 
   /** The lines, without trailing blanks. */

@@ -1,5 +1,6 @@
 package dev.mallard.api;
 
+import dev.mallard.config.Eip55;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.store.MessageIndex;
 import dev.mallard.store.MessageQuery;
@@ -35,7 +36,7 @@ final class TransfersHandler implements Operation {
     Parameters parameters = exchange.parameters();
     Optional<BridgeAddress> account =
         parameters.required(
-            "account", ACCOUNT_REMEDY, text -> Optional.of(BridgeAddress.fromHex(text)));
+            "account", ACCOUNT_REMEDY, text -> Optional.of(Eip55.parseOrZero(text)));
     MessageQuery query =
         new MessageQuery(
             Optional.empty(),

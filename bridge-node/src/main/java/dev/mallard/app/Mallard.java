@@ -16,6 +16,7 @@ import dev.mallard.app.cli.MessageCommand;
 import dev.mallard.app.cli.MigrateCommand;
 import dev.mallard.app.cli.MirrorCommand;
 import dev.mallard.app.cli.NodeCommand;
+import dev.mallard.app.cli.PrintableWriter;
 import dev.mallard.app.cli.ProbeCommand;
 import dev.mallard.app.cli.ReconcileCommand;
 import dev.mallard.app.cli.RecoverCommand;
@@ -24,6 +25,7 @@ import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TransferCommand;
 import dev.mallard.app.cli.ValidatorCommand;
 import dev.mallard.certify.SignerAwayException;
+import dev.mallard.chain.Printable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -34,6 +36,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -94,8 +98,24 @@ public final class Mallard implements Runnable {
     (named.isEmpty() ? all : named).forEach(one -> mallard.addSubcommand(one.command().get()));
     return mallard
         .setCaseInsensitiveEnumValuesAllowed(true)
+        .setExecutionStrategy(parsed -> execute(parsed, more))
         .setParameterExceptionHandler(Mallard::onWrongArgument)
         .setExecutionExceptionHandler(Mallard::onFailure);
+  }
+
+  /** Help, and the commands in {@code more}, may use escape codes; no other does. */
+  private static int execute(ParseResult parsed, Object... more) {
+    Integer helped = CommandLine.executeHelpRequest(parsed);
+    if (helped != null) {
+      return helped;
+    }
+    List<CommandLine> named = parsed.asCommandLineList();
+    if (named.size() > 1 && !List.of(more).contains(named.get(1).<Object>getCommand())) {
+      CommandLine command = named.getLast();
+      command.setOut(PrintableWriter.over(command.getOut()));
+      command.setErr(PrintableWriter.over(command.getErr()));
+    }
+    return new CommandLine.RunLast().execute(parsed);
   }
 
   private static List<Subcommand> subcommands(Terminal terminal, Map<String, String> environment) {
@@ -138,10 +158,14 @@ public final class Mallard implements Runnable {
   /** One message; what there is to choose from is a help page away. */
   private static int onWrongArgument(ParameterException wrong, String[] arguments) {
     CommandLine command = wrong.getCommandLine();
-    command.getErr().println("mallard: " + wrong.getMessage());
+    command.getErr().println("mallard: " + lines(wrong.getMessage()));
     command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help");
     command.getErr().flush();
     return command.getCommandSpec().exitCodeOnInvalidInput();
+  }
+
+  private static String lines(@Nullable String text) {
+    return String.valueOf(text).lines().map(Printable::of).collect(Collectors.joining("\n"));
   }
 
   /** What an operator can act on is one message; a bug shows where it is. */

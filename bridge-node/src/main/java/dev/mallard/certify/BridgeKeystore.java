@@ -1,9 +1,9 @@
 package dev.mallard.certify;
 
 import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.TextFile;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,11 +11,14 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.UUID;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.apache.tuweni.bytes.Bytes;
 import org.web3j.crypto.WalletFile;
 import org.web3j.protocol.ObjectMapperFactory;
 
@@ -53,7 +56,7 @@ public final class BridgeKeystore {
    */
   public static BridgeKey load(Path keystore, Path passwordFile, SignatureScheme scheme)
       throws IOException {
-    return open(keystore, password(passwordFile), "the password in " + passwordFile, scheme);
+    return open(keystore, passwords(passwordFile), "the password in " + passwordFile, scheme);
   }
 
   /**
@@ -63,11 +66,11 @@ public final class BridgeKeystore {
    */
   public static BridgeKey open(Path keystore, String password, SignatureScheme scheme)
       throws IOException {
-    return open(keystore, password, "this password", scheme);
+    return open(keystore, Passwords.typed(password), "this password", scheme);
   }
 
   private static BridgeKey open(
-      Path keystore, String password, String passwordName, SignatureScheme scheme)
+      Path keystore, List<Bytes> passwords, String passwordName, SignatureScheme scheme)
       throws IOException {
     if (!Files.isReadable(keystore)) {
       throw new IOException(
@@ -76,27 +79,42 @@ public final class BridgeKeystore {
               + " cannot be read; give the path of an encrypted Web3 keystore file");
     }
     try {
-      WalletFile file =
-          ObjectMapperFactory.getObjectMapper().readValue(read(keystore), WalletFile.class);
+      String json = TextFile.decode(TextFile.bytes(keystore, FILE_BYTES_MAX)).orElseThrow();
+      WalletFile file = ObjectMapperFactory.getObjectMapper().readValue(json, WalletFile.class);
       WalletFile.Crypto crypto = file.getCrypto();
       if (file.getVersion() != 3 || !"aes-128-ctr".equals(crypto.getCipher())) {
         throw new IllegalArgumentException("another version or cipher");
       }
       byte[] secret = HexFormat.of().parseHex(crypto.getCiphertext());
-      byte[] derived = derive(keystore, crypto.getKdfparams(), password);
-      if (!mac(derived, secret).equals(Hash32.fromHex("0x" + crypto.getMac()))) {
-        throw new IOException(
-            "keystore "
-                + keystore
-                + " does not open with "
-                + passwordName
-                + "; give the password file that belongs to it, or type it again");
+      for (Bytes password : passwords) {
+        byte[] derived = derive(keystore, crypto.getKdfparams(), password.toArray());
+        if (mac(derived, secret).equals(Hash32.fromHex("0x" + crypto.getMac()))) {
+          return checked(keystore, file, BridgeKey.of(scheme, decrypt(crypto, derived, secret)));
+        }
       }
-      return BridgeKey.of(scheme, decrypt(crypto, derived, secret));
+      throw new IOException(
+          "keystore "
+              + keystore
+              + " does not open with "
+              + passwordName
+              + "; give the password file that belongs to it, or type it again");
     } catch (RuntimeException | GeneralSecurityException e) {
       throw new IOException(
           "keystore " + keystore + " is not a Web3 keystore file (version 3 JSON)", e);
     }
+  }
+
+  /** The MAC does not cover the IV, and a wrong IV gives another valid key. */
+  private static BridgeKey checked(Path keystore, WalletFile file, BridgeKey key)
+      throws IOException {
+    String named = Objects.requireNonNullElse(file.getAddress(), "").replaceFirst("^0[xX]", "");
+    if (!named.isEmpty() && !key.address().toHex().equalsIgnoreCase("0x" + named)) {
+      throw new IOException(
+          "keystore "
+              + keystore
+              + " is damaged: its key does not belong to its address; restore it from a backup");
+    }
+    return key;
   }
 
   /**
@@ -106,14 +124,18 @@ public final class BridgeKeystore {
    */
   public static String encrypt(BridgeKey key, Path passwordFile, int work, SecureRandom random)
       throws IOException {
+    byte[] password = passwords(passwordFile).getFirst().toArray();
+    if (new String(password, StandardCharsets.UTF_8).isBlank()) {
+      throw new IOException(
+          "password file " + passwordFile + " is empty; write the password on its first line");
+    }
     byte[] salt = new byte[SALT_BYTES];
     byte[] iv = new byte[IV_BYTES];
     random.nextBytes(salt);
     random.nextBytes(iv);
     byte[] plain = key.exportPrivateKey();
     try {
-      byte[] derived =
-          new Scrypt(work, SCRYPT_R, 1).derive(password(passwordFile), salt, DERIVED_BYTES);
+      byte[] derived = new Scrypt(work, SCRYPT_R, 1).derive(password, salt, DERIVED_BYTES);
       byte[] secret = cipher(Cipher.ENCRYPT_MODE, derived, iv).doFinal(plain);
       HexFormat hex = HexFormat.of();
       return String.format(
@@ -147,8 +169,7 @@ public final class BridgeKeystore {
     return cipher;
   }
 
-  private static byte[] derive(Path keystore, Object asked, String password)
-      throws IOException, GeneralSecurityException {
+  private static byte[] derive(Path keystore, Object asked, byte[] password) throws IOException {
     if (asked instanceof WalletFile.ScryptKdfParams scrypt) {
       double blocks = (double) scrypt.getR() * scrypt.getP();
       checkWork(keystore, blocks, SCRYPT_BLOCKS_MAX, "scrypt with r · p");
@@ -191,24 +212,10 @@ public final class BridgeKeystore {
     return key;
   }
 
-  private static String password(Path file) throws IOException {
+  private static List<Bytes> passwords(Path file) throws IOException {
     if (!Files.isReadable(file)) {
       throw new IOException("password file " + file + " cannot be read; create it with mode 600");
     }
-    String text = new String(read(file), StandardCharsets.UTF_8).strip();
-    if (text.isEmpty()) {
-      throw new IOException("password file " + file + " is empty; write the password into it");
-    }
-    return text;
-  }
-
-  private static byte[] read(Path file) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
-      if (bytes.length > FILE_BYTES_MAX) {
-        throw new IOException(file + " is longer than any keystore or password; name another file");
-      }
-      return bytes;
-    }
+    return Passwords.inFile(TextFile.bytes(file, FILE_BYTES_MAX));
   }
 }

@@ -6,11 +6,11 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.IntBuffer;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
+import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.engines.Salsa20Engine;
+import org.bouncycastle.crypto.generators.PKCS5S2ParametersGenerator;
+import org.bouncycastle.crypto.params.KeyParameter;
 
 /**
  * scrypt (RFC 7914) in little memory. Its table V has N blocks, 256 MiB in keystores as geth writes
@@ -32,7 +32,7 @@ record Scrypt(int n, int r, int p) {
   }
 
   /** The key of so many bytes that belongs to a password. */
-  byte[] derive(String password, byte[] salt, int bytes) throws GeneralSecurityException {
+  byte[] derive(byte[] password, byte[] salt, int bytes) {
     int blockInts = 2 * r * SALSA_INTS;
     byte[] mixed = pbkdf2(password, salt, 1, p * blockInts * Integer.BYTES);
     IntBuffer ints = ByteBuffer.wrap(mixed).order(ByteOrder.LITTLE_ENDIAN).asIntBuffer();
@@ -47,14 +47,10 @@ record Scrypt(int n, int r, int p) {
   }
 
   /** PBKDF2 with HMAC-SHA-256 (RFC 8018). */
-  static byte[] pbkdf2(String password, byte[] salt, int rounds, int bytes)
-      throws GeneralSecurityException {
-    PBEKeySpec spec = new PBEKeySpec(password.toCharArray(), salt, rounds, bytes * Byte.SIZE);
-    try {
-      return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256").generateSecret(spec).getEncoded();
-    } finally {
-      spec.clearPassword();
-    }
+  static byte[] pbkdf2(byte[] password, byte[] salt, int rounds, int bytes) {
+    PKCS5S2ParametersGenerator generator = new PKCS5S2ParametersGenerator(new SHA256Digest());
+    generator.init(password, salt, rounds);
+    return ((KeyParameter) generator.generateDerivedParameters(bytes * Byte.SIZE)).getKey();
   }
 
   /** scryptROMix, section 5. */

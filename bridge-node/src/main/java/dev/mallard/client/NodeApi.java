@@ -2,6 +2,7 @@ package dev.mallard.client;
 
 import dev.mallard.bundle.BundlePage;
 import dev.mallard.bundle.BundleSource;
+import dev.mallard.config.ApiToken;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,10 +68,7 @@ public final class NodeApi implements BundleSource {
   public static NodeApi of(NodeConfig.Api api, HttpClient http) throws IOException {
     boolean isAnywhere = ANYWHERE.contains(api.host());
     String host = api.host().contains(":") ? "[" + api.host() + "]" : api.host();
-    String token =
-        api.tokenFile().isPresent()
-            ? Files.readString(api.tokenFile().get(), StandardCharsets.ISO_8859_1).strip()
-            : "";
+    String token = api.tokenFile().isPresent() ? ApiToken.read(api.tokenFile().get()).text() : "";
     return new NodeApi(
         "http://" + (isAnywhere ? "127.0.0.1" : host) + ":" + api.port(), token, http);
   }

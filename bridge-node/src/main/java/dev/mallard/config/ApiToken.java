@@ -1,9 +1,8 @@
 package dev.mallard.config;
 
+import dev.mallard.chain.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Locale;
@@ -35,16 +34,18 @@ public final class ApiToken {
    * @throws IOException whose message is the remedy, without a word of the token
    */
   public static ApiToken read(Path file) throws IOException {
-    String text;
-    try (InputStream in = Files.newInputStream(file)) {
-      text = new String(in.readNBytes(TOKEN_CHARS_MAX + 3), StandardCharsets.ISO_8859_1).strip();
-    }
+    String text = Pasted.trim(TextFile.read(file));
     boolean isToken =
         text.matches("[A-Za-z0-9._~+/=-]{" + TOKEN_CHARS_MIN + "," + TOKEN_CHARS_MAX + "}");
     if (!isToken) {
       throw new IOException(REMEDY);
     }
     return new ApiToken(text.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  /** For a client's Authorization header. */
+  public String text() {
+    return new String(token, StandardCharsets.ISO_8859_1);
   }
 
   /** Whether a client presented it; takes the same time wherever the first difference is. */

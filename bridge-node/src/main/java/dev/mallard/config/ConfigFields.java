@@ -9,7 +9,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,12 +28,11 @@ final class ConfigFields {
   /** Where to begin to look for a chain's nodes: one answers for all. */
   static final int CONTACTS_MAX = 16;
 
-  private static final int URL_CHARS_MAX = 2048;
   private static final Pattern HOST = Pattern.compile("[0-9a-zA-Z_:.-]{1,253}");
   private static final Pattern PUBLIC_KEY = Pattern.compile("0x[0-9a-fA-F]{128}");
   private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,18}");
   private static final String ADDRESS_REMEDY =
-      "write a contract's or account's address: 0x and 40 hex digits, in lower case or with a correct EIP-55 checksum, not zero";
+      "write a contract's or account's address: 0x and 40 hex digits";
 
   private final Map<ConfigKey, Setting> settings;
   private final Path base;
@@ -81,7 +79,8 @@ final class ConfigFields {
     Optional<Long> number =
         switch (raw) {
           case Long value -> Optional.of(value);
-          case String text when DECIMAL.matcher(text).matches() -> Optional.of(Long.valueOf(text));
+          case String text ->
+              Optional.of(Pasted.trim(text)).filter(DECIMAL.asMatchPredicate()).map(Long::valueOf);
           default -> Optional.empty();
         };
     return number.filter(value -> value >= min && value <= max);
@@ -89,7 +88,12 @@ final class ConfigFields {
 
   /** A required address. */
   Optional<BridgeAddress> address(ConfigKey key) {
-    return text(key, ADDRESS_REMEDY, Eip55::read);
+    try {
+      return text(key, ADDRESS_REMEDY, text -> Optional.of(Eip55.parse(text)));
+    } catch (IllegalArgumentException wrong) {
+      note(key, ADDRESS_REMEDY + "; " + wrong.getMessage());
+      return Optional.empty();
+    }
   }
 
   /** An address that may be left out. */
@@ -187,15 +191,8 @@ final class ConfigFields {
   }
 
   private static Optional<URI> urlOf(Object raw, Set<String> schemes) {
-    if (!(raw instanceof String text) || text.length() > URL_CHARS_MAX) {
-      return Optional.empty();
-    }
     try {
-      URI url = URI.create(text.strip());
-      String scheme = url.getScheme() == null ? "" : url.getScheme().toLowerCase(Locale.ROOT);
-      boolean isUsable =
-          schemes.contains(scheme) && url.getHost() != null && url.getRawFragment() == null;
-      return isUsable ? Optional.of(url) : Optional.empty();
+      return raw instanceof String text ? Optional.of(Urls.parse(text, schemes)) : Optional.empty();
     } catch (IllegalArgumentException noUrl) {
       return Optional.empty();
     }

@@ -1,12 +1,10 @@
 package dev.mallard.config;
 
 import dev.mallard.chain.Mistake;
+import dev.mallard.chain.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +18,7 @@ import java.util.Optional;
  */
 public final class ConfigFile {
   /** Largest file read, in bytes. */
-  public static final int FILE_BYTES_MAX = 1 << 20;
+  public static final int FILE_BYTES_MAX = TextFile.BYTES_MAX;
 
   private static final String EXAMPLE = "node.example.toml";
 
@@ -70,19 +68,10 @@ public final class ConfigFile {
   }
 
   static Optional<String> text(Path file, List<Mistake> mistakes) {
-    try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
-      if (bytes.length > FILE_BYTES_MAX) {
-        mistakes.add(
-            mistake(
-                file,
-                "name a configuration file: this one is larger than " + FILE_BYTES_MAX + " bytes"));
-        return Optional.empty();
-      }
-      return Optional.of(
-          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-    } catch (CharacterCodingException notText) {
-      mistakes.add(mistake(file, "write it as UTF-8 TOML: this is no text"));
+    try {
+      return Optional.of(TextFile.read(file));
+    } catch (TextFile.UnusableException unusable) {
+      mistakes.add(mistake(file, "it " + unusable.reason()));
     } catch (IOException unreadable) {
       String why = unreadable.getClass().getSimpleName();
       mistakes.add(

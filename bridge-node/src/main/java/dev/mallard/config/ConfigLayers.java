@@ -63,7 +63,7 @@ final class ConfigLayers {
 
   /** False when it is no TOML, so that nothing can be said of its keys. */
   boolean addFile(String toml) {
-    Optional<TomlParseResult> parsed = TomlText.parse(toml, mistakes, ConfigLayers::withoutQuotes);
+    Optional<TomlParseResult> parsed = TomlText.parse(toml, mistakes, TomlText::withoutQuotes);
     parsed.ifPresent(this::addFile);
     return parsed.isPresent();
   }
@@ -111,11 +111,6 @@ final class ConfigLayers {
 
   private static int byPosition(List<String> left, List<String> right) {
     return String.join(".", left).compareTo(String.join(".", right));
-  }
-
-  /** The parser quotes what it stumbled over, which may be a secret: longer quotes are left out. */
-  private static String withoutQuotes(String message) {
-    return message.replaceAll("(?s)'[^']{4,}'", "'…'");
   }
 
   private void addPath(

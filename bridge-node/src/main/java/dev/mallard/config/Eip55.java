@@ -1,39 +1,68 @@
 package dev.mallard.config;
 
+import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.stake.BridgeAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
-import org.bouncycastle.crypto.digests.KeccakDigest;
 
 /**
- * Reads addresses that people wrote: mixed case must be the checksum of EIP-55, so that a typing
- * error shows.
+ * Reads addresses that people wrote. Mixed case must be the checksum of EIP-55, so that a typing
+ * error shows; all lower case and all upper case have none.
  */
 public final class Eip55 {
+  private static final int DIGITS = 2 * BridgeAddress.ADDRESS_BYTES;
+
   private Eip55() {}
 
-  /** Empty if it is no address, is zero, or its checksum is wrong; all lower case has none. */
+  /** Empty where {@link #parse} throws. */
   public static Optional<BridgeAddress> read(String text) {
     try {
-      BridgeAddress address = BridgeAddress.fromHex(text);
-      String lower = text.toLowerCase(Locale.ROOT);
-      boolean isSpelledRight = text.equals(lower) || text.equals(checksummed(lower.substring(2)));
-      return isSpelledRight && !address.equals(BridgeAddress.ZERO)
-          ? Optional.of(address)
-          : Optional.empty();
+      return Optional.of(parse(text));
     } catch (IllegalArgumentException noAddress) {
       return Optional.empty();
     }
   }
 
+  /**
+   * Any address but zero.
+   *
+   * @throws IllegalArgumentException with the cause, which does not repeat the text
+   */
+  public static BridgeAddress parse(String text) {
+    BridgeAddress address = parseOrZero(text);
+    if (address.equals(BridgeAddress.ZERO)) {
+      throw new IllegalArgumentException("it is the zero address");
+    }
+    return address;
+  }
+
+  /** As {@link #parse}, where zero has a meaning, such as the native token. */
+  public static BridgeAddress parseOrZero(String text) {
+    String trimmed = Pasted.trim(text);
+    if (!trimmed.regionMatches(true, 0, "0x", 0, 2)) {
+      throw new IllegalArgumentException("it does not begin with 0x");
+    }
+    String digits = trimmed.substring(2);
+    if (!digits.matches("[0-9a-fA-F]*")) {
+      throw new IllegalArgumentException("it has a character that is no hex digit");
+    }
+    if (digits.length() != DIGITS) {
+      throw new IllegalArgumentException("it has " + digits.length() + " digits, not " + DIGITS);
+    }
+    String lower = digits.toLowerCase(Locale.ROOT);
+    boolean isMixed = !digits.equals(lower) && !digits.equals(digits.toUpperCase(Locale.ROOT));
+    BridgeAddress address = BridgeAddress.fromHex("0x" + lower);
+    if (isMixed && !checksummed(address).equals("0x" + digits)) {
+      throw new IllegalArgumentException("its checksum (EIP-55) is wrong, so it was mistyped");
+    }
+    return address;
+  }
+
   /** A digit is upper case where the hash of the lower-case text has a nibble above 7. */
-  private static String checksummed(String lower) {
-    KeccakDigest keccak = new KeccakDigest(256);
-    byte[] ascii = lower.getBytes(StandardCharsets.US_ASCII);
-    keccak.update(ascii, 0, ascii.length);
-    byte[] hash = new byte[32];
-    keccak.doFinal(hash, 0);
+  public static String checksummed(BridgeAddress address) {
+    String lower = address.toHex().substring(2);
+    byte[] hash = KeccakAccumulator.keccak(lower.getBytes(StandardCharsets.US_ASCII)).toBytes();
     StringBuilder text = new StringBuilder("0x");
     for (int i = 0; i < lower.length(); i++) {
       int nibble = (hash[i / 2] >> (i % 2 == 0 ? 4 : 0)) & 0xf;

@@ -15,7 +15,7 @@ public final class LedgerUrl {
   /** Reads it; a prefix ends with a slash whether it was written or not. */
   public static Optional<URI> parse(String text) {
     try {
-      URI url = URI.create(text.strip());
+      URI url = URI.create(Pasted.trim(text));
       String scheme = String.valueOf(url.getScheme());
       return switch (scheme) {
         case "file" -> Optional.of(url).filter(file -> file.getPath() != null);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.apache.tuweni.toml.TomlArray;
 import org.apache.tuweni.toml.TomlPosition;
 import org.apache.tuweni.toml.TomlTable;
 
@@ -55,6 +56,28 @@ public final class TomlFields {
         key, remedy, raw -> raw instanceof String text ? read.apply(text) : Optional.empty());
   }
 
+  /**
+   * A string that may be absent.
+   *
+   * @param read throws IllegalArgumentException with the cause, which is added to the remedy
+   */
+  public <T> Optional<T> parsedIfAny(String key, String remedy, Function<String, T> read) {
+    return has(key) ? parsed(key, remedy, read) : Optional.empty();
+  }
+
+  /** As {@link #parsedIfAny}, but required. */
+  public <T> Optional<T> parsed(String key, String remedy, Function<String, T> read) {
+    try {
+      if (raw(key).orElse(null) instanceof String text) {
+        return Optional.of(read.apply(text));
+      }
+      note(key, remedy);
+    } catch (IllegalArgumentException wrong) {
+      note(key, remedy + "; " + wrong.getMessage());
+    }
+    return Optional.empty();
+  }
+
   /** Notes every key that isn't known. */
   public void noteUnknownKeys(Set<String> known) {
     for (String key : new TreeSet<>(table.keySet())) {
@@ -88,7 +111,10 @@ public final class TomlFields {
 
   private static String shown(Object raw) {
     return switch (raw) {
+      case String text when text.contains("@") || text.contains("/") ->
+          Setting.withoutCredentials(text);
       case String text -> '"' + text + '"';
+      case TomlArray array -> "a list of " + array.size();
       case TomlTable ignored -> "a table";
       default -> raw.toString();
     };

@@ -1,10 +1,13 @@
 package dev.mallard.setup;
 
 import dev.mallard.chain.Mistake;
+import dev.mallard.chain.TextFile;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ProfileKey;
+import dev.mallard.config.Eip55;
 import dev.mallard.config.TomlFields;
 import dev.mallard.config.TomlText;
+import dev.mallard.config.Urls;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -13,12 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tuweni.toml.TomlArray;
@@ -29,7 +32,7 @@ import org.apache.tuweni.toml.TomlParseResult;
  * the other chain's administrator. Nothing in it is secret, and nothing of it is believed: who
  * reads it asks the chain.
  *
- * @param rpc a node of the chain
+ * @param rpc the node that this machine asks; it may hold secrets, unlike {@link #publicRpc}
  * @param deploymentBlock in which the Outbox was deployed
  * @param tokens of this chain that may leave it, beside its coin
  * @param profile overrides what a probe detects
@@ -43,7 +46,8 @@ public record ChainFile(
     BridgeAddress bridge,
     long deploymentBlock,
     List<BridgeAddress> tokens,
-    ChainProfile profile) {
+    ChainProfile profile,
+    ChainListing listing) {
   private static final Set<String> KEYS =
       Stream.concat(
               Stream.of(
@@ -56,12 +60,41 @@ public record ChainFile(
                   "bridge",
                   "deployment-block",
                   "tokens"),
-              Stream.of(ProfileKey.values()).map(ProfileKey::toString))
+              Stream.concat(
+                  ChainListing.KEYS.stream(),
+                  Stream.of(ProfileKey.values()).map(ProfileKey::toString)))
           .collect(Collectors.toUnmodifiableSet());
   private static final String ADDRESS = "write the address that `mallard deploy` has written there";
 
   public ChainFile {
     tokens = List.copyOf(tokens);
+    listing =
+        listing.withPublicRpc(
+            listing.publicRpc().filter(url -> !url.equals(Urls.withoutSecrets(rpc))));
+  }
+
+  /** Without a listing. */
+  public ChainFile(
+      RsmId id,
+      URI rpc,
+      BridgeAddress outbox,
+      BridgeAddress inbox,
+      BridgeAddress registry,
+      BridgeAddress bridge,
+      long deploymentBlock,
+      List<BridgeAddress> tokens,
+      ChainProfile profile) {
+    this(
+        id,
+        rpc,
+        outbox,
+        inbox,
+        registry,
+        bridge,
+        deploymentBlock,
+        tokens,
+        profile,
+        ChainListing.NONE);
   }
 
   /** Without overrides. */
@@ -80,24 +113,52 @@ public record ChainFile(
   /** The same by way of another node. */
   public ChainFile at(URI otherRpc) {
     return new ChainFile(
-        id, otherRpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, profile);
+        id, otherRpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, profile, listing);
   }
 
   /** The same with other overrides. */
   public ChainFile with(ChainProfile overrides) {
     return new ChainFile(
-        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, overrides);
+        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, overrides, listing);
+  }
+
+  /** The same with another listing. */
+  public ChainFile with(ChainListing other) {
+    return new ChainFile(
+        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, profile, other);
+  }
+
+  /** The same with these tokens too. */
+  public ChainFile withTokens(List<BridgeAddress> more) {
+    List<BridgeAddress> all = Stream.concat(tokens.stream(), more.stream()).distinct().toList();
+    return new ChainFile(
+        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, all, profile, listing);
+  }
+
+  /** The same by way of a private node; the public URL stays. */
+  public ChainFile privatelyAt(URI privateRpc) {
+    return at(privateRpc).with(listing.withPublicRpc(Optional.of(publicRpc())));
+  }
+
+  /** What others are told: the listing's URL, or else {@link #rpc} without its secrets. */
+  public URI publicRpc() {
+    return listing.publicRpc().orElseGet(() -> Urls.withoutSecrets(rpc));
+  }
+
+  /** The listing's name, or one made of the id. */
+  public String name() {
+    return listing.name().orElse("Chain " + id);
   }
 
   /**
-   * Reads a file.
+   * Reads a file, and the {@link PrivateRpcFile} beside it.
    *
    * @throws IOException with all that is wrong with it
    */
   public static ChainFile read(Path file) throws IOException {
     String text;
     try {
-      text = Files.readString(file, StandardCharsets.UTF_8);
+      text = TextFile.read(file);
     } catch (NoSuchFileException absent) {
       throw new IOException(
           file + " does not exist; the chain's administrator makes it with `mallard deploy`",
@@ -105,13 +166,26 @@ public record ChainFile(
     }
     List<Mistake> mistakes = new ArrayList<>();
     Optional<ChainFile> read =
-        TomlText.parse(text, mistakes, UnaryOperator.identity())
+        TomlText.parse(text, mistakes, TomlText::withoutQuotes)
             .flatMap(toml -> read(toml, mistakes));
     if (read.isEmpty() || !mistakes.isEmpty()) {
       throw new IOException(
           file + ": " + mistakes.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
     }
-    return read.get();
+    return PrivateRpcFile.beside(file).read().map(read.get()::privatelyAt).orElse(read.get());
+  }
+
+  /** Replaces a file at once; a private {@link #rpc} goes into the {@link PrivateRpcFile}. */
+  public void write(Path file) throws IOException {
+    PrivateRpcFile secret = PrivateRpcFile.beside(file);
+    if (rpc.equals(publicRpc())) {
+      Files.deleteIfExists(secret.path());
+    } else {
+      secret.write(rpc);
+    }
+    Path next = file.resolveSibling(file.getFileName() + ".new");
+    Files.writeString(next, toToml(), StandardCharsets.UTF_8);
+    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   private static Optional<ChainFile> read(TomlParseResult toml, List<Mistake> mistakes) {
@@ -121,13 +195,15 @@ public record ChainFile(
     }
     Optional<Long> id = fields.positive("id", "write the chain id");
     Optional<URI> rpc =
-        fields.text("rpc", "write an address like http://host:port", ChainFile::urlOf);
-    Optional<BridgeAddress> outbox = fields.text("outbox", ADDRESS, ChainFile::addressOf);
-    Optional<BridgeAddress> inbox = fields.text("inbox", ADDRESS, ChainFile::addressOf);
-    Optional<BridgeAddress> registry = fields.text("registry", ADDRESS, ChainFile::addressOf);
-    Optional<BridgeAddress> bridge = fields.text("bridge", ADDRESS, ChainFile::addressOf);
+        fields.parsed(
+            "rpc", "write an address like http://host:port", text -> Urls.parse(text, Urls.HTTP));
+    Optional<BridgeAddress> outbox = fields.parsed("outbox", ADDRESS, Eip55::parseOrZero);
+    Optional<BridgeAddress> inbox = fields.parsed("inbox", ADDRESS, Eip55::parseOrZero);
+    Optional<BridgeAddress> registry = fields.parsed("registry", ADDRESS, Eip55::parseOrZero);
+    Optional<BridgeAddress> bridge = fields.parsed("bridge", ADDRESS, Eip55::parseOrZero);
     Optional<Long> block = fields.positive("deployment-block", "write the Outbox's first block");
-    Optional<List<BridgeAddress>> tokens = tokens(fields);
+    List<BridgeAddress> tokens = tokens(fields);
+    ChainListing listing = ChainListing.read(fields);
     ChainProfile profile =
         ChainProfile.read(
             key -> fields.raw(key.toString()),
@@ -145,39 +221,29 @@ public record ChainFile(
             registry.orElseThrow(),
             bridge.orElseThrow(),
             block.orElseThrow(),
-            tokens.orElseThrow(),
-            profile));
+            tokens,
+            profile,
+            listing));
   }
 
-  private static Optional<List<BridgeAddress>> tokens(TomlFields fields) {
-    List<BridgeAddress> tokens = new ArrayList<>();
-    if (fields.raw("tokens").orElse(null) instanceof TomlArray array) {
-      for (Object token : array.toList()) {
-        try {
-          tokens.add(BridgeAddress.fromHex(String.valueOf(token)));
-        } catch (IllegalArgumentException noAddress) {
-          fields.note("tokens", "write addresses of ERC-20 tokens: [\"0x…\"]");
-          return Optional.empty();
-        }
+  private static List<BridgeAddress> tokens(TomlFields fields) {
+    String remedy = "write a list of ERC-20 tokens' addresses: [\"0x…\"]";
+    try {
+      if (fields.raw("tokens").orElse(null) instanceof TomlArray array) {
+        return array.toList().stream().map(token -> Eip55.parse(String.valueOf(token))).toList();
       }
+      if (fields.has("tokens")) {
+        fields.note("tokens", remedy);
+      }
+    } catch (IllegalArgumentException wrong) {
+      fields.note("tokens", remedy + "; one is no address: " + wrong.getMessage());
     }
-    return Optional.of(tokens);
+    return List.of();
   }
 
-  private static Optional<BridgeAddress> addressOf(String text) {
-    return Optional.of(BridgeAddress.fromHex(text));
-  }
-
-  private static Optional<URI> urlOf(String text) {
-    URI url = URI.create(text);
-    return Set.of("http", "https").contains(String.valueOf(url.getScheme()))
-            && url.getHost() != null
-        ? Optional.of(url)
-        : Optional.empty();
-  }
-
-  /** The text that {@link #read} reads. */
+  /** The text that {@link #read} reads, with the public URL only. */
   public String toToml() {
+    String listed = at(publicRpc()).listing().toToml();
     return String.format(
             Locale.ROOT,
             """
@@ -185,7 +251,8 @@ public record ChainFile(
             # validators, to the other chain's administrator, and to dapps.
             id = %d
 
-            # A node of the chain; write the one that you trust.
+            # A node of the chain; write the one that you trust. Put a URL with a password or an access key into a file
+            # beside this one, with the same name and the ending .rpc: commands then use that.
             rpc = "%s"
 
             outbox = "%s"
@@ -201,13 +268,14 @@ public record ChainFile(
             """,
             id.value(),
             id.value(),
-            rpc,
+            publicRpc(),
             outbox.toHex(),
             inbox.toHex(),
             registry.toHex(),
             bridge.toHex(),
             deploymentBlock,
             tokens.stream().map(t -> '"' + t.toHex() + '"').collect(Collectors.joining(", ")))
+        + (listed.isEmpty() ? "" : "# What wallets and the web UI show.\n" + listed)
         + (profile.settings().isEmpty()
             ? ""
             : "# The chain's profile; `mallard probe` shows all settings.\n" + profile.toToml());

@@ -17,6 +17,7 @@ import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.abi.datatypes.generated.Uint96;
 import org.web3j.crypto.ContractUtils;
+import org.web3j.crypto.Keys;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 
@@ -95,6 +96,25 @@ public final class ContractDeployment {
   private static boolean isVersion1(ChainFile file, ChainClient chain) throws IOException {
     return chain.hasCode(file.outbox().toHex())
         && !new DeployedChain(file, chain).version().protectsHolders();
+  }
+
+  /** What the contracts that are not there yet will keep for good, in words. */
+  public List<String> describePermanent() throws IOException {
+    List<String> lines = new ArrayList<>();
+    if (!chain.hasCode(file.bridge().toHex())) {
+      lines.add(
+          "the administrator is "
+              + Keys.toChecksumAddress(admin.address())
+              + " until it hands over");
+      lines.add(
+          "the guardian is "
+              + Keys.toChecksumAddress(guardian)
+              + " until the administrator names another");
+    }
+    if (!chain.hasCode(file.registry().toHex())) {
+      lines.addAll(rules.describe());
+    }
+    return lines;
   }
 
   /** The safeguards in words, while no earlier run can have set others. */

@@ -2,7 +2,6 @@ package dev.mallard.setup;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.Eip55;
-import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -235,11 +234,12 @@ public record CouncilCall(
         if (name.equals("token") && argument.matches("native|0x0{40}")) {
           yield Address.DEFAULT;
         }
-        BridgeAddress address =
-            Eip55.read(argument)
-                .orElseThrow(
-                    () -> new IllegalArgumentException(name + " '" + argument + "' is no address"));
-        yield new Address(address.toHex());
+        try {
+          yield new Address(Eip55.parse(argument).toHex());
+        } catch (IllegalArgumentException wrong) {
+          throw new IllegalArgumentException(
+              name + " '" + argument + "' is no address: " + wrong.getMessage(), wrong);
+        }
       }
       default -> {
         int bits = Integer.parseInt(type.substring("uint".length()));

@@ -1,6 +1,7 @@
 package dev.mallard.setup;
 
 import dev.mallard.chain.Mistake;
+import dev.mallard.chain.TextFile;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.config.TomlFields;
@@ -50,7 +51,7 @@ public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
    */
   public static Optional<LedgerFile> read(Path file) throws IOException {
     List<Mistake> mistakes = new ArrayList<>();
-    String text = Files.exists(file) ? Files.readString(file) : "";
+    String text = Files.exists(file) ? TextFile.read(file) : "";
     Optional<TomlFields> found =
         TomlText.parse(text, mistakes, UnaryOperator.identity())
             .map(toml -> new TomlFields(toml, "", mistakes))

@@ -4,11 +4,11 @@ import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.Protection;
 import dev.mallard.certify.SignatureScheme;
+import dev.mallard.config.TomlText;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -76,7 +76,7 @@ public final class NodeFolder {
             """
             # A validator's bridge node beside chain %1$d, written by `mallard init`.
             # `mallard run --example-config` tells every other key, its meaning and its default.
-            data-folder = "%11$s"
+            data-folder = %11$s
 
             [identity]
             keystore = "bridge-key.json"
@@ -111,7 +111,7 @@ public final class NodeFolder {
             listenHost,
             endpoint.port(),
             apiPort,
-            data.toString().replace("\\", "\\\\"),
+            TomlText.quoted(data.toString()),
             local.bridge().toHex(),
             local.profile().toToml())
         + (remotes.isEmpty() ? "" : chainFilesOf(local, remotes))
@@ -200,7 +200,7 @@ public final class NodeFolder {
   public void writeChain(ChainFile chain) throws IOException {
     Path copy = folder.resolve(nameOf(chain));
     if (Files.notExists(copy)) {
-      Files.writeString(copy, chain.toToml(), StandardCharsets.UTF_8);
+      chain.write(copy);
     }
   }
 
@@ -230,7 +230,7 @@ public final class NodeFolder {
     if (Files.exists(config())) {
       return false;
     }
-    Files.writeString(config(), toml, StandardCharsets.UTF_8);
+    SecretFile.write(config(), toml); // its URLs may hold passwords
     return true;
   }
 }

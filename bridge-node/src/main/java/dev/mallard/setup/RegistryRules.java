@@ -84,6 +84,25 @@ public record RegistryRules(
         shorter(unbonding.dividedBy(4), EVIDENCE_MAX));
   }
 
+  /** All of them, in words. */
+  List<String> describe() {
+    return List.of(
+        (stakePlace == StakePlace.REGISTRY
+                ? "validators bond in the StakeRegistry"
+                : "the staking module holds the stake")
+            + ", at least "
+            + Safeguards.coins(bondMin)
+            + " each, and at most "
+            + validatorsMax
+            + " are in a set",
+        "an epoch lasts " + Safeguards.words(epochMin) + " to " + Safeguards.words(epochMax),
+        "the trusting period is "
+            + Safeguards.words(table)
+            + ", and a validator stays slashable for "
+            + Safeguards.words(evidence)
+            + " more");
+  }
+
   /** Which of a registry's delays are shorter than {@code mallard deploy} sets; a sentence each. */
   static List<String> shortened(StakePlace place, Duration epochMin, Duration evidence) {
     List<String> lines = new ArrayList<>();

@@ -15,6 +15,7 @@ public record Mistake(String key, String value, String remedy) {
   private static final int VALUE_CHARS_MAX = 100;
 
   public Mistake {
+    key = printable(key);
     value = printable(value);
   }
 
@@ -24,7 +25,7 @@ public record Mistake(String key, String value, String remedy) {
   private static String printable(String value) {
     String cut =
         value.length() <= VALUE_CHARS_MAX ? value : value.substring(0, VALUE_CHARS_MAX) + "…";
-    return cut.replaceAll("\\p{Cntrl}", "?");
+    return Printable.of(cut);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.chain.TextFile;
 import dev.mallard.setup.ChainFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,9 @@ final class BridgeOptions {
   private static final String USER = "user.json";
 
   /** Tells a chain's file from others that end with .toml. */
-  private static final Pattern CHAIN = Pattern.compile("(?m)^bridge *=");
+  private static final Pattern CHAIN = Pattern.compile("(?m)^[ \\t]*bridge[ \\t]*=");
+
+  private static final Pattern TABLE = Pattern.compile("(?m)^[ \\t]*\\[");
 
   @Option(
       names = "--chain",
@@ -91,7 +93,7 @@ final class BridgeOptions {
     if (Files.isDirectory(folder.toAbsolutePath())) {
       try (DirectoryStream<Path> candidates = Files.newDirectoryStream(folder, "*.toml")) {
         for (Path file : candidates) {
-          if (CHAIN.matcher(Files.readString(file, StandardCharsets.UTF_8)).find()) {
+          if (isChainFile(file)) {
             found.add(file);
           }
         }
@@ -99,6 +101,15 @@ final class BridgeOptions {
     }
     found.sort(null);
     return found;
+  }
+
+  /** A node's configuration has the same key, in a table. */
+  private static boolean isChainFile(Path file) throws IOException {
+    try {
+      return CHAIN.matcher(TABLE.split(TextFile.read(file), 2)[0]).find();
+    } catch (TextFile.UnusableException ofAnotherProgram) {
+      return false;
+    }
   }
 
   /** The key of a local network's user; empty where the chains were given one by one. */

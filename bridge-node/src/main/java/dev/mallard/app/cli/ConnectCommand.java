@@ -2,7 +2,6 @@ package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.TimedWait;
-import dev.mallard.config.Eip55;
 import dev.mallard.setup.ChainCapacity;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainConnection;
@@ -29,7 +28,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -86,6 +84,7 @@ public final class ConnectCommand implements Callable<Integer> {
 
   @Option(
       names = "--coin-value",
+      converter = Converters.Decimal.class,
       paramLabel = "N",
       description =
           "One native token of the first chain is worth so many of the second (default: 1). The price of messages depends on it, and can later change only slowly.")
@@ -94,9 +93,10 @@ public final class ConnectCommand implements Callable<Integer> {
   @Option(
       names = "--leave-out",
       paramLabel = "KEY",
+      converter = Converters.Address.class,
       description =
           "The bridge key of a registered candidate to exclude; may be given more than once.")
-  private List<String> leaveOut = List.of();
+  private List<BridgeAddress> leaveOut = List.of();
 
   @Option(
       names = "--hand-over",
@@ -122,7 +122,7 @@ public final class ConnectCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--coin-value " + coinValue + " is not above 0");
     }
-    Set<BridgeAddress> leftOut = leftOut();
+    Set<BridgeAddress> leftOut = Set.copyOf(leaveOut);
     for (List<Path> pair : List.of(files, files.reversed())) {
       Optional<LedgerFile> ledger = LedgerFile.read(pair.getLast());
       if (ledger.isPresent()) {
@@ -142,18 +142,6 @@ public final class ConnectCommand implements Callable<Integer> {
           leftOut,
           out);
     }
-  }
-
-  private Set<BridgeAddress> leftOut() {
-    Set<BridgeAddress> keys = new HashSet<>();
-    for (String text : leaveOut) {
-      keys.add(
-          Eip55.read(text)
-              .orElseThrow(() ->
-                  new ParameterException(
-                      spec.commandLine(), "--leave-out '" + text + "' is no bridge key")));
-    }
-    return keys;
   }
 
   /** The half of the chain with contracts; the ledger's owner does the other one. */

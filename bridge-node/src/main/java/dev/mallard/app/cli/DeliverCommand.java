@@ -48,6 +48,7 @@ public final class DeliverCommand implements Callable<Integer> {
   @Option(
       names = "--node",
       paramLabel = "URL",
+      converter = Converters.Url.class,
       description = "REST address of a node of either chain; repeat it for several.")
   private List<URI> urls = List.of();
 
@@ -113,9 +114,10 @@ public final class DeliverCommand implements Callable<Integer> {
     }
     List<NodeApi> nodes = new ArrayList<>();
     for (URI url : urls) {
-      if (url.getHost() == null || !url.toString().matches("https?://[^?#]+")) {
+      if (url.getRawQuery() != null || url.getRawUserInfo() != null) {
         throw new ParameterException(
-            spec.commandLine(), "--node '" + url + "' is no URL; write http://HOST:PORT");
+            spec.commandLine(),
+            "--node takes a URL without user, password and query: http://HOST:PORT");
       }
       nodes.add(new NodeApi(url.toString().replaceAll("/+$", ""), http));
     }

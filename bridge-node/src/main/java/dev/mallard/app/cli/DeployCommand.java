@@ -2,9 +2,12 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.config.Urls;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.ContractDeployment;
+import dev.mallard.setup.DeployedSettings;
+import dev.mallard.setup.PrivateRpcFile;
 import dev.mallard.setup.RegistryRules;
 import dev.mallard.setup.Safeguards;
 import dev.mallard.setup.Wallet;
@@ -14,10 +17,8 @@ import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** {@code mallard deploy}: brings the contracts onto a chain. */
@@ -55,8 +57,10 @@ public final class DeployCommand implements Callable<Integer> {
   @Option(
       names = "--rpc",
       paramLabel = "URL",
+      converter = Converters.Url.class,
       required = true,
-      description = "JSON-RPC of a node of the chain.")
+      description =
+          "JSON-RPC of a node of the chain. A password, path or query in it stays out of the chain file: it goes into a private file beside it, with the ending .rpc.")
   private URI rpc = URI.create("");
 
   @Option(
@@ -69,18 +73,21 @@ public final class DeployCommand implements Callable<Integer> {
   @Option(
       names = "--token",
       paramLabel = "ADDRESS",
+      converter = Converters.Address.class,
       description = "An ERC-20 token that may leave the chain, beside its coin; again for more.")
-  private List<String> tokens = List.of();
+  private List<BridgeAddress> tokens = List.of();
 
   @Option(
       names = "--guardian",
       paramLabel = "ADDRESS",
+      converter = Converters.Address.class,
       description = "Who may pause the bridge for some days (default: the administrator).")
-  private @Nullable String guardian;
+  private @Nullable BridgeAddress guardian;
 
   @Option(
       names = "--bond-min",
       paramLabel = "AMOUNT",
+      converter = Converters.Coins.class,
       description = "Least stake of a validator (default: ${DEFAULT-VALUE}).")
   private BigDecimal bondMin = BigDecimal.ONE;
 
@@ -111,6 +118,7 @@ public final class DeployCommand implements Callable<Integer> {
   @Option(
       names = "--notice-days",
       paramLabel = "DAYS",
+      converter = Converters.Decimal.class,
       description =
           "Time between announcing and replacing a remote validator set (default: 30). Less is for"
               + " test networks only.")
@@ -119,12 +127,14 @@ public final class DeployCommand implements Callable<Integer> {
   @Option(
       names = "--stake-floor",
       paramLabel = "AMOUNT",
+      converter = Converters.Coins.class,
       description = "Least total stake of an epoch (default: half of the first epoch's).")
   private BigDecimal stakeFloor = BigDecimal.ZERO;
 
   @Option(
       names = "--growth-days",
       paramLabel = "DAYS",
+      converter = Converters.Decimal.class,
       description =
           "Time in which new bonds may add a tenth to the stake (default: 7). Less, or 0 for no"
               + " cap, is for test networks only.")
@@ -158,6 +168,7 @@ public final class DeployCommand implements Callable<Integer> {
     }
   }
 
+  @Mixin private ListingOptions listing = new ListingOptions();
   @Mixin private ProfileOptions profile = new ProfileOptions();
 
   @Mixin private WorkOptions options = new WorkOptions();
@@ -178,16 +189,23 @@ public final class DeployCommand implements Callable<Integer> {
         Files.exists(file) ? Optional.of(ChainFile.read(file)) : Optional.empty();
     ChainProfile overrides =
         profile.over(begun.map(ChainFile::profile).orElse(ChainProfile.NONE), spec.commandLine());
-    try (ChainClient chain =
-        ChainClient.connect(Preflight.requireHttp(rpc, spec.commandLine()), overrides)) {
+    try (ChainClient chain = ChainClient.connect(rpc, overrides)) {
       Preflight.require(chain, out);
       out.println("Profile: " + chain.profile().toToml().strip().replace("\n", ", "));
       Wallet admin = Wallet.open(chain, options.open(terminal));
       ChainFile plan = plan(chain, admin, begun, overrides, out);
       ContractDeployment deployment =
           new ContractDeployment(
-              plan, chain, admin, guardian == null ? admin.address() : guardian, rules, safeguards);
+              plan,
+              chain,
+              admin,
+              guardian == null ? admin.address() : guardian.toHex(),
+              rules,
+              safeguards);
+      requireKept(new DeployedSettings(plan, chain), rules);
+      deployment.describePermanent().forEach(line -> out.println("Permanent: " + line + "."));
       deployment.describeSafeguards().forEach(line -> out.println("Safeguard: " + line + "."));
+      save(plan, begun, out);
       WorkOptions.End end = options.carryOut(List.of(deployment.work()), terminal, out);
       if (end == WorkOptions.End.DONE) {
         out.println("The contracts are on chain " + plan.id() + "; " + file + " says where.");
@@ -202,7 +220,7 @@ public final class DeployCommand implements Callable<Integer> {
     if (growthDays != null && place == Place.STAKING_MODULE) {
       throw new ParameterException(spec.commandLine(), "--growth-days is for --stake bonds");
     }
-    if (stakeFloor.signum() < 0 || stakeFloor.compareTo(STAKE_MAX) > 0) {
+    if (stakeFloor.compareTo(STAKE_MAX) > 0) {
       throw new ParameterException(
           spec.commandLine(), "--stake-floor " + stakeFloor + " is not between 0 and " + STAKE_MAX);
     }
@@ -223,6 +241,10 @@ public final class DeployCommand implements Callable<Integer> {
   }
 
   private RegistryRules rules() {
+    if (bondMin.signum() == 0 || bondMin.compareTo(STAKE_MAX) > 0) {
+      throw new ParameterException(
+          spec.commandLine(), "--bond-min " + bondMin + " is not above 0 and at most " + STAKE_MAX);
+    }
     BigInteger least = WorkOptions.wei(bondMin);
     if (place == Place.BONDS) {
       if (unbondingDays != null) {
@@ -241,7 +263,41 @@ public final class DeployCommand implements Callable<Integer> {
     }
   }
 
+  /** Refuses an option that an earlier run has settled otherwise. */
+  private void requireKept(DeployedSettings deployed, RegistryRules rules) throws IOException {
+    ParseResult given = spec.commandLine().getParseResult();
+    if (guardian != null) {
+      deployed.requireGuardian(guardian);
+    }
+    if (given.hasMatchedOption("--bond-min")) {
+      deployed.requireBondMin(rules.bondMin());
+    }
+    if (given.hasMatchedOption("--stake") || unbondingDays != null) {
+      deployed.requireStakeRules(rules);
+    }
+  }
+
   /** Before the first transaction it is on disk: by it an interrupted run goes on. */
+  private void save(ChainFile plan, Optional<ChainFile> begun, PrintWriter out) throws IOException {
+    if (!plan.rpc().equals(plan.publicRpc())) {
+      out.println(
+          file
+              + " names the RPC "
+              + plan.publicRpc()
+              + "; --public-rpc sets another. Commands here use the private URL in "
+              + PrivateRpcFile.beside(file).path()
+              + ".");
+    }
+    if (begun.isPresent() && !begun.get().tokens().equals(plan.tokens())) {
+      out.println(
+          file
+              + " lists more tokens now: `mallard connect` registers them, or `mallard token add` after the hand-over.");
+    }
+    if (!options.isDryRun() && !begun.equals(Optional.of(plan))) {
+      plan.write(file);
+    }
+  }
+
   private ChainFile plan(
       ChainClient chain,
       Wallet admin,
@@ -260,21 +316,20 @@ public final class DeployCommand implements Callable<Integer> {
               + chain.chainId()
               + ": name another file");
     }
-    List<BridgeAddress> leaving = tokens.stream().map(BridgeAddress::fromHex).toList();
     ChainFile places =
-        begun.isPresent() ? begun.get() : ContractDeployment.plan(chain, rpc, admin, leaving);
+        begun.isPresent() ? begun.get() : ContractDeployment.plan(chain, rpc, admin, List.of());
     if (ContractDeployment.isAbandoned(places, chain, admin)) {
       out.println(
           "An earlier release left version 1 contracts unfinished. They hold nothing, so the"
               + " deployment begins again, at new addresses.");
-      places = ContractDeployment.plan(chain, rpc, admin, places.tokens());
+      places = ContractDeployment.plan(chain, rpc, admin, places.tokens()).with(places.listing());
     }
-    ChainFile plan = places.with(chain.probe().toRecord().overriddenBy(overrides));
-    if (!options.isDryRun() && !begun.equals(Optional.of(plan))) {
-      Path next = file.resolveSibling(file.getFileName() + ".new");
-      Files.writeString(next, plan.toToml(), StandardCharsets.UTF_8);
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-    }
-    return plan;
+    boolean isPrivate =
+        listing.listing().publicRpc().isPresent() || !rpc.equals(Urls.withoutSecrets(rpc));
+    ChainFile reached = isPrivate ? places.privatelyAt(rpc) : places;
+    return reached
+        .with(listing.listing().over(reached.listing()))
+        .withTokens(tokens)
+        .with(chain.probe().toRecord().overriddenBy(overrides));
   }
 }

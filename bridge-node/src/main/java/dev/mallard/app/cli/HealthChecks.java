@@ -1,5 +1,6 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.config.ApiToken;
 import dev.mallard.config.NodeConfig;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
@@ -10,7 +11,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,7 @@ final class HealthChecks {
                         + "/v1/status"))
             .timeout(TIMEOUT);
     if (api.tokenFile().isPresent()) {
-      request.header("Authorization", "Bearer " + Files.readString(api.tokenFile().get()).strip());
+      request.header("Authorization", "Bearer " + ApiToken.read(api.tokenFile().get()).text());
     }
     return request.build();
   }

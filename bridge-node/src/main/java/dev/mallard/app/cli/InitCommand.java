@@ -3,6 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.chain.TextFile;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.LedgerFile;
 import dev.mallard.setup.NodeFolder;
@@ -11,13 +12,12 @@ import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +64,7 @@ public final class InitCommand implements Callable<Integer> {
   @Option(
       names = "--rpc",
       paramLabel = "URL",
+      converter = Converters.Url.class,
       description =
           "JSON-RPC of your own node of the chain (default: the one in the chain's file, which a third party runs).")
   private @Nullable URI rpc;
@@ -162,7 +163,7 @@ public final class InitCommand implements Callable<Integer> {
   /** A file that was there may lack a chain that has been connected since. */
   private static void tellMissing(NodeFolder node, List<ChainFile> others, PrintWriter out)
       throws IOException {
-    String written = Files.readString(node.config(), StandardCharsets.UTF_8);
+    String written = TextFile.read(node.config()).toLowerCase(Locale.ROOT);
     for (ChainFile other : others) {
       if (!written.contains(other.inbox().toHex())) {
         out.println("To serve chain " + other.id() + " too, add this to it:");

@@ -8,7 +8,6 @@ import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LedgerMessage;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.log.LogLedger;
-import dev.mallard.config.Eip55;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.ConnectionComparison;
@@ -278,9 +277,7 @@ public final class LedgerCommand implements Runnable {
   }
 
   private BridgeAddress address(String option, String text) {
-    return Eip55.read(text)
-        .orElseThrow(
-            () -> wrong(option + ": '" + text + "' is no address; write 0x and 40 digits"));
+    return new Arguments(spec).address(option, text);
   }
 
   private ParameterException wrong(String what) {

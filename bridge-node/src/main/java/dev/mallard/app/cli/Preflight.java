@@ -5,13 +5,8 @@ import dev.mallard.setup.ChainCapacity;
 import dev.mallard.setup.ChainClient;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import picocli.CommandLine;
-import picocli.CommandLine.ParameterException;
 
 /** The verdict on a probed chain, before a command spends or bonds anything there. */
 final class Preflight {
@@ -37,14 +32,5 @@ final class Preflight {
     List<String> problems = new ArrayList<>(report.problems());
     ChainCapacity.problem(report.profile().transactionGasMax()).ifPresent(problems::add);
     return problems;
-  }
-
-  /** The value of {@code --rpc}, if it is an HTTP URL. It is not echoed: it may hold a password. */
-  static URI requireHttp(URI rpc, CommandLine command) {
-    if (!Set.of("http", "https").contains(String.valueOf(rpc.getScheme()).toLowerCase(Locale.ROOT))
-        || rpc.getHost() == null) {
-      throw new ParameterException(command, "--rpc takes a URL like http://host:8545");
-    }
-    return rpc;
   }
 }

@@ -35,6 +35,7 @@ public final class ProbeCommand implements Callable<Integer> {
   @Option(
       names = "--rpc",
       paramLabel = "URL",
+      converter = Converters.Url.class,
       required = true,
       description = "JSON-RPC of a node of the chain.")
   private URI rpc = URI.create("");
@@ -44,9 +45,7 @@ public final class ProbeCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     CommandLine command = spec.commandLine();
-    EvmNode node =
-        new EvmNode(
-            Preflight.requireHttp(rpc, command), overrides.over(ChainProfile.NONE, command));
+    EvmNode node = new EvmNode(rpc, overrides.over(ChainProfile.NONE, command));
     try {
       return show(node.chainId(), node.probe(true), command.getOut());
     } catch (IOException failed) {

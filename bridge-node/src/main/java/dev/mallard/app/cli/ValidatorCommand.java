@@ -93,12 +93,14 @@ public final class ValidatorCommand implements Runnable {
       @Option(
               names = "--bond",
               paramLabel = "AMOUNT",
+              converter = Converters.Coins.class,
               description =
                   "What is bonded, in all (default: what is, or else the least that the registry takes).")
           Optional<BigDecimal> bond,
       @Option(
               names = "--fund",
               paramLabel = "AMOUNT",
+              converter = Converters.Coins.class,
               defaultValue = "0",
               description =
                   "Fills the bridge key's account up to so many native tokens: it pays for deliveries (default: ${DEFAULT-VALUE}).")
@@ -223,6 +225,7 @@ public final class ValidatorCommand implements Runnable {
       @Option(
               names = "--fund",
               paramLabel = "AMOUNT",
+              converter = Converters.Coins.class,
               defaultValue = "0",
               description =
                   "Fills the other key's account up to so many native tokens: it pays for deliveries (default: ${DEFAULT-VALUE}).")

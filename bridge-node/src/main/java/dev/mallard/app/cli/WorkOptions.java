@@ -3,6 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.config.Amounts;
 import dev.mallard.setup.Step;
 import dev.mallard.setup.Wallet;
 import dev.mallard.setup.Work;
@@ -178,6 +179,6 @@ final class WorkOptions {
 
   /** What people write as wei. */
   static BigInteger wei(BigDecimal coins) {
-    return coins.movePointRight(DECIMALS).toBigInteger();
+    return Amounts.units(coins, DECIMALS);
   }
 }

@@ -1,9 +1,13 @@
 package dev.mallard.chain.etcd;
 
+import dev.mallard.chain.TextFile;
 import dev.mallard.chain.proto.ProtoWriter;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -66,7 +70,7 @@ final class EtcdAccess {
     String[] parts = userInfo.split(":", 2);
     Path file = files.get("password-file");
     String password =
-        file != null ? Files.readString(file).strip() : parts.length == 2 ? parts[1] : "";
+        file != null ? TextFile.read(file).strip() : parts.length == 2 ? parts[1] : "";
     return userInfo.isEmpty()
         ? Optional.empty()
         : Optional.of(new ProtoWriter().text(1, parts[0]).text(2, password));
@@ -113,7 +117,8 @@ final class EtcdAccess {
     if (file == null) {
       return new Certificate[0];
     }
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in =
+        new ByteArrayInputStream(TextFile.read(file).getBytes(StandardCharsets.UTF_8))) {
       return CertificateFactory.getInstance("X.509")
           .generateCertificates(in)
           .toArray(Certificate[]::new);
@@ -121,7 +126,7 @@ final class EtcdAccess {
   }
 
   private static PrivateKey privateKey(Path file) throws IOException {
-    try (PEMParser pem = new PEMParser(Files.newBufferedReader(file))) {
+    try (PEMParser pem = new PEMParser(new StringReader(TextFile.read(file)))) {
       for (Object part = pem.readObject(); part != null; part = pem.readObject()) {
         Object content = part instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : part;
         if (content instanceof PrivateKeyInfo key) {

@@ -1,0 +1,56 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.setup.ChainListing;
+import java.net.URI;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** How a chain is presented to wallets and people. */
+final class ListingOptions {
+  @Option(
+      names = "--public-rpc",
+      paramLabel = "URL",
+      converter = Converters.PublicUrl.class,
+      description =
+          "JSON-RPC that anybody may use, for the chain file and for wallets (default: the scheme,"
+              + " host and port of --rpc).")
+  private @Nullable URI publicRpc;
+
+  @Option(
+      names = "--name",
+      paramLabel = "TEXT",
+      converter = Converters.Name.class,
+      description = "The chain's name, as in Ethereum.")
+  private @Nullable String name;
+
+  @Option(
+      names = "--native-symbol",
+      paramLabel = "TEXT",
+      converter = Converters.Symbol.class,
+      description = "The native token's symbol, as in ETH. Its wrapped tokens keep it for good.")
+  private @Nullable String nativeSymbol;
+
+  @Option(
+      names = "--native-name",
+      paramLabel = "TEXT",
+      converter = Converters.Name.class,
+      description = "The native token's name, as in Ether. Its wrapped tokens keep it for good.")
+  private @Nullable String nativeName;
+
+  @Option(
+      names = "--explorer",
+      paramLabel = "URL",
+      converter = Converters.PublicUrl.class,
+      description = "A block explorer, for links to transactions.")
+  private @Nullable URI explorer;
+
+  ChainListing listing() {
+    return new ChainListing(
+        Optional.ofNullable(publicRpc),
+        Optional.ofNullable(name),
+        Optional.ofNullable(nativeSymbol),
+        Optional.ofNullable(nativeName),
+        Optional.ofNullable(explorer));
+  }
+}

@@ -1,0 +1,44 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.chain.Printable;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps escape codes in text from a chain or a peer away from the terminal; lines and tabs pass.
+ */
+public final class PrintableWriter extends Writer {
+  private static final Pattern WITHIN_A_LINE = Pattern.compile("[^\\t\\n]+");
+
+  private final PrintWriter out;
+
+  private PrintableWriter(PrintWriter out) {
+    this.out = out;
+  }
+
+  /** Writes to {@code out}, and flushes each line. */
+  public static PrintWriter over(PrintWriter out) {
+    return new PrintWriter(new PrintableWriter(out), true);
+  }
+
+  @Override
+  public void write(char[] chars, int offset, int length) {
+    String text = new String(chars, offset, length);
+    out.write(
+        WITHIN_A_LINE
+            .matcher(text)
+            .replaceAll(part -> Matcher.quoteReplacement(Printable.of(part.group()))));
+  }
+
+  @Override
+  public void flush() {
+    out.flush();
+  }
+
+  @Override
+  public void close() {
+    out.close();
+  }
+}

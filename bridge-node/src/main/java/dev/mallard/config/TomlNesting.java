@@ -1,0 +1,55 @@
+package dev.mallard.config;
+
+import java.util.OptionalInt;
+
+/** Finds nesting that would overflow the stack of the TOML parser, before it runs. */
+final class TomlNesting {
+  /** Of lists and tables, and of the parts of one dotted key. */
+  static final int DEPTH_MAX = 16;
+
+  private TomlNesting() {}
+
+  /** The first line that is nested too deeply. */
+  static OptionalInt firstTooDeep(String toml) {
+    int brackets = 0;
+    int dots = 0;
+    for (int at = 0; at < toml.length(); at++) {
+      switch (toml.charAt(at)) {
+        case '[', '{' -> brackets++;
+        case ']', '}' -> brackets = Math.max(0, brackets - 1);
+        case '.' -> dots++;
+        case '=', ',', '\n' -> dots = 0;
+        case '#' -> at = endOfLine(toml, at) - 1;
+        case '"', '\'' -> at = endOfString(toml, at);
+        default -> {}
+      }
+      if (brackets > DEPTH_MAX || dots > DEPTH_MAX) {
+        return OptionalInt.of(Math.toIntExact(toml.substring(0, at + 1).lines().count()));
+      }
+    }
+    return OptionalInt.empty();
+  }
+
+  private static int endOfLine(String toml, int from) {
+    int end = toml.indexOf('\n', from);
+    return end < 0 ? toml.length() : end;
+  }
+
+  /** Its last character; one that is not closed ends with its line, or with the document. */
+  private static int endOfString(String toml, int start) {
+    String quote = toml.substring(start, start + 1);
+    String closing = toml.startsWith(quote.repeat(3), start) ? quote.repeat(3) : quote;
+    for (int at = start + closing.length(); at < toml.length(); at++) {
+      if (toml.startsWith(closing, at)) {
+        return at + closing.length() - 1;
+      }
+      if (toml.charAt(at) == '\n' && closing.length() == 1) {
+        return at - 1;
+      }
+      if (toml.charAt(at) == '\\' && quote.equals("\"")) {
+        at++;
+      }
+    }
+    return toml.length() - 1;
+  }
+}

@@ -1,0 +1,123 @@
+package dev.mallard.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.Mistake;
+import java.math.BigInteger;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A value as people type it means the same as a clean one, or is refused with its cause. */
+final class TypedValuesTest {
+  private static final String LOWER = "0x5aaeb6053f3e94c9b9a09f33669435e7ef1beaed";
+
+  private static String cause(Executable reading) {
+    return assertThrows(IllegalArgumentException.class, reading).getMessage();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed",
+        "0x5AAEB6053F3E94C9B9A09F33669435E7EF1BEAED",
+        "0X5AAEB6053F3E94C9B9A09F33669435E7EF1BEAED",
+        " " + LOWER + "\r\n",
+        "\u00a0" + LOWER + "\u200b"
+      })
+  void anAddressIsRead(String text) {
+    assertEquals(LOWER, Eip55.parse(text).toHex());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0x5aaeb6053f3e94c9b9a09f33669435e7ef1beae, 39 digits",
+    "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAee, checksum",
+    "5aaeb6053f3e94c9b9a09f33669435e7ef1beaed, 0x",
+    "0x5aaeb6O53f3e94c9b9a09f33669435e7ef1beaed, no hex digit",
+    "0x0000000000000000000000000000000000000000, zero"
+  })
+  void anAddressIsRefused(String text, String cause) {
+    assertTrue(cause(() -> Eip55.parse(text)).contains(cause));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0.5", ".5", " 0.50000000 ", "+0.5", "5e-1"})
+  void anAmountIsRead(String text) {
+    assertEquals(BigInteger.valueOf(500_000), Amounts.units(Amounts.parse(text), 6));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "1.0000001|6 decimals",
+        "1,5|comma",
+        "1 000|no number",
+        "1e999999999|no number",
+        "1e80|larger",
+        "-1|negative",
+        ".|no number"
+      })
+  void anAmountIsRefused(String text, String cause) {
+    assertTrue(cause(() -> Amounts.units(Amounts.parse(text), 6)).contains(cause));
+  }
+
+  @Test
+  void aUrlIsRead() {
+    assertEquals("https://host/Key", Urls.parse(" HTTPS://host/Key\n", Urls.HTTP).toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "user:secret@host:8545",
+        "http://user:secret @host",
+        "http://user:secret#1@host",
+        "http://user:a@secret@host",
+        "ws://host/secret",
+        "http://host:99999/secret"
+      })
+  void aRefusedUrlIsNotRepeated(String text) {
+    assertFalse(cause(() -> Urls.parse(text, Urls.HTTP)).contains("secret"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://user:secret@host:8545/, https://host:8545/",
+    "https://host/v3/secret, https://host",
+    "https://host?key=secret, https://host",
+    "http://[::1]:9650/ext/bc/C/rpc?token=secret, http://[::1]:9650/ext/bc/C/rpc"
+  })
+  void aPublicUrlHasNoSecret(URI url, URI expected) {
+    assertEquals(expected, Urls.withoutSecrets(url));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"x = |[", "x = |{a=", "x = |[\"]\",", "a|.a"})
+  void deepTomlIsRefused(String start, String unit) {
+    List<Mistake> mistakes = new ArrayList<>();
+    String toml = "id = 1\n" + start + unit.repeat(20_000);
+    assertTrue(TomlText.parse(toml, mistakes, UnaryOperator.identity()).isEmpty());
+    assertEquals("line 2", mistakes.getFirst().key());
+    assertTrue(mistakes.getFirst().remedy().contains("16 deep"));
+  }
+
+  @Test
+  void bracketsInCommentsAndStringsAreNoNesting() {
+    String many = "[.".repeat(50);
+    String toml = "# " + many + "\na = \"\\\"" + many + "\"\nb = '''\n" + many + "'''\n";
+    assertTrue(TomlText.parse(toml, new ArrayList<>(), UnaryOperator.identity()).isPresent());
+  }
+}
