@@ -10,6 +10,7 @@ import dev.mallard.app.cli.DeployCommand;
 import dev.mallard.app.cli.DoctorCommand;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.ExitHook;
+import dev.mallard.app.cli.GatewayCommand;
 import dev.mallard.app.cli.InitCommand;
 import dev.mallard.app.cli.LedgerCommand;
 import dev.mallard.app.cli.MessageCommand;
@@ -22,6 +23,7 @@ import dev.mallard.app.cli.ReconcileCommand;
 import dev.mallard.app.cli.RecoverCommand;
 import dev.mallard.app.cli.StatusCommand;
 import dev.mallard.app.cli.Terminal;
+import dev.mallard.app.cli.TokenCommand;
 import dev.mallard.app.cli.TransferCommand;
 import dev.mallard.app.cli.ValidatorCommand;
 import dev.mallard.certify.SignerAwayException;
@@ -138,6 +140,8 @@ public final class Mallard implements Runnable {
         Subcommand.of(new ProbeCommand()),
         Subcommand.of(new DeployCommand(terminal)),
         Subcommand.of(new ConnectCommand(terminal)),
+        new Subcommand(TokenCommand.class, () -> TokenCommand.commandLine(terminal)),
+        new Subcommand(GatewayCommand.class, () -> GatewayCommand.commandLine(terminal)),
         Subcommand.of(new LedgerCommand()),
         Subcommand.of(new MirrorCommand()),
         Subcommand.of(new ReconcileCommand()));
