@@ -36,6 +36,7 @@ import org.apache.tuweni.toml.TomlParseResult;
  * @param deploymentBlock in which the Outbox was deployed
  * @param tokens of this chain that may leave it, beside its coin
  * @param profile overrides what a probe detects
+ * @param gateway the ERC-7786 gateway, if one is installed
  */
 public record ChainFile(
     RsmId id,
@@ -47,7 +48,8 @@ public record ChainFile(
     long deploymentBlock,
     List<BridgeAddress> tokens,
     ChainProfile profile,
-    ChainListing listing) {
+    ChainListing listing,
+    Optional<BridgeAddress> gateway) {
   private static final Set<String> KEYS =
       Stream.concat(
               Stream.of(
@@ -58,6 +60,7 @@ public record ChainFile(
                   "inbox",
                   "registry",
                   "bridge",
+                  "gateway",
                   "deployment-block",
                   "tokens"),
               Stream.concat(
@@ -71,6 +74,32 @@ public record ChainFile(
     listing =
         listing.withPublicRpc(
             listing.publicRpc().filter(url -> !url.equals(Urls.withoutSecrets(rpc))));
+  }
+
+  /** Without a gateway. */
+  public ChainFile(
+      RsmId id,
+      URI rpc,
+      BridgeAddress outbox,
+      BridgeAddress inbox,
+      BridgeAddress registry,
+      BridgeAddress bridge,
+      long deploymentBlock,
+      List<BridgeAddress> tokens,
+      ChainProfile profile,
+      ChainListing listing) {
+    this(
+        id,
+        rpc,
+        outbox,
+        inbox,
+        registry,
+        bridge,
+        deploymentBlock,
+        tokens,
+        profile,
+        listing,
+        Optional.empty());
   }
 
   /** Without a listing. */
@@ -113,26 +142,62 @@ public record ChainFile(
   /** The same by way of another node. */
   public ChainFile at(URI otherRpc) {
     return new ChainFile(
-        id, otherRpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, profile, listing);
+        id,
+        otherRpc,
+        outbox,
+        inbox,
+        registry,
+        bridge,
+        deploymentBlock,
+        tokens,
+        profile,
+        listing,
+        gateway);
   }
 
   /** The same with other overrides. */
   public ChainFile with(ChainProfile overrides) {
     return new ChainFile(
-        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, overrides, listing);
+        id,
+        rpc,
+        outbox,
+        inbox,
+        registry,
+        bridge,
+        deploymentBlock,
+        tokens,
+        overrides,
+        listing,
+        gateway);
   }
 
   /** The same with another listing. */
   public ChainFile with(ChainListing other) {
     return new ChainFile(
-        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, profile, other);
+        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, profile, other, gateway);
   }
 
   /** The same with these tokens too. */
   public ChainFile withTokens(List<BridgeAddress> more) {
     List<BridgeAddress> all = Stream.concat(tokens.stream(), more.stream()).distinct().toList();
     return new ChainFile(
-        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, all, profile, listing);
+        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, all, profile, listing, gateway);
+  }
+
+  /** The same with this gateway. */
+  public ChainFile withGateway(BridgeAddress address) {
+    return new ChainFile(
+        id,
+        rpc,
+        outbox,
+        inbox,
+        registry,
+        bridge,
+        deploymentBlock,
+        tokens,
+        profile,
+        listing,
+        Optional.of(address));
   }
 
   /** The same by way of a private node; the public URL stays. */
@@ -201,6 +266,8 @@ public record ChainFile(
     Optional<BridgeAddress> inbox = fields.parsed("inbox", ADDRESS, Eip55::parseOrZero);
     Optional<BridgeAddress> registry = fields.parsed("registry", ADDRESS, Eip55::parseOrZero);
     Optional<BridgeAddress> bridge = fields.parsed("bridge", ADDRESS, Eip55::parseOrZero);
+    Optional<BridgeAddress> gateway =
+        fields.has("gateway") ? fields.parsed("gateway", ADDRESS, Eip55::parse) : Optional.empty();
     Optional<Long> block = fields.positive("deployment-block", "write the Outbox's first block");
     List<BridgeAddress> tokens = tokens(fields);
     ChainListing listing = ChainListing.read(fields);
@@ -223,7 +290,8 @@ public record ChainFile(
             block.orElseThrow(),
             tokens,
             profile,
-            listing));
+            listing,
+            gateway));
   }
 
   private static List<BridgeAddress> tokens(TomlFields fields) {
@@ -275,6 +343,12 @@ public record ChainFile(
             bridge.toHex(),
             deploymentBlock,
             tokens.stream().map(t -> '"' + t.toHex() + '"').collect(Collectors.joining(", ")))
+        + gateway
+            .map(address ->
+                "# The ERC-7786 gateway; `mallard gateway status` verifies it.\ngateway = \""
+                    + address.toHex()
+                    + "\"\n")
+            .orElse("")
         + (listed.isEmpty() ? "" : "# What wallets and the web UI show.\n" + listed)
         + (profile.settings().isEmpty()
             ? ""
