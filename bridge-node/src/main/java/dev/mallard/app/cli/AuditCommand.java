@@ -4,14 +4,13 @@ import dev.mallard.setup.Audit;
 import dev.mallard.setup.AuditReport;
 import dev.mallard.setup.ChainFile;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -36,8 +35,7 @@ public final class AuditCommand implements Callable<Integer> {
       description = "The two chains, as `mallard deploy` described them.")
   private List<Path> files = List.of();
 
-  @Option(names = "--json", description = "Print JSON, with amounts in the smallest unit.")
-  private boolean isJson;
+  @Mixin private JsonOption json = new JsonOption();
 
   @Override
   public Integer call() {
@@ -56,13 +54,8 @@ public final class AuditCommand implements Callable<Integer> {
       command.getErr().flush();
       return ExitCode.UNAVAILABLE;
     }
-    PrintWriter out = command.getOut();
-    if (isJson) {
-      out.println(AuditJson.of(report).encodePrettily());
-    } else {
-      AuditText.lines(report).forEach(out::println);
-    }
-    out.flush();
+    AuditText.lines(report).forEach(json.text()::println);
+    json.print(AuditJson.of(report));
     return report.mismatches().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
   }
 }

@@ -1,12 +1,12 @@
 package dev.mallard.app.cli;
 
+import static dev.mallard.app.cli.JsonOption.array;
+
 import dev.mallard.api.NoticeJson;
 import dev.mallard.setup.AuditReport;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 
 /** An audit for programs. Amounts are decimal strings; a field without a value is absent. */
 final class AuditJson {
@@ -20,10 +20,6 @@ final class AuditJson {
         .put("chains", array(report.chains(), AuditJson::chain))
         .put("streams", array(report.streams(), AuditJson::stream))
         .put("tokens", array(report.tokens(), AuditJson::token));
-  }
-
-  private static <T> JsonArray array(List<T> items, Function<T, JsonObject> json) {
-    return new JsonArray(items.stream().map(json).toList());
   }
 
   private static JsonObject chain(AuditReport.Chain chain) {
