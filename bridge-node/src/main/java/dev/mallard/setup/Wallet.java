@@ -1,14 +1,15 @@
 package dev.mallard.setup;
 
+import org.apache.tuweni.bytes.Bytes;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.BridgeKey;
-import dev.mallard.chain.evm.CredentialsSigner;
 import dev.mallard.chain.evm.TransactionSigner;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.web3j.crypto.Bip32ECKeyPair;
 import org.web3j.crypto.Credentials;
-import org.web3j.crypto.ECKeyPair;
 import org.web3j.crypto.MnemonicUtils;
 import org.web3j.utils.Numeric;
 
@@ -28,18 +29,17 @@ public final class Wallet {
     0
   };
 
-  private final Credentials credentials;
+  private final TransactionSigner signer;
   private BigInteger nonce;
 
-  private Wallet(Credentials credentials, BigInteger nonce) {
-    this.credentials = credentials;
+  private Wallet(BridgeKey key, BigInteger nonce) {
+    this.signer = new KeySigner(key);
     this.nonce = nonce;
   }
 
   /** The account of a key. */
   public static Wallet open(ChainClient chain, BridgeKey key) throws java.io.IOException {
-    Credentials credentials = Credentials.create(ECKeyPair.create(key.exportPrivateKey()));
-    return new Wallet(credentials, chain.nonce(credentials.getAddress()));
+    return new Wallet(key, chain.nonce(key.address().toHex()));
   }
 
   /**
@@ -48,8 +48,7 @@ public final class Wallet {
    * @param index 0 is the administrator of the contracts
    */
   public static Wallet open(ChainClient chain, int index) throws java.io.IOException {
-    Credentials credentials = testCredentials(index);
-    return new Wallet(credentials, chain.nonce(credentials.getAddress()));
+    return open(chain, BridgeKey.of(SignatureSchemes.fastest(), testKey(index)));
   }
 
   /** The key of a test account. */
@@ -77,11 +76,24 @@ public final class Wallet {
 
   /** The account's address. */
   public String address() {
-    return credentials.getAddress();
+    return signer.address().toHex();
   }
 
   TransactionSigner signer() {
-    return new CredentialsSigner(credentials);
+    return signer;
+  }
+
+  /** libsecp256k1 signs many times as fast as web3j. */
+  private record KeySigner(BridgeKey key) implements TransactionSigner {
+    @Override
+    public BridgeAddress address() {
+      return key.address();
+    }
+
+    @Override
+    public Bytes sign(byte[] transaction) {
+      return key.sign(transaction).compact();
+    }
   }
 
   /** Of its next transaction. */

@@ -45,7 +45,7 @@ final class RocksMessageIndex implements MessageIndex, AutoCloseable {
   private volatile Consumer<List<Change>> changeListener = changes -> {};
 
   /** Of blocks that may still vanish, newest first. */
-  private volatile List<MessageRecord> unfinal = List.of();
+  private final UnfinalMessages unfinal = new UnfinalMessages();
 
   /** {@code tokenBridges} by their chains: what they send brings tokens. */
   RocksMessageIndex(
@@ -158,32 +158,7 @@ final class RocksMessageIndex implements MessageIndex, AutoCloseable {
 
   @Override
   public void onUnfinal(List<UnfinalEntries> blocks) {
-    List<MessageRecord> newest = new ArrayList<>();
-    for (UnfinalEntries sent : blocks) {
-      MessageUpdate.of(
-              sent.stream(),
-              0,
-              0,
-              sent.entries(),
-              sent.transactions(),
-              tokenBridgeOf(sent.stream()))
-          .messages()
-          .forEach(message ->
-              newest.add(
-                  message.with(
-                      message.sourceTransaction(),
-                      MessageFate.reached(Map.of(MessageStage.SENT, sent.millis())))));
-    }
-    Set<MessageRecord> before = new LinkedHashSet<>(unfinal);
-    Set<MessageRecord> now = new LinkedHashSet<>(newest.reversed());
-    unfinal = List.copyOf(now);
-    List<Change> changes = new ArrayList<>();
-    Stream.concat(
-            before.stream().filter(message -> !now.contains(message)),
-            now.stream().filter(message -> !before.contains(message)))
-        .forEach(
-            message -> changes.add(new Change(message.stream(), message.index(), message.index())));
-    changeListener.accept(changes);
+    changeListener.accept(unfinal.replace(blocks, this::tokenBridgeOf));
   }
 
   @Override
@@ -217,14 +192,14 @@ final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     kept.ifPresent(readListener);
     return kept.isPresent()
         ? kept
-        : unfinal.stream()
+        : unfinal.newestFirst().stream()
             .filter(message -> message.stream().equals(stream) && message.index() == index)
             .findFirst();
   }
 
   @Override
   public Page search(MessageQuery query) throws StoreException {
-    return search.search(query, unfinal.stream().filter(query::fitsUnfinal).toList());
+    return search.search(query, unfinal.newestFirst().stream().filter(query::fitsUnfinal).toList());
   }
 
   /** Why updates are lost since, if they are. The journal goes on without its index. */

@@ -57,10 +57,14 @@ public record ScaleReport(
       Map<String, Long> messages,
       double cpuSecondsPerNode,
       double cpuSecondsAlone) {
-    /** Messages of all kinds but bundles. */
+    /** Messages of the kinds that are {@link #isControl}. */
     public long controlMessages() {
-      return messages.values().stream().mapToLong(Long::longValue).sum()
-          - messages.getOrDefault("bundle", 0L);
+      return messages.keySet().stream().filter(Phase::isControl).mapToLong(messages::get).sum();
+    }
+
+    /** Neither a bundle nor a ping, which a quiet connection carries whatever the traffic. */
+    static boolean isControl(String kind) {
+      return !kind.equals("bundle") && !kind.equals("ping");
     }
   }
 

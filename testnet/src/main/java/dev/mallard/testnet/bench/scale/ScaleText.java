@@ -50,13 +50,15 @@ public final class ScaleText {
     rows.addPerBundle("control messages per bundle", ScaleReport.Phase::controlMessages);
     phases.stream()
         .flatMap(phase -> phase.messages().keySet().stream())
-        .filter(kind -> !"bundle".equals(kind))
+        .filter(ScaleReport.Phase::isControl)
         .distinct()
         .sorted()
         .forEach(kind -> rows.addPerBundle("  " + kind, phase -> received(phase, kind)));
     rows.add(
         "control messages per second",
         phase -> format("%,.0f", phase.controlMessages() / phase.seconds()));
+    rows.add(
+        "keep-alive pings per second", phase -> format("%,.0f", received(phase, "ping") / phase.seconds()));
     rows.addForBundles(
         "CPU per node and bundle",
         phase -> format("%.1f ms", 1_000 * phase.cpuSecondsPerNode() / phase.bundles()));
