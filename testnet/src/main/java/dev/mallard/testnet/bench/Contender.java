@@ -40,7 +40,7 @@ interface Contender {
     return 1_500;
   }
 
-  /** Whether it needs a long measurement, and as long again before that. */
+  /** Whether its window holds seconds of work, so that only a long, whole run can be timed. */
   default boolean isSlowToSettle() {
     return false;
   }
