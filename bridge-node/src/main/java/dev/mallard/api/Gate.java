@@ -65,10 +65,17 @@ final class Gate {
     return isAuthorized || isOpen(request) ? Optional.empty() : Optional.of(Problem.unauthorized());
   }
 
+  /** Whether the client may learn how this node does. */
+  boolean isOperator(Request request) {
+    return token.isEmpty() || isAuthorized(request);
+  }
+
   /** Whether nobody needs a token for it. */
   private boolean isOpen(Request request) {
     return token.isEmpty()
         || Origins.isPreflight(request)
+        || (ReadyHandler.PATH.equals(request.path())
+            && !request.headers().contains("Authorization"))
         || (config.isPublic()
             && (page.has(request.path()) || FOR_EVERYBODY.matcher(request.path()).matches()));
   }

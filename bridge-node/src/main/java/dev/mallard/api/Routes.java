@@ -71,7 +71,11 @@ final class Routes {
     Exchange exchange = new Exchange(request, parameters, pathText, mediaType.get(), outlet);
     if (!operation.parameters().isEmpty() || exchange.checkParameters()) {
       try {
-        operation.handle(exchange);
+        if (operation instanceof ReadyHandler ready && !gate.isOperator(request)) {
+          ready.handleWithoutReasons(exchange);
+        } else {
+          operation.handle(exchange);
+        }
       } catch (RuntimeException fault) {
         faults.log("Answering " + operation.path() + " failed; please report this", fault);
         exchange.sendProblem(Problem.internal());

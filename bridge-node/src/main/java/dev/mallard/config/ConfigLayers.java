@@ -149,7 +149,7 @@ final class ConfigLayers {
     for (ConfigKey key : ConfigKey.values()) {
       byVariable.put(key.variable(), key);
     }
-    new TreeMap<>(environment)
+    ServiceLinks.removedFrom(environment)
         .forEach((name, value) -> {
           ConfigKey key = byVariable.get(name);
           Optional<RetiredKey> retired = RetiredKey.findVariable(name);
@@ -160,6 +160,8 @@ final class ConfigLayers {
             override(retired.get(), name, setting);
           } else if (sections.stream().anyMatch(section -> isOfSection(name, section))) {
             mistakes.add(new Mistake(name, Setting.NOT_SHOWN, NearestKey.remedyForVariable(name)));
+          } else {
+            LogSettings.check(name, value, mistakes, warnings);
           }
         });
   }

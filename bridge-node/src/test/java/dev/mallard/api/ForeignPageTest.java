@@ -134,8 +134,7 @@ final class ForeignPageTest {
       assertFalse(governance.contains("secret.example"), governance);
       rest.view().index().add(FakeNodeView.OUT, 1, MessageStage.SENT, Optional.empty());
       assertEquals("the next ack of 2/0", rest.json("/v1/messages/1-2-1").getString("waitsOn"));
-      for (String path :
-          List.of("/v1/status", "/v1/peers", "/v1/streams", "/metrics", "/health/ready", "/x")) {
+      for (String path : List.of("/v1/status", "/v1/peers", "/v1/streams", "/metrics", "/x")) {
         assertEquals(401, rest.get(path).statusCode(), path);
       }
     }

@@ -18,14 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class TokenTest {
   private static final String TOKEN = "0123456789abcdef0123456789abcdef";
   private static final List<String> GUARDED =
-      List.of(
-          "/v1/status",
-          "/v1/messages",
-          "/v1/peers",
-          "/health/ready",
-          "/metrics",
-          "/openapi.yaml",
-          "/nonsense");
+      List.of("/v1/status", "/v1/messages", "/v1/peers", "/metrics", "/openapi.yaml", "/nonsense");
 
   @TempDir private Path folder = Path.of("");
 
@@ -44,7 +37,7 @@ final class TokenTest {
   }
 
   @Test
-  void everythingButLivenessNeedsTheToken() throws Exception {
+  void everythingButTheHealthProbesNeedsTheToken() throws Exception {
     try (RestFixture rest = start("0.0.0.0")) {
       for (String target : GUARDED) {
         HttpResponse<String> response = rest.get(target);
@@ -56,6 +49,21 @@ final class TokenTest {
       assertEquals(200, rest.get("/health/live").statusCode());
       assertEquals(200, rest.get("/v1/status", "Authorization", "Bearer " + TOKEN).statusCode());
       assertEquals(200, rest.get("/v1/status", "Authorization", "bearer " + TOKEN).statusCode());
+    }
+  }
+
+  @Test
+  void readinessGivesItsStatusCodeWithoutTheTokenAndItsReasonsOnlyWithIt() throws Exception {
+    try (RestFixture rest = start("127.0.0.1")) {
+      assertEquals(200, rest.get("/health/ready").statusCode());
+      rest.view().becomeSick();
+      HttpResponse<String> probe = rest.get("/health/ready");
+      assertEquals(503, probe.statusCode());
+      assertFalse(probe.body().contains("chain"), probe.body());
+      HttpResponse<String> operator = rest.get("/health/ready", "Authorization", "Bearer " + TOKEN);
+      assertEquals(503, operator.statusCode());
+      assertTrue(operator.body().contains("look at the chain's RPC"), operator.body());
+      assertEquals(401, rest.get("/health/ready", "Authorization", "Bearer wrong").statusCode());
     }
   }
 

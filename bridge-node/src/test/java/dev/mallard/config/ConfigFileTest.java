@@ -16,7 +16,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
@@ -80,6 +82,76 @@ final class ConfigFileTest {
     NodeConfig config = sound(example.read(environment, Map.of("net.port", "7003")));
     assertEquals(7003, config.net().port());
     assertEquals(8002, config.api().port());
+  }
+
+  /** What the kubelet sets for a Service with one named port. */
+  private static Map<String, String> service(String name, String address, String protocol) {
+    String link =
+        protocol + "://" + (address.contains(":") ? "[" + address + "]" : address) + ":80";
+    String port = name + "_PORT_80_" + protocol.toUpperCase(Locale.ROOT);
+    return Map.of(
+        name + "_SERVICE_HOST",
+        address,
+        name + "_SERVICE_PORT",
+        "80",
+        name + "_SERVICE_PORT_HTTP_API",
+        "80",
+        name + "_PORT",
+        link,
+        port,
+        link,
+        port + "_PROTO",
+        protocol,
+        port + "_PORT",
+        "80",
+        port + "_ADDR",
+        address);
+  }
+
+  @Test
+  void theVariablesOfKubernetesServicesChangeNothing() {
+    Map<String, String> environment = new HashMap<>();
+    for (String name : List.of("", "_API", "_CHAIN", "_REMOTE", "_API_2", "_LOG")) {
+      environment.putAll(service("MALLARD" + name, "10.0.0.1", "tcp"));
+    }
+    environment.putAll(service("MALLARD_NET", "fd00::1", "udp"));
+    assertEquals(example.read(), example.read(environment, Map.of()));
+
+    environment.put("MALLARD_API_PORT", "8002");
+    assertEquals(8002, sound(example.read(environment, Map.of())).api().port());
+  }
+
+  @Test
+  void aMistypedVariableIsNotTakenForOneOfAService() {
+    Map.of(
+            "MALLARD_API_PROT", "tcp://10.0.0.1:80",
+            "MALLARD_API_PORT", "http://10.0.0.1:80",
+            "MALLARD_NET_SERVICE_HOST", "bridge.example.org",
+            "MALLARD_NET_PORT_2", "80",
+            "MALLARD_LOG_FORMAT", "jsno")
+        .forEach((name, value) -> {
+          List<String> found = mistakes(example.read(Map.of(name, value), Map.of()));
+          assertTrue(found.size() == 1 && found.getFirst().contains(name), found::toString);
+        });
+  }
+
+  @Test
+  void otherMistypedLogVariablesWarn() {
+    ConfigReading reading =
+        example.read(
+            Map.of(
+                "MALLARD_LOG_FORMAT",
+                "JSON",
+                "MALLARD_LOG_FROMAT",
+                "json",
+                "MALLARD_LOG_LEVEL",
+                "warning"),
+            Map.of());
+    assertEquals(
+        List.of(
+            "MALLARD_LOG_FROMAT is ignored; did you mean MALLARD_LOG_FORMAT?",
+            "MALLARD_LOG_LEVEL is none of TRACE, DEBUG, INFO, WARN, ERROR and OFF"),
+        ((ConfigReading.Sound) reading).warnings());
   }
 
   @Test

@@ -1,0 +1,78 @@
+package dev.mallard.app;
+
+import ch.qos.logback.classic.PatternLayout;
+import ch.qos.logback.classic.encoder.JsonEncoder;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.encoder.EncoderBase;
+import dev.mallard.app.cli.AsciiJson;
+import dev.mallard.chain.Printable;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The log's encoder, named in {@code logback.xml}: plain text, or Logback's JSON lines. Messages
+ * quote chains and peers, so in neither can a message hold a control character or begin a line.
+ */
+public final class LogEncoder extends EncoderBase<ILoggingEvent> {
+  private static final String PATTERN =
+      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level %logger{0} [%thread] %msg %kvp%nopex";
+
+  private final PatternLayout text = new PatternLayout();
+  private final JsonEncoder json = new JsonEncoder();
+  private boolean isJson;
+
+  /** {@code json}; any other word is plain text. */
+  public void setFormat(String format) {
+    isJson = "json".equalsIgnoreCase(format.strip());
+  }
+
+  @Override
+  public void start() {
+    text.setContext(getContext());
+    text.setPattern(PATTERN);
+    text.start();
+    json.setContext(getContext());
+    json.setWithSequenceNumber(false);
+    json.setWithNanoseconds(false);
+    json.setWithContext(false);
+    json.setWithMDC(false);
+    json.setWithMessage(false);
+    json.setWithArguments(false);
+    json.setWithFormattedMessage(true);
+    json.start();
+    super.start();
+  }
+
+  @Override
+  public byte[] encode(ILoggingEvent event) {
+    String lines =
+        isJson
+            ? AsciiJson.of(new String(json.encode(event), StandardCharsets.UTF_8))
+            : plain(event);
+    return lines.getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** One line, and below it a stack trace of which every line is indented. */
+  private String plain(ILoggingEvent event) {
+    StringBuilder lines = new StringBuilder(Printable.of(text.doLayout(event))).append('\n');
+    IThrowableProxy failure = event.getThrowableProxy();
+    if (failure != null) {
+      ThrowableProxyUtil.asString(failure)
+          .lines()
+          .forEach(line ->
+              lines.append('\t').append(Printable.of(line.replace("\t", "  "))).append('\n'));
+    }
+    return lines.toString();
+  }
+
+  @Override
+  public byte[] headerBytes() {
+    return new byte[0];
+  }
+
+  @Override
+  public byte[] footerBytes() {
+    return new byte[0];
+  }
+}

@@ -1,0 +1,34 @@
+package dev.mallard.config;
+
+import dev.mallard.chain.Mistake;
+import java.util.List;
+import java.util.Locale;
+
+/** Checks the variables that {@code logback.xml} reads before any configuration is. */
+final class LogSettings {
+  private static final String PREFIX = "MALLARD_LOG_";
+  private static final String FORMAT = PREFIX + "FORMAT";
+  private static final String LEVEL = PREFIX + "LEVEL";
+
+  private LogSettings() {}
+
+  /** Notes a wrong format. The rest only warns: earlier releases start with it. */
+  static void check(String name, String value, List<Mistake> mistakes, List<String> warnings) {
+    String word = value.strip().toLowerCase(Locale.ROOT);
+    if (name.equals(FORMAT)) {
+      if (!word.matches("|text|json")) {
+        mistakes.add(new Mistake(name, '"' + value + '"', "write text or json"));
+      }
+    } else if (name.equals(LEVEL)) {
+      if (!word.matches("all|trace|debug|info|warn|error|off")) {
+        warnings.add(name + " is none of TRACE, DEBUG, INFO, WARN, ERROR and OFF");
+      }
+    } else if (name.startsWith(PREFIX)) {
+      warnings.add(
+          name
+              + " is ignored; did you mean "
+              + NearestKey.nearest(name, List.of(FORMAT, LEVEL))
+              + "?");
+    }
+  }
+}
