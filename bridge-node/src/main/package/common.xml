@@ -17,6 +17,7 @@
       <outputDirectory>/</outputDirectory>
       <includes>
         <include>README.md</include>
+        <include>completion.bash</include>
         <include>mallard.service</include>
         <include>monitoring/*</include>
       </includes>

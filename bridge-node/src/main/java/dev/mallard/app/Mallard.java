@@ -1,8 +1,11 @@
 package dev.mallard.app;
 
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
 import dev.mallard.app.cli.AuditCommand;
 import dev.mallard.app.cli.CheckCommand;
 import dev.mallard.app.cli.ClaimCommand;
+import dev.mallard.app.cli.CompletionCommand;
 import dev.mallard.app.cli.ConnectCommand;
 import dev.mallard.app.cli.CouncilCommand;
 import dev.mallard.app.cli.DeliverCommand;
@@ -11,16 +14,22 @@ import dev.mallard.app.cli.DoctorCommand;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.GatewayCommand;
+import dev.mallard.app.cli.HelpCommand;
 import dev.mallard.app.cli.InitCommand;
+import dev.mallard.app.cli.KeyCommand;
 import dev.mallard.app.cli.LedgerCommand;
 import dev.mallard.app.cli.MessageCommand;
 import dev.mallard.app.cli.MigrateCommand;
 import dev.mallard.app.cli.MirrorCommand;
 import dev.mallard.app.cli.NodeCommand;
+import dev.mallard.app.cli.PauseCommand;
 import dev.mallard.app.cli.PrintableWriter;
 import dev.mallard.app.cli.ProbeCommand;
 import dev.mallard.app.cli.ReconcileCommand;
 import dev.mallard.app.cli.RecoverCommand;
+import dev.mallard.app.cli.ReleaseCommand;
+import dev.mallard.app.cli.ResumeCommand;
+import dev.mallard.app.cli.RetryCommand;
 import dev.mallard.app.cli.StatusCommand;
 import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TokenCommand;
@@ -28,7 +37,9 @@ import dev.mallard.app.cli.TransferCommand;
 import dev.mallard.app.cli.ValidatorCommand;
 import dev.mallard.certify.SignerAwayException;
 import dev.mallard.chain.Printable;
+import dev.mallard.config.PrivateKeys;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -37,6 +48,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +69,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "From two chains to a bridge:",
+      "  0. key new, key import   keystores for administrators, guardians and bond owners",
       "  1. probe, deploy         each chain's administrator deploys the contracts",
       "  2. init, validator join  each validator makes its keys and bonds its stake",
       "  3. connect               the administrators register each chain on the other",
@@ -64,7 +77,7 @@ import picocli.CommandLine.Spec;
       "  5. run                   and starts its node",
       "",
       "For etcd clusters begin with mallard mirror or mallard reconcile.",
-      "Each command ends with the next step; mallard COMMAND --help tells more."
+      "Each command ends with the next step; mallard help COMMAND tells more."
     })
 public final class Mallard implements Runnable {
 
@@ -95,14 +108,23 @@ public final class Mallard implements Runnable {
     Arrays.stream(more).map(Subcommand::of).forEach(all::add);
     all.addAll(subcommands(Terminal.ofProcess(), System.getenv()));
     List<Subcommand> named =
-        all.stream().filter(one -> arguments.length > 0 && one.isNamed(arguments[0])).toList();
+        all.stream()
+            .filter(one -> arguments.length > 0 && one.isNamed(arguments[0]) && !one.describesAll())
+            .toList();
     CommandLine mallard = new CommandLine(new Mallard());
     (named.isEmpty() ? all : named).forEach(one -> mallard.addSubcommand(one.command().get()));
+    shareVersion(mallard);
     return mallard
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionStrategy(parsed -> execute(parsed, more))
         .setParameterExceptionHandler(Mallard::onWrongArgument)
         .setExecutionExceptionHandler(Mallard::onFailure);
+  }
+
+  /** Every subcommand has {@code --version}. */
+  private static void shareVersion(CommandLine command) {
+    command.getCommandSpec().versionProvider(new NodeVersion());
+    command.getSubcommands().values().forEach(Mallard::shareVersion);
   }
 
   /** Help, and the commands in {@code more}, may use escape codes; no other does. */
@@ -113,7 +135,7 @@ public final class Mallard implements Runnable {
     }
     List<CommandLine> named = parsed.asCommandLineList();
     if (named.size() > 1 && !List.of(more).contains(named.get(1).<Object>getCommand())) {
-      CommandLine command = named.getLast();
+      CommandLine command = named.get(1); // and its subcommands, which may print through it
       command.setOut(PrintableWriter.over(command.getOut()));
       command.setErr(PrintableWriter.over(command.getErr()));
     }
@@ -122,6 +144,7 @@ public final class Mallard implements Runnable {
 
   private static List<Subcommand> subcommands(Terminal terminal, Map<String, String> environment) {
     return List.of(
+        new Subcommand(KeyCommand.class, () -> KeyCommand.commandLine(terminal)),
         Subcommand.of(new InitCommand(terminal)),
         new Subcommand(
             ValidatorCommand.class, () -> ValidatorCommand.commandLine(terminal, environment)),
@@ -136,6 +159,10 @@ public final class Mallard implements Runnable {
         Subcommand.of(new AuditCommand()),
         Subcommand.of(new DeliverCommand(terminal, environment)),
         Subcommand.of(new ClaimCommand(terminal)),
+        Subcommand.of(new ReleaseCommand(terminal)),
+        Subcommand.of(new RetryCommand(terminal)),
+        Subcommand.of(new PauseCommand(terminal)),
+        Subcommand.of(new ResumeCommand(terminal)),
         Subcommand.of(new MigrateCommand(terminal)),
         Subcommand.of(new ProbeCommand()),
         Subcommand.of(new DeployCommand(terminal)),
@@ -144,12 +171,18 @@ public final class Mallard implements Runnable {
         new Subcommand(GatewayCommand.class, () -> GatewayCommand.commandLine(terminal)),
         Subcommand.of(new LedgerCommand()),
         Subcommand.of(new MirrorCommand()),
-        Subcommand.of(new ReconcileCommand()));
+        Subcommand.of(new ReconcileCommand()),
+        Subcommand.of(new HelpCommand()),
+        Subcommand.of(new CompletionCommand()));
   }
 
   private record Subcommand(Class<?> type, Supplier<Object> command) {
     static Subcommand of(Object command) {
       return new Subcommand(command.getClass(), () -> command);
+    }
+
+    boolean describesAll() {
+      return type == HelpCommand.class || type == CompletionCommand.class;
     }
 
     boolean isNamed(String word) {
@@ -162,7 +195,7 @@ public final class Mallard implements Runnable {
   /** One message; what there is to choose from is a help page away. */
   private static int onWrongArgument(ParameterException wrong, String[] arguments) {
     CommandLine command = wrong.getCommandLine();
-    command.getErr().println("mallard: " + lines(wrong.getMessage()));
+    command.getErr().println("mallard: " + PrivateKeys.hiddenIn(lines(wrong.getMessage())));
     command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help");
     command.getErr().flush();
     return command.getCommandSpec().exitCodeOnInvalidInput();
@@ -175,6 +208,9 @@ public final class Mallard implements Runnable {
   /** What an operator can act on is one message; a bug shows where it is. */
   private static int onFailure(Exception failure, CommandLine command, ParseResult parsed)
       throws Exception {
+    if (failure instanceof UncheckedIOException wrapped) {
+      return onFailure(Objects.requireNonNull(wrapped.getCause()), command, parsed);
+    }
     if (failure instanceof IOException || failure instanceof SignerAwayException) {
       command.getErr().println("mallard: " + text(failure));
       command.getErr().flush();

@@ -129,6 +129,15 @@ public final class BridgeKeystore {
       throw new IOException(
           "password file " + passwordFile + " is empty; write the password on its first line");
     }
+    return encrypt(key, password, work, random);
+  }
+
+  /** The same with a password that was typed. */
+  public static String encrypt(BridgeKey key, String password, int work, SecureRandom random) {
+    return encrypt(key, password.getBytes(StandardCharsets.UTF_8), work, random);
+  }
+
+  private static String encrypt(BridgeKey key, byte[] password, int work, SecureRandom random) {
     byte[] salt = new byte[SALT_BYTES];
     byte[] iv = new byte[IV_BYTES];
     random.nextBytes(salt);

@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** One message as all nodes together know it. */
 public final class MessageLife {
@@ -33,6 +36,7 @@ public final class MessageLife {
   private final String id;
   private final Map<Integer, Reached> stages = new TreeMap<>();
   private final Map<String, String> fields = new TreeMap<>();
+  private final Map<String, JsonNode> values = new TreeMap<>();
   private final List<String> waits = new ArrayList<>();
   private boolean receiptWanted;
   private boolean isSaidToWait;
@@ -70,11 +74,13 @@ public final class MessageLife {
     for (String field : FIELDS) {
       if (message.has(field)) {
         fields.put(field, message.path(field).asString(""));
+        values.put(field, message.path(field));
       }
     }
     JsonNode transfer = message.path("transfer");
     if (!transfer.isMissingNode()) {
       fields.put("transfer", transferText(transfer));
+      values.put("transfer", transfer);
       boolean isWaiting = transfer.has("waits");
       isSaidToWait |= isWaiting;
       isPaid |= !isWaiting && isExecutedThere(message);
@@ -135,6 +141,25 @@ public final class MessageLife {
             || (!receiptWanted && stages.containsKey(STAGES.indexOf("executed"))));
   }
 
+  /** For programs, with the field names of {@code /v1/messages/{id}}. */
+  public JsonNode toJson() {
+    ObjectNode json =
+        JsonMapper.shared().createObjectNode().put("state", state()).put("settled", isSettled());
+    ArrayNode rows = json.putArray("stages");
+    stages.forEach((place, reached) ->
+        rows.addObject()
+            .put("stage", STAGES.get(place))
+            .put("at", Instant.ofEpochMilli(reached.millis()).toString())
+            .put("node", reached.node()));
+    json.setAll(values);
+    untakenAnswer.ifPresent(answer -> json.put("untakenAnswer", answer));
+    ArrayNode reasons = json.putArray("waitsOn");
+    if (!isSettled()) {
+      waits.stream().distinct().forEach(reasons::add);
+    }
+    return json;
+  }
+
   /** For a person's eye. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
@@ -154,7 +179,9 @@ public final class MessageLife {
         lines.add(
             "  the contract that sent it did not take its answer: once it can, any account may retry "
                 + answer
-                + " (docs/DAPPS.md, \"What if it fails\")"));
+                + " with `mallard retry "
+                + id
+                + "`"));
     if (!isSettled()) {
       waits.stream().distinct().forEach(wait -> lines.add("  waits: " + wait));
     }

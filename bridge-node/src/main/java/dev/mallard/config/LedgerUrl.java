@@ -15,18 +15,23 @@ public final class LedgerUrl {
   /** Reads it; a prefix ends with a slash whether it was written or not. */
   public static Optional<URI> parse(String text) {
     try {
-      URI url = URI.create(Pasted.trim(text));
-      String scheme = String.valueOf(url.getScheme());
-      return switch (scheme) {
-        case "file" -> Optional.of(url).filter(file -> file.getPath() != null);
-        case "http", "https" ->
-            Optional.of(url)
-                .filter(member -> member.getHost() != null && member.getRawPath().length() > 1)
-                .map(member -> URI.create(member.toString().replaceFirst("/?(\\?|$)", "/$1")));
-        default -> Optional.empty();
-      };
+      String trimmed = Pasted.trim(text);
+      if (trimmed.startsWith("file:")) {
+        return Optional.of(URI.create(trimmed)).filter(LedgerUrl::isLocalPath);
+      }
+      return Optional.of(Urls.parse(trimmed, Urls.HTTP))
+          .filter(member -> member.getRawPath().length() > 1)
+          .map(member -> URI.create(member.toString().replaceFirst("/?(\\?|$)", "/$1")));
     } catch (IllegalArgumentException noUrl) {
       return Optional.empty();
     }
+  }
+
+  /** In {@code file://srv/blocks.log} the first folder would be taken for a host, and dropped. */
+  private static boolean isLocalPath(URI file) {
+    return file.getPath() != null
+        && file.getRawQuery() == null
+        && file.getRawFragment() == null
+        && (file.getRawAuthority() == null || file.getRawAuthority().equals("localhost"));
   }
 }

@@ -2,7 +2,6 @@ package dev.mallard.setup;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.UnconfirmedException;
-import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.setup.SentSearch.Sent;
 import dev.mallard.stake.Hash32;
@@ -65,7 +64,10 @@ final class Claim {
 
   private void settle() throws IOException {
     String call =
-        contracts.inbox().claim(other, cause, entry(), accBefore().toBytes()).encodeFunctionCall();
+        contracts
+            .inbox()
+            .claim(other, cause, sent.forInbox(), accBefore().toBytes())
+            .encodeFunctionCall();
     try {
       next =
           next(
@@ -77,19 +79,6 @@ final class Claim {
         throw failure;
       }
     }
-  }
-
-  private Inbox.Entry entry() {
-    OutboxEntry entry = sent.entry();
-    return new Inbox.Entry(
-        BigInteger.valueOf(entry.index()),
-        entry.sender().toHexString(),
-        entry.recipient().toHexString(),
-        BigInteger.valueOf(entry.gasLimit()),
-        BigInteger.valueOf(entry.flags()),
-        new BigInteger(Long.toUnsignedString(entry.deadlineSeconds())),
-        entry.fee(),
-        entry.payload().toArray());
   }
 
   private Hash32 accBefore() throws IOException {

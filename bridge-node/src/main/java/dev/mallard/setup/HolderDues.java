@@ -32,19 +32,30 @@ public final class HolderDues {
   /** Those of one transfer, for any recipient. */
   public static List<Owed> of(MessageId id, ChainEnd source, ChainEnd destination)
       throws IOException {
-    Sent sent =
-        new SentSearch(source.file(), source.chain(), number(destination))
-            .at(id.index())
-            .orElseThrow(
-                () -> new IOException("message " + id + " has not been sent: check the ID"));
-    TokenTransfer transfer =
-        sent.transfer(source.file())
-            .orElseThrow(() ->
-                new IOException("message " + id + " is no token transfer: give the transfer's ID"));
+    Sent sent = SentSearch.of(id, source.deployed());
+    TokenTransfer transfer = transfer(sent, source.deployed());
     List<Owed> found = new ArrayList<>();
     found.addAll(on(source, destination, Optional.of(sent), transfer.refundTo().toHex()));
     found.addAll(on(destination, source, Optional.of(sent), transfer.recipient().toHex()));
     return found;
+  }
+
+  /** The delayed payout of one transfer on its destination, or its delayed refund on its source. */
+  public static List<DelayedPayouts.Payout> payouts(
+      MessageId id, DeployedChain source, DeployedChain on) throws IOException {
+    TokenTransfer transfer = transfer(SentSearch.of(id, source), source);
+    OptionalLong index = OptionalLong.of(id.index());
+    return on.file().id().equals(source.file().id())
+        ? new DelayedPayouts(on)
+            .waiting(id.stream().destination(), transfer.refundTo().toHex(), index)
+        : new DelayedPayouts(on).waiting(id.stream().source(), transfer.recipient().toHex(), index);
+  }
+
+  private static TokenTransfer transfer(Sent sent, DeployedChain source) throws IOException {
+    return sent.transfer(source.file())
+        .orElseThrow(() ->
+            new IOException(
+                "message " + sent.id() + " is no token transfer: give the transfer's ID"));
   }
 
   /** The last entry of each stream that has not arrived: a claim opens only on delivery. */
@@ -71,7 +82,10 @@ public final class HolderDues {
     RsmId other = there.file().id();
     OptionalLong index = only.stream().mapToLong(sent -> sent.entry().index()).findFirst();
     List<Owed> found = new ArrayList<>(new ClaimSearch(here, other).find(only));
-    found.addAll(new DelayedPayouts(here, other).find(recipient, index));
+    DelayedPayouts delayed = new DelayedPayouts(here.deployed());
+    for (DelayedPayouts.Payout payout : delayed.waiting(other, recipient, index)) {
+      found.add(delayed.owed(payout, here.admin()));
+    }
     return found;
   }
 

@@ -14,6 +14,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** How far a stream is through the runbook of docs/SECURITY.md, and its next step. */
 public final class RecoveryStatus {
@@ -56,6 +60,52 @@ public final class RecoveryStatus {
 
   private boolean needsAnchor() {
     return divergence.hasDiverged() || hasForgedSet;
+  }
+
+  /** For programs. Lists are whole. */
+  public JsonNode toJson() throws IOException {
+    AcceptedHistory.State state = divergence.accepted().state();
+    ObjectNode json =
+        JsonMapper.shared()
+            .createObjectNode()
+            .put("source", source.file().id().value())
+            .put("destination", destination.file().id().value())
+            .put("ok", isSound())
+            .put("hasDiverged", needsAnchor())
+            .put("hasForgedSet", hasForgedSet)
+            .put("sent", divergence.sent().count())
+            .put("accepted", state.count())
+            .put("sequence", state.sequence())
+            .put("refundsInFlight", refunds.inFlight());
+    if (divergence.hasDiverged()) {
+      Divergence.Anchor anchor = divergence.anchor();
+      json.putObject("anchor").put("count", anchor.count()).put("sequence", anchor.sequence());
+    }
+    ArrayNode entries = json.putArray("forgedEntries");
+    forged.forEach(held ->
+        entries
+            .addObject()
+            .put("index", held.entry().index())
+            .put("transaction", held.delivery().transaction()));
+    addAll(json.putArray("forgedPayouts"), payouts);
+    addAll(json.putArray("forgedRefunds"), refunds.waiting());
+    ArrayNode signers = json.putArray("slashable");
+    slashable.forEach(key -> signers.add(key.toHex()));
+    return isSound() ? json : json.put("next", next());
+  }
+
+  private static void addAll(ArrayNode rows, List<ForgedPayout> payouts) {
+    for (ForgedPayout payout : payouts) {
+      ObjectNode row =
+          rows.addObject()
+              .put("number", payout.id().toString())
+              .put("token", payout.token())
+              .put("amount", payout.amount().toString())
+              .put("recipient", payout.recipient());
+      if (payout.readyAt().signum() != 0) {
+        row.put("readyAt", time(payout.readyAt()).toString());
+      }
+    }
   }
 
   /** For people. */

@@ -1,6 +1,7 @@
 package dev.mallard.setup;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Objects;
 
 /** Files that only their owner may read. */
 public final class SecretFile {
@@ -15,15 +17,23 @@ public final class SecretFile {
 
   private SecretFile() {}
 
-  /** Writes a new file; one that exists is never overwritten. */
+  /** Writes a new file durably; one that exists is never overwritten. */
   public static void write(Path file, String text) throws IOException {
-    if (Files.getFileStore(file.toAbsolutePath().getParent()).supportsFileAttributeView("posix")) {
+    Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
+    boolean isPosix = Files.getFileStore(folder).supportsFileAttributeView("posix");
+    if (isPosix) {
       Files.createFile(
           file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     } else {
       Files.createFile(file);
     }
-    Files.writeString(file, text, StandardCharsets.UTF_8, StandardOpenOption.WRITE);
+    Files.writeString(
+        file, text, StandardCharsets.UTF_8, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+    if (isPosix) {
+      try (FileChannel entries = FileChannel.open(folder)) {
+        entries.force(true);
+      }
+    }
   }
 
   /** Writes a new random password. */

@@ -4,6 +4,7 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TokenTransfer;
+import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -44,6 +45,19 @@ final class SentSearch {
       return isOfBridge ? TokenTransfer.read(entry.payload()) : Optional.empty();
     }
 
+    /** As the Inbox takes it. */
+    Inbox.Entry forInbox() {
+      return new Inbox.Entry(
+          BigInteger.valueOf(entry.index()),
+          entry.sender().toHexString(),
+          entry.recipient().toHexString(),
+          BigInteger.valueOf(entry.gasLimit()),
+          BigInteger.valueOf(entry.flags()),
+          new BigInteger(Long.toUnsignedString(entry.deadlineSeconds())),
+          entry.fee(),
+          entry.payload().toArray());
+    }
+
     MessageId id() {
       return new MessageId(stream, entry.index());
     }
@@ -53,6 +67,14 @@ final class SentSearch {
     this.file = file;
     this.chain = chain;
     this.destination = destination;
+  }
+
+  /** The entry of an ID that a user typed. */
+  static Sent of(MessageId id, DeployedChain source) throws IOException {
+    return new SentSearch(
+            source.file(), source.chain(), BigInteger.valueOf(id.stream().destination().value()))
+        .at(id.index())
+        .orElseThrow(() -> new IOException("message " + id + " has not been sent: check the ID"));
   }
 
   /** Those among any logs, such as a transaction's. */

@@ -2,6 +2,7 @@ package dev.mallard.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.mallard.setup.ChainFile;
 import dev.mallard.stake.BridgeAddress;
@@ -14,6 +15,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -86,6 +88,18 @@ final class TarballIT {
   void tellsItsVersionAndCommands() throws Exception {
     assertTrue(run("--version").matches("mallard [0-9].*\n"));
     assertTrue(run("--help").contains("  run, node "));
+  }
+
+  @Test
+  void completesInBash() throws Exception {
+    ProcessBuilder bash =
+        new ProcessBuilder(
+            "bash",
+            "-c",
+            "PATH=$PWD:$PATH; source 'with a space/completion.bash'; complete -p mallard");
+    Process process = bash.directory(folder.toFile()).redirectErrorStream(true).start();
+    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertTrue(said.contains("-F _complete_mallard mallard"), said);
   }
 
   @Test

@@ -3,7 +3,9 @@ package dev.mallard.app.cli;
 import dev.mallard.config.Amounts;
 import dev.mallard.config.Eip55;
 import dev.mallard.stake.BridgeAddress;
+import java.io.PrintWriter;
 import java.math.BigInteger;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -36,5 +38,18 @@ record Arguments(CommandSpec spec) {
     if (!holds) {
       throw new ParameterException(spec.commandLine(), error);
     }
+  }
+
+  /** Says of each of these options that was given that it has no effect, and why. */
+  void warnOfUnused(String why, String... options) {
+    warnOfUnused(why, List.of(options));
+  }
+
+  void warnOfUnused(String why, List<String> options) {
+    PrintWriter err = spec.commandLine().getErr();
+    options.stream()
+        .filter(spec.commandLine().getParseResult()::hasMatchedOption)
+        .forEach(option -> err.println("warning: " + option + " has no effect " + why));
+    err.flush();
   }
 }

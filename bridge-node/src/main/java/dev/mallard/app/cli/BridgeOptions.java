@@ -1,7 +1,9 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TextFile;
 import dev.mallard.setup.ChainFile;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -63,13 +66,57 @@ final class BridgeOptions {
     return chains;
   }
 
-  /** Whatever chains are described there; perhaps none. */
+  /** Whatever chains are described there, each once: {@code init} copies their files. */
   List<ChainFile> found() throws IOException {
     List<ChainFile> chains = new ArrayList<>();
     for (Path file : files.isEmpty() ? filesIn(folder()) : files) {
-      chains.add(ChainFile.read(file));
+      ChainFile chain = ChainFile.read(file);
+      Optional<ChainFile> earlier = MessageCommand.chain(chains, chain.id());
+      if (earlier.isEmpty()) {
+        chains.add(chain);
+      } else if (!earlier.get().outbox().equals(chain.outbox())) {
+        throw new IOException(
+            file
+                + " describes a second deployment on chain "
+                + chain.id()
+                + ": name one file for each chain with --chain");
+      }
     }
     return chains;
+  }
+
+  /** The chain that {@code --at} names, or without it all; at least one. */
+  List<ChainFile> at(@Nullable Long id) throws IOException {
+    List<ChainFile> chains = found();
+    if (chains.isEmpty()) {
+      throw new IOException("no chain is described here: name its file with --chain");
+    }
+    List<ChainFile> named =
+        chains.stream().filter(chain -> id == null || chain.id().value() == id).toList();
+    if (named.isEmpty()) {
+      throw new IOException(
+          "--at "
+              + id
+              + " is none of the chains here: "
+              + chains.stream()
+                  .map(chain -> chain.id().toString())
+                  .collect(Collectors.joining(", ")));
+    }
+    return named;
+  }
+
+  /** The source and the destination of a message. */
+  List<ChainFile> of(MessageId id) throws IOException {
+    List<ChainFile> chains = chains();
+    List<ChainFile> ends = new ArrayList<>();
+    for (RsmId end : List.of(id.stream().source(), id.stream().destination())) {
+      ends.add(
+          MessageCommand.chain(chains, end)
+              .orElseThrow(() ->
+                  new IOException(
+                      "check the ID, or give the file of chain " + end + " with --chain")));
+    }
+    return ends;
   }
 
   /**

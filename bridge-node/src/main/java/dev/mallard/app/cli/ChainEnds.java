@@ -18,11 +18,26 @@ final class ChainEnds implements AutoCloseable {
     this.key = key;
   }
 
+  /** A client of the file's chain, and of no other that its RPC may serve. */
+  static ChainClient connect(ChainFile file) throws IOException {
+    ChainClient chain = ChainClient.connect(file);
+    if (chain.chainId() != file.id().value()) {
+      chain.close();
+      throw new IOException(
+          "the RPC in the file of chain "
+              + file.id()
+              + " serves chain "
+              + chain.chainId()
+              + ": correct it");
+    }
+    return chain;
+  }
+
   /** The ends, in the order of the files. */
   List<ChainEnd> open(List<ChainFile> files) throws IOException {
     List<ChainEnd> ends = new ArrayList<>();
     for (ChainFile file : files) {
-      ChainClient chain = ChainClient.connect(file);
+      ChainClient chain = connect(file);
       clients.add(chain);
       ends.add(new ChainEnd(file, chain, Wallet.open(chain, key)));
     }

@@ -1,6 +1,10 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.chain.Mistake;
+import dev.mallard.config.ConfigReading;
 import dev.mallard.config.NodeConfig;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +47,8 @@ public final class CheckCommand implements Callable<Integer> {
           "Also tries chains, contracts, keys and peers, and compares the contracts with the remote chains'.")
   private boolean isLive;
 
+  @Mixin private JsonOption json = new JsonOption();
+
   /**
    * @param parts opens what a live check tries
    * @param environment of the process
@@ -54,19 +60,46 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
-    Optional<NodeConfig> config = options.read(environment, spec.commandLine().getErr());
-    if (config.isEmpty()) {
-      return ExitCode.CONFIG;
+    ConfigReading reading = options.read(environment);
+    Optional<NodeConfig> config = options.report(reading, spec.commandLine().getErr());
+    List<CheckRow> rows = List.of();
+    int code = ExitCode.CONFIG;
+    if (config.isPresent()) {
+      json.text().println("ok    configuration: " + options.file());
+      rows = isLive ? new LiveCheck(config.get(), parts, System::currentTimeMillis).run() : rows;
+      code = isLive ? show(rows, json.text()) : ExitCode.OK;
     }
-    out.println("ok    configuration: " + options.file());
-    int code = isLive ? live(config.get(), out) : ExitCode.OK;
-    out.flush();
+    List<Mistake> errors =
+        reading instanceof ConfigReading.Unsound unsound ? unsound.mistakes() : List.of();
+    List<String> warnings =
+        reading instanceof ConfigReading.Sound sound ? sound.warnings() : List.of();
+    json.print(
+        new JsonObject()
+            .put("ok", code == ExitCode.OK)
+            .put("config", options.file().toString())
+            .put("errors", JsonOption.array(errors, CheckCommand::describe))
+            .put("warnings", new JsonArray(warnings))
+            .put("checks", JsonOption.array(rows, CheckCommand::describe)));
     return code;
   }
 
-  private int live(NodeConfig config, PrintWriter out) throws InterruptedException {
-    List<CheckRow> rows = new LiveCheck(config, parts, System::currentTimeMillis).run();
+  private static JsonObject describe(Mistake error) {
+    return new JsonObject()
+        .put("key", error.key())
+        .put("value", error.value())
+        .put("remedy", error.remedy());
+  }
+
+  private static JsonObject describe(CheckRow row) {
+    JsonObject check =
+        new JsonObject()
+            .put("name", row.part())
+            .put("result", row.isWarning() ? "warning" : row.ok() ? "ok" : "failure")
+            .put("detail", row.detail());
+    return row.remedy().isEmpty() ? check : check.put("remedy", row.remedy());
+  }
+
+  private static int show(List<CheckRow> rows, PrintWriter out) {
     for (CheckRow row : rows) {
       String mark = row.isWarning() ? "WARN  " : row.ok() ? "ok    " : "FAIL  ";
       out.println(mark + row.part() + ": " + row.detail());

@@ -6,8 +6,6 @@ import dev.mallard.setup.ChainEnd;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.HolderDues;
 import dev.mallard.setup.Owed;
-import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -55,11 +53,7 @@ public final class ClaimCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Optional<MessageId> id = Optional.ofNullable(text).map(typed -> MessageCommand.id(typed, spec));
     PrintWriter out = spec.commandLine().getOut();
-    List<ChainFile> files = bridge.chains();
-    if (id.isPresent()) {
-      StreamId stream = id.get().stream();
-      files = List.of(file(files, stream.source()), file(files, stream.destination()));
-    }
+    List<ChainFile> files = id.isPresent() ? bridge.of(id.get()) : bridge.chains();
     try (ChainEnds chains = new ChainEnds(options.open(terminal, bridge.user()))) {
       List<ChainEnd> ends = chains.open(files);
       List<Owed> found =
@@ -76,12 +70,6 @@ public final class ClaimCommand implements Callable<Integer> {
     } finally {
       out.flush();
     }
-  }
-
-  private static ChainFile file(List<ChainFile> files, RsmId id) throws IOException {
-    return MessageCommand.chain(files, id)
-        .orElseThrow(() ->
-            new IOException("check the ID, or give the file of chain " + id + " with --chain"));
   }
 
   /** One that fails does not keep the others from their holders. */

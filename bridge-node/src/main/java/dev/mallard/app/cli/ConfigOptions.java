@@ -36,15 +36,26 @@ final class ConfigOptions {
 
   /** Empty after all mistakes were printed. */
   Optional<NodeConfig> read(Map<String, String> environment, PrintWriter err) {
-    return switch (ConfigFile.read(file, environment, flags)) {
+    return report(read(environment), err);
+  }
+
+  /** With the chain files that it names. */
+  ConfigReading read(Map<String, String> environment) {
+    ConfigReading reading = ConfigFile.read(file, environment, flags);
+    List<Mistake> mistakes =
+        reading instanceof ConfigReading.Sound sound
+            ? ChainFiles.mistakes(sound.config())
+            : List.of();
+    return mistakes.isEmpty() ? reading : new ConfigReading.Unsound(mistakes);
+  }
+
+  /** Prints its warnings or its mistakes; empty if it has mistakes. */
+  Optional<NodeConfig> report(ConfigReading reading, PrintWriter err) {
+    return switch (reading) {
       case ConfigReading.Sound sound -> {
         sound.warnings().forEach(warning -> err.println("warning: " + warning));
         err.flush();
-        List<Mistake> mistakes = ChainFiles.mistakes(sound.config());
-        if (!mistakes.isEmpty()) {
-          print(mistakes, err);
-        }
-        yield Optional.of(sound.config()).filter(config -> mistakes.isEmpty());
+        yield Optional.of(sound.config());
       }
       case ConfigReading.Unsound unsound -> {
         print(unsound.mistakes(), err);

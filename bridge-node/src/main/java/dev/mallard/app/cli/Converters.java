@@ -2,12 +2,15 @@ package dev.mallard.app.cli;
 
 import dev.mallard.config.Amounts;
 import dev.mallard.config.Eip55;
+import dev.mallard.config.PrivateKeys;
 import dev.mallard.config.Urls;
 import dev.mallard.setup.ChainListing;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -106,6 +109,24 @@ final class Converters {
     @Override
     String read(String text) {
       return ChainListing.parseSymbol(text);
+    }
+  }
+
+  /** The name of a file with a secret, where other tools take the secret itself. */
+  static final class SecretPath extends Reader<Path> {
+    @Override
+    Path read(String text) {
+      Path file = Path.of(text);
+      if (PrivateKeys.isLikeOne(text) && Files.notExists(file)) {
+        throw new IllegalArgumentException(
+            "it takes a file, and this looks like a private key; see `mallard key import`, and clear your shell's history");
+      }
+      return file;
+    }
+
+    @Override
+    String verdict(String text) {
+      return "";
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.mallard.app.cli;
 
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
 import dev.mallard.api.TextTable;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.setup.AdminCalls;
@@ -13,7 +15,9 @@ import dev.mallard.setup.Wallet;
 import dev.mallard.setup.Work;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -60,16 +64,7 @@ public final class CouncilCommand implements Runnable {
     @Mixin private BridgeOptions bridge = new BridgeOptions();
 
     ChainFile chain() throws IOException {
-      List<ChainFile> chains = bridge.found();
-      Long id = at;
-      return chains.stream()
-          .filter(chain -> id == null || chain.id().value() == id)
-          .findFirst()
-          .orElseThrow(() ->
-              new IOException(
-                  chains.isEmpty()
-                      ? "no chain is described here: name its file with --chain"
-                      : "--at " + id + " is none of the chains here: " + ids(chains)));
+      return bridge.at(at).getFirst();
     }
 
     /** Another one of them, by its id. */
@@ -80,10 +75,6 @@ public final class CouncilCommand implements Runnable {
           .orElseThrow(() ->
               new IOException(
                   "who validates chain " + id + " is read there: name its file with --chain, too"));
-    }
-
-    private static String ids(List<ChainFile> chains) {
-      return chains.stream().map(chain -> chain.id().toString()).collect(Collectors.joining(", "));
     }
   }
 
@@ -112,14 +103,18 @@ public final class CouncilCommand implements Runnable {
               arity = "0..1",
               description = "Only this proposal, with all who agree.")
           @Nullable Long id,
-      @Mixin At at)
+      @Mixin At at,
+      @Mixin JsonOption json)
       throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = json.text();
     ChainFile file = at.chain();
     try (ChainClient chain = ChainClient.connect(file)) {
       CouncilDesk desk = CouncilDesk.open(file, chain);
       if (id != null) {
-        show(desk, desk.proposal(id));
+        Proposal proposal = desk.proposal(id);
+        Map<String, BigDecimal> approvers = desk.agreeing(id);
+        show(proposal, approvers, out);
+        json.print(CouncilJson.of(file, proposal, approvers));
         return ExitCode.OK;
       }
       List<Proposal> proposals = desk.proposals();
@@ -141,27 +136,27 @@ public final class CouncilCommand implements Runnable {
       out.println();
       out.println("What can be proposed:");
       ContractsVersion version = new DeployedChain(file, chain).version();
-      CouncilCall.all().stream()
-          .filter(call -> call.refusal(version, true).isEmpty())
-          .forEach(call -> out.println("  " + call.usage() + "\n      " + call.meaning()));
+      List<CouncilCall> calls =
+          CouncilCall.all().stream().filter(call -> call.refusal(version, true).isEmpty()).toList();
+      calls.forEach(call -> out.println("  " + call.usage() + "\n      " + call.meaning()));
+      json.print(CouncilJson.of(file, proposals, calls));
     }
-    out.flush();
     return ExitCode.OK;
   }
 
-  private void show(CouncilDesk desk, Proposal proposal) throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
+  private static void show(Proposal proposal, Map<String, BigDecimal> approvers, PrintWriter out) {
     out.println("Proposal " + proposal.id() + ": " + proposal.text());
     out.println("  " + state(proposal));
     out.println("  " + proposal.agreed() + " % agree, " + proposal.needed() + " % are needed:");
-    desk.agreeing(proposal.id())
-        .forEach((key, percent) -> out.println("    " + key + "  " + percent + " %"));
-    out.flush();
+    approvers.forEach((key, percent) -> out.println("    " + key + "  " + percent + " %"));
   }
 
   private static String state(Proposal proposal) {
     if (proposal.isMade()) {
       return "done";
+    }
+    if (proposal.isOver()) {
+      return "expired";
     }
     return proposal.isReady()
         ? "ready: `mallard council approve " + proposal.id() + "`"

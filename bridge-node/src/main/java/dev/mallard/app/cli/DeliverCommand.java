@@ -112,6 +112,7 @@ public final class DeliverCommand implements Callable<Integer> {
     if (urls.isEmpty()) {
       return List.copyOf(configured.nodes(bridge.folder(), environment, http).values());
     }
+    new Arguments(spec).warnOfUnused("with --node", "--config");
     List<NodeApi> nodes = new ArrayList<>();
     for (URI url : urls) {
       if (url.getRawQuery() != null || url.getRawUserInfo() != null) {

@@ -22,9 +22,9 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code mallard init}: makes a validator's key and configuration. */
@@ -34,7 +34,6 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class InitCommand implements Callable<Integer> {
-  static final int API_PORT = 8001;
 
   private final Terminal terminal;
 
@@ -69,17 +68,7 @@ public final class InitCommand implements Callable<Integer> {
           "JSON-RPC of your own node of the chain (default: the one in the chain's file, which a third party runs).")
   private @Nullable URI rpc;
 
-  @Option(
-      names = "--listen-host",
-      paramLabel = "ADDRESS",
-      description = "Address to listen on (default: ${DEFAULT-VALUE}, all).")
-  private String listenHost = "0.0.0.0";
-
-  @Option(
-      names = "--api-port",
-      paramLabel = "PORT",
-      description = "Port of the REST interface on this machine (default: ${DEFAULT-VALUE}).")
-  private int apiPort = API_PORT;
+  @Mixin private ListenOptions listen = new ListenOptions();
 
   @Option(
       names = "--dir",
@@ -127,8 +116,8 @@ public final class InitCommand implements Callable<Integer> {
                     others,
                     data == null ? Path.of("data") : data.toAbsolutePath(),
                     reached,
-                    listenHost,
-                    apiPort)
+                    listen.host(),
+                    listen.apiPort())
                 + ledgers);
     out.println(
         "The bridge key is " + key.address().toHex() + ". Back up its keystore and password.");
@@ -177,11 +166,6 @@ public final class InitCommand implements Callable<Integer> {
     if (text == null) {
       text = terminal.ask("Where do others reach this node (host:port)? ").orElse("");
     }
-    String written = text.strip();
-    return Endpoint.parse(written)
-        .orElseThrow(() ->
-            new ParameterException(
-                spec.commandLine(),
-                "--endpoint '" + written + "' is no host:port that others could reach"));
+    return listen.endpoint(text);
   }
 }

@@ -8,6 +8,7 @@ import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LedgerMessage;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.log.LogLedger;
+import dev.mallard.config.Pasted;
 import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.ConnectionComparison;
@@ -88,17 +89,19 @@ public final class LedgerCommand implements Runnable {
     Map<BridgeAddress, String> nodes = new HashMap<>();
     for (String member : members) {
       int at = member.indexOf('@');
-      nodes.put(
-          address("--member", member.substring(0, Math.max(0, at))),
-          Endpoint.parse(member.substring(at + 1))
-              .orElseThrow(() -> wrong("--member '" + member + "' does not end with host:port"))
-              .toString());
+      BridgeAddress key = address("--member", member.substring(0, Math.max(0, at)));
+      Endpoint endpoint =
+          Endpoint.parse(Pasted.trim(member.substring(at + 1)))
+              .orElseThrow(() -> wrong("--member '" + member + "' does not end with host:port"));
+      if (nodes.put(key, endpoint.toString()) != null) {
+        throw wrong("--member names " + key.toHex() + " twice");
+      }
     }
     if (id < 1) {
       throw wrong("--id " + id + " is not above 0");
     }
-    if ("file".equals(place.url.getScheme()) && Files.notExists(Path.of(place.url))) {
-      LogLedger.create(Path.of(place.url));
+    if ("file".equals(place.url.getScheme()) && Files.notExists(Path.of(place.url.getPath()))) {
+      LogLedger.create(Path.of(place.url.getPath()));
     }
     try (LedgerDesk desk =
         new LedgerDesk(new RsmId(id), Ledgers.open(place.url), InstantSource.system())) {
@@ -115,6 +118,8 @@ public final class LedgerCommand implements Runnable {
               + " members in epoch "
               + desk.table().table().epoch()
               + ".");
+    } catch (IllegalArgumentException refused) {
+      throw new IOException(refused.getMessage(), refused);
     }
   }
 

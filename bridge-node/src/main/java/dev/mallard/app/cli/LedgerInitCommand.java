@@ -66,17 +66,7 @@ final class LedgerInitCommand implements Callable<Integer> {
           "signed (default). Between clusters of one owner also encrypted, without signatures, or plain, without TLS too. The same at all nodes.")
   private Protection protection = Protection.SIGNED;
 
-  @Option(
-      names = "--listen-host",
-      paramLabel = "ADDRESS",
-      description = "Address to listen on (default: ${DEFAULT-VALUE}, all).")
-  private String listenHost = "0.0.0.0";
-
-  @Option(
-      names = "--api-port",
-      paramLabel = "PORT",
-      description = "Port of the REST interface on this machine (default: ${DEFAULT-VALUE}).")
-  private int apiPort = InitCommand.API_PORT;
+  @Mixin private ListenOptions listen = new ListenOptions();
 
   @Option(
       names = "--dir",
@@ -89,10 +79,7 @@ final class LedgerInitCommand implements Callable<Integer> {
     if (id < 1) {
       throw wrong("--id " + id + " is not above 0");
     }
-    Endpoint reached =
-        Endpoint.parse(endpoint)
-            .orElseThrow(() ->
-                wrong("--endpoint '" + endpoint + "' is no host:port that others could reach"));
+    Endpoint reached = listen.endpoint(endpoint);
     Ledgers.open(place.url).close(); // names files that are missing
     StringBuilder others = new StringBuilder();
     for (String remote : remotes) {
@@ -108,8 +95,8 @@ final class LedgerInitCommand implements Callable<Integer> {
                 others.toString(),
                 protection,
                 reached,
-                listenHost,
-                apiPort));
+                listen.host(),
+                listen.apiPort()));
     return LedgerPlace.done(
         spec,
         "The bridge key is " + key.address().toHex() + ".",

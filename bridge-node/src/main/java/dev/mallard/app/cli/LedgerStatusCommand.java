@@ -1,5 +1,6 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.chain.Printable;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.share.Mirror;
 import dev.mallard.chain.etcd.share.RecoveryPoint;
@@ -11,6 +12,8 @@ import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LinkState;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
@@ -18,10 +21,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -51,19 +56,24 @@ final class LedgerStatusCommand implements Callable<Integer> {
   @Option(names = "--dismiss", description = "Forgets the findings that it shows.")
   private boolean isDismissing;
 
+  @Mixin private JsonOption json = new JsonOption();
+
   private final Map<RsmId, LedgerDesk> desks = new LinkedHashMap<>();
+  private final JsonArray errors = new JsonArray();
   private boolean isWell = true;
 
   @Override
   public Integer call() throws IOException {
+    JsonArray chains = new JsonArray();
     try {
       urls.forEach(this::open);
       for (LedgerDesk desk : desks.values()) {
-        show(desk);
+        chains.add(show(desk));
       }
     } finally {
       desks.values().forEach(LedgerDesk::close);
     }
+    json.print(new JsonObject().put("ok", isWell).put("chains", chains).put("errors", errors));
     return isWell ? ExitCode.OK : ExitCode.FAILED;
   }
 
@@ -71,25 +81,38 @@ final class LedgerStatusCommand implements Callable<Integer> {
   private void open(URI url) {
     try {
       LedgerDesk desk = LedgerPlace.open(url);
-      desks.put(desk.rsm(), desk);
+      if (desks.putIfAbsent(desk.rsm(), desk) != null) {
+        spec.commandLine()
+            .getErr()
+            .println(
+                "warning: "
+                    + desk.ledger().name()
+                    + " is chain "
+                    + desk.rsm()
+                    + " again, and is left out");
+        spec.commandLine().getErr().flush();
+        desk.close();
+      }
     } catch (IOException away) {
       isWell = false;
-      LedgerPlace.done(spec, "FAIL " + away.getMessage());
+      errors.add(String.valueOf(away.getMessage()));
+      json.text().println("FAIL " + away.getMessage());
     }
   }
 
-  private void show(LedgerDesk desk) throws IOException {
+  private JsonObject show(LedgerDesk desk) throws IOException {
     StakeTable table = desk.table().table();
-    LedgerPlace.done(
-        spec,
-        "chain "
-            + desk.rsm()
-            + " at "
-            + desk.ledger().name()
-            + ": "
-            + table.size()
-            + " nodes in epoch "
-            + table.epoch());
+    JsonArray links = new JsonArray();
+    json.text()
+        .println(
+            "chain "
+                + desk.rsm()
+                + " at "
+                + desk.ledger().name()
+                + ": "
+                + table.size()
+                + " nodes in epoch "
+                + table.epoch());
     if (desk.links().isEmpty()) {
       row("connected to", "no other chain yet");
     }
@@ -100,15 +123,28 @@ final class LedgerStatusCommand implements Callable<Integer> {
               + " messages sent, "
               + link.getValue().accepted().count()
               + " received");
+      JsonObject one =
+          new JsonObject()
+              .put("chain", link.getKey().value())
+              .put("sent", link.getValue().sent().count())
+              .put("received", link.getValue().accepted().count());
       if (desk.ledger() instanceof EtcdLedger etcd) {
-        show(new Sharing(etcd, desk, link.getKey()));
+        one.put("sharing", show(new Sharing(etcd, desk, link.getKey())));
       }
+      links.add(one);
     }
+    return new JsonObject()
+        .put("chain", desk.rsm().value())
+        .put("ledger", desk.ledger().name())
+        .put("nodes", table.size())
+        .put("epoch", table.epoch().number())
+        .put("links", links);
   }
 
-  private void show(Sharing sharing) throws IOException {
+  private JsonObject show(Sharing sharing) throws IOException {
     SharingStatus status = SharingStatus.of(sharing, FINDINGS_SHOWN);
     Rules rules = status.rules();
+    JsonObject described = describe(status);
     row(
         rules.isPrimary() ? "primary of" : rules.isCopy() ? "copy of" : "shares",
         rules.shares().isEmpty()
@@ -125,7 +161,7 @@ final class LedgerStatusCommand implements Callable<Integer> {
       row("has of it", text(status.point()));
     }
     if (rules.isPrimary()) {
-      showLag(sharing, status);
+      showLag(sharing, status).ifPresent(lag -> described.put("lag", lag));
     }
     status.findings().forEach((key, what) -> row("finding", key + ": " + what));
     if (status.findingsCount() > FINDINGS_SHOWN) {
@@ -141,21 +177,56 @@ final class LedgerStatusCommand implements Callable<Integer> {
           isWell = false;
           row("LOOK", trouble.what());
           row("", "-> " + trouble.remedy());
+          described.put("problem", trouble.what()).put("remedy", trouble.remedy());
         });
+    return described;
   }
 
-  private void showLag(Sharing primary, SharingStatus here) throws IOException {
+  private static JsonObject describe(SharingStatus status) {
+    Rules rules = status.rules();
+    JsonArray findings = new JsonArray();
+    status
+        .findings()
+        .forEach((key, what) ->
+            findings.add(new JsonObject().put("key", key.toString()).put("detail", what)));
+    JsonObject sharing =
+        new JsonObject()
+            .put("role", rules.isPrimary() ? "primary" : rules.isCopy() ? "copy" : "peer")
+            .put("shares", JsonOption.array(rules.shares(), LedgerStatusCommand::describe))
+            .put("findingsCount", status.findingsCount())
+            .put("findings", findings);
+    if (rules.isSending()) {
+      sharing.put("sentRevision", status.sentRevision());
+    }
+    RecoveryPoint point = status.point();
+    if (rules.isReceiving() && point.term() == rules.term()) {
+      sharing.put("receivedRevision", point.revision()).put("isWhole", point.isWhole());
+      if (point.asOfMillis() != 0) {
+        sharing.put("asOf", Instant.ofEpochMilli(point.asOfMillis()).toString());
+      }
+    }
+    return sharing;
+  }
+
+  private static JsonObject describe(Share share) {
+    return new JsonObject()
+        .put("here", share.here().toString())
+        .put("there", share.there().toString())
+        .put("direction", share.way().name().toLowerCase(Locale.ROOT));
+  }
+
+  private Optional<JsonObject> showLag(Sharing primary, SharingStatus here) throws IOException {
     LedgerDesk desk = desks.get(primary.other());
     if (desk == null) {
       row("lag", "is known only with the other cluster's address too");
-      return;
+      return Optional.empty();
     }
     SharingStatus copy =
         SharingStatus.of(new Sharing(LedgerPlace.etcd(desk), desk, primary.desk().rsm()), 1);
     boolean isPromoted = copy.rules().isPrimary() && here.sentRevision() > 0;
     if (copy.point().revision() == 0
         || !(isPromoted || copy.point().term() == copy.rules().term())) {
-      return;
+      return Optional.empty();
     }
     Mirror.Lag lag = Mirror.lag(primary, copy.point());
     String bound = lag.isExact() ? "" : "at least ";
@@ -173,6 +244,13 @@ final class LedgerStatusCommand implements Callable<Integer> {
     row(
         isPromoted ? "never copied" : "lost if it died",
         bound + lag.changes() + " changes, behind revision " + copy.point().revision());
+    return Optional.of(
+        new JsonObject()
+            .put("revisions", lag.revisions())
+            .put("changes", lag.changes())
+            .put("isExact", lag.isExact())
+            .put("copyRevision", copy.point().revision())
+            .put("isCopyPromoted", isPromoted));
   }
 
   static String text(RecoveryPoint point) {
@@ -185,6 +263,6 @@ final class LedgerStatusCommand implements Callable<Integer> {
   }
 
   private void row(String name, String value) {
-    LedgerPlace.done(spec, String.format(Locale.ROOT, "  %-16s %s", name, value));
+    json.text().println(String.format(Locale.ROOT, "  %-16s %s", name, Printable.of(value)));
   }
 }

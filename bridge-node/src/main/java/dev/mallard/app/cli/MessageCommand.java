@@ -4,11 +4,14 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.client.MessageLife;
 import dev.mallard.client.NodeApi;
+import dev.mallard.config.Pasted;
 import dev.mallard.setup.BridgeRecords;
 import dev.mallard.setup.BridgeRecords.Arrival;
 import dev.mallard.setup.BridgeRecords.Mark;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.stake.RsmId;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.http.HttpClient;
@@ -43,6 +46,7 @@ public final class MessageCommand implements Callable<Integer> {
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private NodeOptions nodes = new NodeOptions();
+  @Mixin private JsonOption json = new JsonOption();
 
   /**
    * @param environment of the process
@@ -54,15 +58,23 @@ public final class MessageCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     MessageId id = id(text, spec);
-    PrintWriter out = spec.commandLine().getOut();
-    boolean isKnown = askNodes(id, out) || askChains(id, out);
+    PrintWriter out = json.text();
+    Optional<JsonObject> found = askNodes(id, out);
+    if (found.isEmpty()) {
+      found = askChains(id, out);
+    }
+    boolean isKnown = found.isPresent();
     if (!isKnown) {
       out.println(
           "no node here knows message "
               + id
               + ": its number may be wrong, or say whom to ask with --config, --chain or --dir");
     }
-    out.flush();
+    json.print(
+        new JsonObject()
+            .put("id", id.toString())
+            .put("known", isKnown)
+            .mergeIn(found.orElseGet(JsonObject::new)));
     return isKnown ? ExitCode.OK : ExitCode.FAILED;
   }
 
@@ -70,7 +82,7 @@ public final class MessageCommand implements Callable<Integer> {
   static MessageId id(String text, CommandSpec spec) {
     Optional<MessageId> id;
     try {
-      id = MessageId.parse(text);
+      id = MessageId.parse(Pasted.trim(text));
     } catch (IllegalArgumentException notTwoChains) {
       id = Optional.empty();
     }
@@ -82,26 +94,26 @@ public final class MessageCommand implements Callable<Integer> {
                 + "' is no message id; write SOURCE-DESTINATION-INDEX, as in 31337-31338-7"));
   }
 
-  private boolean askNodes(MessageId id, PrintWriter out) throws IOException {
+  private Optional<JsonObject> askNodes(MessageId id, PrintWriter out) throws IOException {
     try (HttpClient http = NodeApi.newHttpClient()) {
       Optional<MessageLife> life =
           MessageLife.read(nodes.nodes(bridge.folder(), environment, http), id.toString());
       life.ifPresent(known -> known.lines().forEach(out::println));
-      return life.isPresent();
+      return life.map(MessageLife::toJson).map(JsonOption::object);
     }
   }
 
-  private boolean askChains(MessageId id, PrintWriter out) throws IOException {
+  private Optional<JsonObject> askChains(MessageId id, PrintWriter out) throws IOException {
     List<ChainFile> chains = bridge.found();
     Optional<ChainFile> source = chain(chains, id.stream().source());
     Optional<ChainFile> destination = chain(chains, id.stream().destination());
     if (source.isEmpty() || destination.isEmpty()) {
-      return false;
+      return Optional.empty();
     }
     try (BridgeRecords records = BridgeRecords.open(source.get(), destination.get())) {
       Optional<Mark> departure = records.departure(id);
       if (departure.isEmpty()) {
-        return false;
+        return Optional.empty();
       }
       Optional<Arrival> arrival = records.arrival(id);
       out.println("message " + id + ": " + arrival.map(MessageCommand::word).orElse("on its way"));
@@ -112,8 +124,34 @@ public final class MessageCommand implements Callable<Integer> {
           out.println("  reason: " + arrived.reason());
         }
       });
-      return true;
+      return Optional.of(describe(departure.get(), arrival));
     }
+  }
+
+  private static JsonObject describe(Mark departure, Optional<Arrival> arrival) {
+    JsonArray stages = new JsonArray().add(stage("sent", departure));
+    JsonObject message =
+        new JsonObject()
+            .put("state", arrival.map(MessageCommand::word).orElse("sent"))
+            .put("stages", stages)
+            .put("sourceTransaction", departure.transaction());
+    arrival.ifPresent(arrived -> {
+      stages.add(stage("executed", arrived.mark()));
+      message
+          .put("outcome", word(arrived))
+          .put("deliveryTransaction", arrived.mark().transaction());
+      if (!arrived.reason().isEmpty()) {
+        message.put("reason", arrived.reason());
+      }
+    });
+    return message;
+  }
+
+  private static JsonObject stage(String name, Mark mark) {
+    return new JsonObject()
+        .put("stage", name)
+        .put("at", mark.at().toString())
+        .put("block", mark.block());
   }
 
   static Optional<ChainFile> chain(List<ChainFile> chains, RsmId id) {

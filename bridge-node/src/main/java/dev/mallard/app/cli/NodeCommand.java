@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
       "mallard init makes node.toml; mallard check --live tells what is not right yet.",
       "Environment variables override the file: MALLARD_NET_PORT sets net.port.",
       "The log goes to standard error; MALLARD_LOG_LEVEL=DEBUG makes it talk more.",
+      "MALLARD_LOG_FORMAT=json writes it as JSON lines.",
       "",
       "Exit codes: 0 stopped, 1 the node could not start, 2 wrong arguments, 78 errors in the",
       "configuration; a node that a signal stopped has closed its store in order and ends with 128",
@@ -64,6 +65,7 @@ public final class NodeCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     if (isExample) {
+      new Arguments(spec).warnOfUnused("with --example-config", "--config", "--set");
       out.print(ConfigFile.example());
       out.flush();
       return ExitCode.OK;

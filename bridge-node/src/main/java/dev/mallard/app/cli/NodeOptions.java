@@ -41,7 +41,9 @@ final class NodeOptions {
     for (Path file : files.isEmpty() ? found(folder) : files) {
       switch (ConfigFile.read(file, environment, Map.of())) {
         case ConfigReading.Sound sound ->
-            nodes.put(nameOf(file), NodeApi.of(sound.config().api(), http));
+            nodes.put(
+                nodes.containsKey(nameOf(file)) ? file.toString() : nameOf(file),
+                NodeApi.of(sound.config().api(), http));
         case ConfigReading.Unsound unsound ->
             throw new IOException(
                 file

@@ -4,12 +4,15 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.ProfileKey;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -41,19 +44,20 @@ public final class ProbeCommand implements Callable<Integer> {
   private URI rpc = URI.create("");
 
   @Mixin private ProfileOptions overrides = new ProfileOptions();
+  @Mixin private JsonOption json = new JsonOption();
 
   @Override
   public Integer call() throws IOException {
     CommandLine command = spec.commandLine();
     EvmNode node = new EvmNode(rpc, overrides.over(ChainProfile.NONE, command));
     try {
-      return show(node.chainId(), node.probe(true), command.getOut());
+      return show(node.chainId(), node.probe(true), json.text());
     } catch (IOException failed) {
       throw new IOException("could not probe " + node.name() + ": " + failed.getMessage(), failed);
     }
   }
 
-  private static int show(long chainId, ProbeReport report, PrintWriter out) {
+  private int show(long chainId, ProbeReport report, PrintWriter out) {
     String gwei =
         new BigDecimal(report.gasPrice(), GWEI_DECIMALS).stripTrailingZeros().toPlainString();
     out.println(
@@ -79,7 +83,26 @@ public final class ProbeCommand implements Callable<Integer> {
         problems.isEmpty()
             ? "Verdict: this chain can be bridged. Next: mallard deploy"
             : "Verdict: this chain cannot be bridged as it is.");
-    out.flush();
+    json.print(describe(chainId, report, problems));
     return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private static JsonObject describe(long chainId, ProbeReport report, List<String> problems) {
+    JsonObject profile = new JsonObject();
+    for (ProfileKey key : ProfileKey.values()) {
+      JsonObject setting = new JsonObject();
+      Optional.ofNullable(report.profile().settings().get(key))
+          .ifPresent(value -> setting.put("value", value));
+      profile.put(
+          key.toString(), setting.put("evidence", report.evidence().getOrDefault(key, "not set")));
+    }
+    return new JsonObject()
+        .put("ok", problems.isEmpty())
+        .put("chain", chainId)
+        .put("client", report.client())
+        .put("gasPrice", report.gasPrice().toString())
+        .put("profile", profile)
+        .put("warnings", new JsonArray(report.warnings()))
+        .put("problems", new JsonArray(problems));
   }
 }

@@ -10,6 +10,8 @@ import dev.mallard.setup.RecoveryStatus;
 import dev.mallard.setup.Rewind;
 import dev.mallard.setup.Wallet;
 import dev.mallard.setup.Work;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -115,14 +117,21 @@ public final class RecoverCommand implements Runnable {
       },
       mixinStandardHelpOptions = true,
       sortOptions = false)
-  int status(@Mixin Streams streams) throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
-    return streams.visit((source, destination) -> {
-      RecoveryStatus status = new RecoveryStatus(Divergence.read(source, destination));
-      status.lines().forEach(out::println);
-      out.flush();
-      return status.isSound();
-    });
+  int status(@Mixin Streams streams, @Mixin JsonOption json) throws IOException {
+    JsonArray rows = new JsonArray();
+    int code =
+        streams.visit((source, destination) -> {
+          RecoveryStatus status = new RecoveryStatus(Divergence.read(source, destination));
+          if (json.isChosen()) {
+            rows.add(JsonOption.object(status.toJson()));
+          } else {
+            status.lines().forEach(json.text()::println);
+            json.text().flush();
+          }
+          return status.isSound();
+        });
+    json.print(new JsonObject().put("ok", code == ExitCode.OK).put("streams", rows));
+    return code;
   }
 
   @Command(

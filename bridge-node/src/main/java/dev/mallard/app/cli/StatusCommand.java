@@ -4,6 +4,8 @@ import dev.mallard.api.TextTable;
 import dev.mallard.client.NodeApi;
 import dev.mallard.setup.BridgeRecords;
 import dev.mallard.setup.ChainFile;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.http.HttpClient;
@@ -15,8 +17,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard status}: a bridge at a glance. */
 @Command(
@@ -27,9 +27,9 @@ import picocli.CommandLine.Spec;
 public final class StatusCommand implements Callable<Integer> {
   private final Map<String, String> environment;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private NodeOptions nodes = new NodeOptions();
+  @Mixin private JsonOption json = new JsonOption();
 
   /**
    * @param environment of the process
@@ -40,7 +40,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = json.text();
     List<ChainFile> chains = bridge.found();
     try (HttpClient http = NodeApi.newHttpClient()) {
       Map<String, NodeApi> asked = nodes.nodes(bridge.folder(), environment, http);
@@ -49,39 +49,72 @@ public final class StatusCommand implements Callable<Integer> {
             "there is neither a node.toml here nor the files of several chains: name them with --config"
                 + " or --chain, or start a local network with `mallard testnet up`");
       }
-      if (chains.size() > 1) {
-        showTraffic(chains, out);
-      }
-      boolean isReady = asked.size() == 1 ? showOne(asked, out) : showAll(asked, out);
-      out.flush();
+      JsonArray streams = chains.size() > 1 ? showTraffic(chains, out) : new JsonArray();
+      JsonArray rows = new JsonArray();
+      boolean isReady =
+          json.isChosen()
+              ? describe(asked, rows)
+              : asked.size() == 1 ? showOne(asked, out) : showAll(asked, out);
+      json.print(new JsonObject().put("ok", isReady).put("streams", streams).put("nodes", rows));
       return isReady ? ExitCode.OK : ExitCode.FAILED;
     }
   }
 
   /** A row for each way; what a chain that is away would say is left open. */
-  private static void showTraffic(List<ChainFile> chains, PrintWriter out) {
+  private static JsonArray showTraffic(List<ChainFile> chains, PrintWriter out) {
     TextTable table = new TextTable(List.of("from", "to", "sent", "arrived", "on their way"));
     Set<String> troubles = new LinkedHashSet<>();
+    JsonArray streams = new JsonArray();
     for (ChainFile from : chains) {
       for (ChainFile to : chains) {
         if (!from.equals(to)) {
           List<String> row = new ArrayList<>(List.of("chain " + from.id(), "chain " + to.id()));
+          JsonObject stream =
+              new JsonObject().put("source", from.id().value()).put("destination", to.id().value());
           try (BridgeRecords records = BridgeRecords.open(from, to)) {
             BridgeRecords.Count count = records.count();
             row.add(Long.toString(count.sent()));
             row.add(Long.toString(count.arrived()));
-            row.add(Long.toString(Math.max(0, count.sent() - count.arrived())));
+            long inFlight = Math.max(0, count.sent() - count.arrived());
+            row.add(Long.toString(inFlight));
+            stream
+                .put("sent", count.sent())
+                .put("arrived", count.arrived())
+                .put("inFlight", inFlight);
           } catch (IOException away) {
             row.addAll(List.of("?", "?", "?"));
             troubles.add(String.valueOf(away.getMessage()));
+            stream.put("error", String.valueOf(away.getMessage()));
           }
           table.row(row);
+          streams.add(stream);
         }
       }
     }
     table.lines().forEach(out::println);
     out.println("(messages, receipts among them)");
     troubles.forEach(out::println);
+    return streams;
+  }
+
+  /** Adds each node with its {@code /v1/status}; whether all are ready. */
+  private static boolean describe(Map<String, NodeApi> nodes, JsonArray rows) {
+    boolean isReady = true;
+    for (Map.Entry<String, NodeApi> node : nodes.entrySet()) {
+      String unready = node.getValue().unready();
+      JsonObject row =
+          new JsonObject()
+              .put("name", node.getKey())
+              .put("url", node.getValue().url())
+              .put("ready", unready.isEmpty());
+      if (!unready.isEmpty()) {
+        row.put("problem", unready);
+      }
+      node.getValue().status().ifPresent(status -> row.put("status", JsonOption.object(status)));
+      rows.add(row);
+      isReady &= unready.isEmpty();
+    }
+    return isReady;
   }
 
   /** What the node itself says, whole. */

@@ -219,6 +219,7 @@ public final class ValidatorCommand implements Runnable {
       @Option(
               names = "--new-key",
               paramLabel = "FILE",
+              converter = Converters.SecretPath.class,
               required = true,
               description = "The other key's keystore; its password is beside it, or is asked for.")
           Path keystore,

@@ -12,6 +12,8 @@ import dev.mallard.setup.FeeAccount;
 import dev.mallard.setup.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -75,6 +77,11 @@ final class ValidatorFeesCommand implements Callable<Integer> {
   private boolean includesSmall;
 
   @Mixin private WorkOptions options = new WorkOptions();
+  @Mixin private JsonOption json = new JsonOption();
+
+  private final JsonArray accounts = new JsonArray();
+  private final JsonArray errors = new JsonArray();
+  private final JsonArray notes = new JsonArray();
 
   private Optional<BridgeKey> payer = Optional.empty();
 
@@ -93,7 +100,12 @@ final class ValidatorFeesCommand implements Callable<Integer> {
     boolean isOwn =
         spec.commandLine().getParseResult().hasMatchedOption("--config")
             || (Files.exists(config.file()) && (key.isEmpty() || !bridge.isChosen()));
+    if (!claims) {
+      new Arguments(spec).warnOfUnused("without --claim", WorkOptions.NAMES);
+      new Arguments(spec).warnOfUnused("without --claim", "--include-small");
+    }
     if (!isOwn) {
+      new Arguments(spec).warnOfUnused("without a node.toml", "--set");
       return ofFiles(
           key.orElseThrow(() ->
               new IOException(
@@ -116,7 +128,7 @@ final class ValidatorFeesCommand implements Callable<Integer> {
     List<FeeChain> chains = new ArrayList<>();
     for (NodeConfig.Remote remote : node.remotes()) {
       if (remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox())) {
-        out().println("Chain " + remote.id() + " has no contracts, and pays no fees.");
+        note("Chain " + remote.id() + " has no contracts, and pays no fees.");
       } else {
         chains.add(FeeChain.of(remote, chosen, configured));
       }
@@ -136,13 +148,11 @@ final class ValidatorFeesCommand implements Callable<Integer> {
         (chain, client) -> {
           List<RsmId> homes = FeeAccount.earners(client, chain.inbox());
           if (homes.isEmpty()) {
-            out().println("Chain " + chain.id() + " is not connected to any chain.");
+            note("Chain " + chain.id() + " is not connected to any chain.");
           }
           for (RsmId other : homes) {
             if (chains.stream().noneMatch(given -> given.id().equals(other))) {
-              out()
-                  .println(
-                      "Fees held on chain " + other + " are not shown: add its file with --chain.");
+              note("Fees held on chain " + other + " are not shown: add its file with --chain.");
             }
           }
           return homes;
@@ -167,12 +177,20 @@ final class ValidatorFeesCommand implements Callable<Integer> {
         }
       } catch (IOException failed) {
         isComplete = false;
+        errors.add("chain " + chain.id() + ": " + failed.getMessage());
         out().flush();
         spec.commandLine().getErr().println("chain " + chain.id() + ": " + failed.getMessage());
         spec.commandLine().getErr().flush();
       }
     }
     out().flush();
+    json.print(
+        new JsonObject()
+            .put("ok", isComplete)
+            .put("bridgeKey", key.toHex())
+            .put("accounts", accounts)
+            .put("notes", notes)
+            .put("errors", errors));
     return isComplete ? ExitCode.OK : ExitCode.FAILED;
   }
 
@@ -181,11 +199,21 @@ final class ValidatorFeesCommand implements Callable<Integer> {
     String title = "On chain " + client.chainId() + ", as a validator of chain " + home;
     long last = toEpoch.isPresent() ? toEpoch.get() : account.newestEpoch();
     if (last <= 0) {
-      out().println(title + ": the chains are not connected.");
+      note(title + ": the chains are not connected.");
       return true;
     }
     long first = Math.max(1, last - EPOCHS_MAX + 1);
     List<EpochFees> earned = account.read(first, last);
+    JsonObject row =
+        new JsonObject()
+            .put("chain", client.chainId())
+            .put("validatorOf", home.value())
+            .put("firstEpoch", first)
+            .put("lastEpoch", last)
+            .put("due", due(earned))
+            .put("claimed", "0")
+            .put("epochs", JsonOption.array(earned, ValidatorFeesCommand::describe));
+    accounts.add(row);
     String epochs = last == 1 ? ", epoch 1:" : ", epochs " + first + " to " + last + ":";
     out().println(title + epochs + (earned.isEmpty() ? " nothing earned." : ""));
     if (!earned.isEmpty()) {
@@ -202,10 +230,24 @@ final class ValidatorFeesCommand implements Callable<Integer> {
       out().println("To claim what is due, add --claim --key FILE.");
       return true;
     }
-    return claim(client, account, due, payer.get());
+    return claim(client, account, due, payer.get(), row);
   }
 
-  private boolean claim(ChainClient client, FeeAccount account, List<EpochFees> due, BridgeKey from)
+  private static String due(List<EpochFees> epochs) {
+    return epochs.stream().map(EpochFees::due).reduce(BigInteger.ZERO, BigInteger::add).toString();
+  }
+
+  private static JsonObject describe(EpochFees fees) {
+    return new JsonObject()
+        .put("epoch", fees.epoch())
+        .put("byStake", fees.byStake().toString())
+        .put("forDeliveries", fees.forDeliveries().toString())
+        .put("paid", fees.paid().toString())
+        .put("due", fees.due().toString());
+  }
+
+  private boolean claim(
+      ChainClient client, FeeAccount account, List<EpochFees> due, BridgeKey from, JsonObject row)
       throws IOException {
     BigInteger least = includesSmall ? BigInteger.ZERO : account.claimCost();
     List<EpochFees> small = due.stream().filter(fees -> fees.due().compareTo(least) < 0).toList();
@@ -226,6 +268,7 @@ final class ValidatorFeesCommand implements Callable<Integer> {
         options.carryOut(
             List.of(account.claim(Wallet.open(client, from), worthwhile)), terminal, out());
     if (end == WorkOptions.End.DONE) {
+      row.put("claimed", due(worthwhile));
       out()
           .println(
               "Claimed "
@@ -237,7 +280,13 @@ final class ValidatorFeesCommand implements Callable<Integer> {
     return end != WorkOptions.End.REFUSED;
   }
 
+  private void note(String line) {
+    out().println(line);
+    notes.add(line);
+  }
+
+  /** With {@code --json} a claim still shows its plan and its transactions, on standard error. */
   private PrintWriter out() {
-    return spec.commandLine().getOut();
+    return claims && json.isChosen() ? spec.commandLine().getErr() : json.text();
   }
 }

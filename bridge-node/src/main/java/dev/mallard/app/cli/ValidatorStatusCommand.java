@@ -8,6 +8,8 @@ import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.EpochOutlook;
 import dev.mallard.stake.BridgeAddress;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -41,6 +43,9 @@ final class ValidatorStatusCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ConfigOptions config = new ConfigOptions();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private JsonOption json = new JsonOption();
+
+  private final JsonArray sets = new JsonArray();
 
   ValidatorStatusCommand(Map<String, String> environment) {
     this.environment = Map.copyOf(environment);
@@ -48,17 +53,22 @@ final class ValidatorStatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
-    List<ChainFile> chains = bridge.found();
+    PrintWriter out = json.text();
+    JsonObject document = new JsonObject().put("chains", sets);
     boolean isOwn =
         spec.commandLine().getParseResult().hasMatchedOption("--config")
             || (!bridge.isChosen() && Files.exists(config.file()));
+    List<ChainFile> chains = isOwn ? List.of() : bridge.found();
+    new Arguments(spec)
+        .warnOfUnused(
+            isOwn ? "with --config" : "without a node.toml",
+            isOwn ? List.of("--chain", "--dir") : List.of("--set"));
     if (isOwn) {
       Optional<NodeConfig> node = config.read(environment, spec.commandLine().getErr());
       if (node.isEmpty()) {
         return ExitCode.CONFIG;
       }
-      showOwn(node.get(), out);
+      document.put("node", showOwn(node.get(), out));
     } else if (chains.isEmpty()) {
       throw new IOException(
           "there is neither a node.toml here nor the file of a chain: name one with --config or --chain,"
@@ -71,28 +81,33 @@ final class ValidatorStatusCommand implements Callable<Integer> {
         show(chain.rpc(), chain.registry(), Optional.empty(), out);
       }
     }
-    out.flush();
+    json.print(document);
     return ExitCode.OK;
   }
 
-  private void showOwn(NodeConfig node, PrintWriter out) throws IOException {
+  private JsonObject showOwn(NodeConfig node, PrintWriter out) throws IOException {
     BridgeAddress key = node.identity().key().open(SignatureSchemes.fastest()).address();
     NodeConfig.Contracts chain = node.chain().requireContracts();
-    ValidatorText text = show(chain.rpcUrls().getFirst(), chain.registry(), Optional.of(key), out);
+    EpochOutlook outlook =
+        show(chain.rpcUrls().getFirst(), chain.registry(), Optional.of(key), out);
     out.println();
-    text.advice(key, held(node)).forEach(out::println);
+    long held = held(node);
+    new ValidatorText(outlook).advice(key, held).forEach(out::println);
+    return ValidatorJson.node(outlook, key, held);
   }
 
-  private ValidatorText show(
+  private EpochOutlook show(
       URI rpc, BridgeAddress registry, Optional<BridgeAddress> own, PrintWriter out)
       throws IOException {
     try (ChainClient chain = ChainClient.connect(rpc)) {
-      ValidatorText text = new ValidatorText(EpochOutlook.read(registry, chain, own));
+      EpochOutlook outlook = EpochOutlook.read(registry, chain, own);
+      sets.add(ValidatorJson.of(outlook));
+      ValidatorText text = new ValidatorText(outlook);
       text.lines().forEach(out::println);
       out.flush();
       text.warnings().forEach(spec.commandLine().getErr()::println);
       spec.commandLine().getErr().flush();
-      return text;
+      return outlook;
     }
   }
 

@@ -34,9 +34,10 @@ final class WorkOptions {
   @Option(
       names = "--key",
       paramLabel = "FILE",
+      converter = Converters.SecretPath.class,
       description = {
-        "The paying account's keystore, as geth and wallets write it. Its password is in FILE with the",
-        "ending .password, or in --password-file, or is asked for."
+        "The paying account's keystore, from `mallard key`, geth or a wallet. Its password is in FILE",
+        "with the ending .password, or in --password-file, or is asked for."
       })
   private @Nullable Path chosen;
 
@@ -48,6 +49,9 @@ final class WorkOptions {
 
   @Option(names = "--dry-run", description = "Only says what would be done, and what it costs.")
   private boolean dryRun;
+
+  /** These options, for a run that sends nothing. */
+  static final List<String> NAMES = List.of("--key", "--password-file", "--yes", "--dry-run");
 
   /** What became of the work. */
   enum End {
@@ -81,6 +85,12 @@ final class WorkOptions {
    * @param file its password; if missing, it is beside the keystore or asked for
    */
   static BridgeKey open(Terminal terminal, Path key, @Nullable Path file) throws IOException {
+    if (Files.notExists(key)) {
+      throw new IOException(
+          "keystore "
+              + key
+              + " does not exist; `mallard key new` and `mallard key import` make one");
+    }
     Path beside = beside(key);
     if (file != null || Files.exists(beside)) {
       return BridgeKeystore.load(key, file == null ? beside : file, SignatureSchemes.fastest());
@@ -98,7 +108,8 @@ final class WorkOptions {
     return BridgeKeystore.open(key, password, SignatureSchemes.fastest());
   }
 
-  private static Path beside(Path key) {
+  /** Where a keystore's password is looked for. */
+  static Path beside(Path key) {
     String name = String.valueOf(key.getFileName());
     int dot = name.lastIndexOf('.');
     return key.resolveSibling((dot < 0 ? name : name.substring(0, dot)) + ".password");

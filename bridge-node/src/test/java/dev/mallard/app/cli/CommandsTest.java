@@ -3,11 +3,13 @@ package dev.mallard.app.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.mallard.config.ConfigFile;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -62,6 +64,40 @@ final class CommandsTest {
     assertTrue(run.err().contains("net.port (--set) = \"0\""), run.err());
     assertTrue(run.err().contains("-> write a number from 1 to 65535"), run.err());
     assertTrue(run.err().contains("did you mean api.port?"), run.err());
+  }
+
+  @Test
+  void aCheckInJsonHasItsErrorsAndItsRows() {
+    CommandRun wrong = check(registered(), "--config", file, "--json", "--set", "net.port=ä");
+    assertEquals(ExitCode.CONFIG, wrong.exitCode());
+    JsonObject error = new JsonObject(wrong.out()).getJsonArray("errors").getJsonObject(0);
+    assertEquals("net.port (--set)", error.getString("key"));
+    assertEquals("\"ä\"", error.getString("value"));
+    assertTrue(wrong.out().chars().allMatch(c -> c <= '~'), wrong.out());
+
+    CommandRun live =
+        check(
+            registered(),
+            "--config",
+            file,
+            "--json",
+            "--live",
+            "--set",
+            "chain.rpc-urls=http://127.0.0.1:1");
+    assertEquals(ExitCode.FAILED, live.exitCode());
+    JsonObject row = new JsonObject(live.out()).getJsonArray("checks").getJsonObject(0);
+    assertEquals("rpc http://127.0.0.1:1", row.getString("name"));
+    assertEquals("failure", row.getString("result"));
+  }
+
+  @Test
+  void twoNodesInOneFolderAreBothAsked() throws IOException {
+    String text = Files.readString(Path.of(file)).replace("port = 8001", "port = 1");
+    String first = write("first.toml", text).toString();
+    String second = write("second.toml", text).toString();
+    CommandRun run =
+        CommandRun.of(new DoctorCommand(Map.of()), "--config", first, "--config", second, "--json");
+    assertEquals(2, new JsonObject(run.out()).getJsonArray("nodes").size(), run.out());
   }
 
   private String chainFile(long id, String inbox) throws IOException {

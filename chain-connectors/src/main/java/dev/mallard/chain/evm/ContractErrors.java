@@ -66,11 +66,15 @@ public final class ContractErrors {
       BundleLimitsFixed(uint64) chain {0} is already connected, so the bundle limits of its stream are fixed
       BundleLimitOutside(uint256,uint256) the bundle limit {0} is not between 1 and {1}
       NotPaused(uint64) there is no pause to prolong
+      PausedTooRecently(uint256) the last pause was too recent: the next may begin at {0 time}
+      OnlyGuardian(address) {0} is not the guardian
       OnlyValidators(address) {0} does not validate now: give a validator's bridge key
       UnknownProposal(uint256) there is no proposal {0}
       AlreadyMade(uint256) proposal {0} is done already
       TooFewAgree(uint256,uint256) too few agree
       NotReady(uint256) it waits until {0 time}
+      NotReady(uint256,uint256) the rate limit holds it until {1 time}
+      OnlyRecipient(address) only its recipient may name another account, and {0} is not
       TooLate(uint256) it was open until {0 time}: propose it again
       NoPrice(uint64) messages to chain {0} have no price yet: ask the administrator to set one
       GasLimitOutside(uint256,uint256,uint256) the gas of {0} is not between {1} and {2}
@@ -136,6 +140,18 @@ public final class ContractErrors {
       NotProven(uint64) entry {0} is not proven: the StakeRegistry has not noted its accumulator, or it was never sent
       OnlyOldBridge(address) {0} is not the TokenBridge that this contract migrates from
       FeeNotCovered(uint256,uint256) {0} wei are available for a fee of {1}
+      NotLinked(uint64) the gateway is not linked with chain {0}: see `mallard gateway status`
+      AlreadyLinked(uint64) the gateway's link with chain {0} is permanent
+      IsSealed() the gateway is sealed: it takes no more links
+      InvalidRecipient(bytes) the recipient is no canonical ERC-7930 address of an account on an EVM chain
+      UnsupportedAttribute(bytes4) the gateway supports no attribute but minGasLimit(uint256)
+      InvalidAttribute(bytes) an attribute is malformed
+      ValueNotSupported() the gateway carries no native tokens: pay from credit, or afterwards
+      NotUnpaid(bytes32) no such message waits for its fee: it is paid already
+      NotFailed(bytes32) the gateway stores no such failed message: it has been executed
+      MessageNotAccepted(address) {0} did not return the selector of receiveMessage
+      NoCredit(address,address) {0} has no credit for {1}
+      TooLittleGas(uint256,uint256) the call has {0} gas, and {1} are needed
       Panic(uint256) the contract ran into error {0} of its language
       """;
 

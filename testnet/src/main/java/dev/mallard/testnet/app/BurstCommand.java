@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.demo.Burst;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.StartFailedException;
@@ -13,6 +14,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code mallard testnet burst}. */
 @Command(
@@ -35,6 +38,7 @@ final class BurstCommand implements Callable<Integer> {
   private int transfers;
 
   @ArgGroup private Kind kind = new Kind();
+  @Mixin private JsonOption json = new JsonOption();
 
   /** How they go, if not simply one after the other. */
   private static final class Kind {
@@ -60,19 +64,19 @@ final class BurstCommand implements Callable<Integer> {
           spec.commandLine(),
           "--transfers " + transfers + " is not between 1 and " + TRANSFERS_MAX);
     }
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = json.text();
     LocalNetwork network = LocalNetwork.view(folder.folder());
-    Burst.run(
+    Burst.Result result =
+        Burst.run(
             network,
             transfers,
             kind.shape(),
             line -> {
               out.println(line);
               out.flush();
-            })
-        .lines()
-        .forEach(out::println);
-    out.flush();
+            });
+    result.lines().forEach(out::println);
+    json.print(JsonMapper.shared().<JsonNode>valueToTree(result));
     return Exit.OK;
   }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -46,9 +47,13 @@ final class CpuSample {
     return ProcessUsage.of(node.process().pid()).cpuSeconds();
   }
 
+  /** Empty if it was not measured. */
+  Optional<Double> percent(NetworkState.Node node) {
+    return Optional.ofNullable(percent.get(node.process().pid()));
+  }
+
   /** For a table. */
   String of(NetworkState.Node node) {
-    Double share = percent.get(node.process().pid());
-    return share == null ? "-" : String.format(Locale.ROOT, "%.2f %%", share);
+    return percent(node).map(share -> String.format(Locale.ROOT, "%.2f %%", share)).orElse("-");
   }
 }

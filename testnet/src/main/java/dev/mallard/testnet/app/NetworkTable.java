@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.api.TextTable;
+import dev.mallard.app.cli.JsonOption;
 import dev.mallard.client.NodeFigures;
 import dev.mallard.testnet.demo.NodeWatch;
 import dev.mallard.testnet.demo.ProcessUsage;
@@ -9,7 +10,6 @@ import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,24 +22,25 @@ import java.util.function.ToLongFunction;
 final class NetworkTable {
   private NetworkTable() {}
 
-  /** Prints the network of a folder; the exit code says whether it is healthy. */
-  static int print(NetworkFolder folder, PrintWriter out) throws IOException {
-    return print(LocalNetwork.view(folder), CpuSample.none(), out);
-  }
-
-  /** As above, with the processor time of a while. */
-  static int print(NetworkFolder folder, Duration sample, PrintWriter out)
+  /**
+   * Prints the network of a folder; the exit code says whether it is healthy.
+   *
+   * @param sample for how long processor time is measured; zero for not at all
+   */
+  static int print(NetworkFolder folder, Duration sample, JsonOption json)
       throws IOException, InterruptedException {
     LocalNetwork network = LocalNetwork.view(folder);
     List<NetworkState.Node> nodes =
         network.state().sides().stream().flatMap(side -> side.nodes().stream()).toList();
-    return print(network, CpuSample.over(sample, nodes), out);
-  }
-
-  private static int print(LocalNetwork network, CpuSample cpu, PrintWriter out) {
-    lines(network, cpu).forEach(out::println);
-    out.flush();
-    return isHealthy(network) ? Exit.OK : Exit.FAILED;
+    CpuSample cpu = sample.isZero() ? CpuSample.none() : CpuSample.over(sample, nodes);
+    boolean isHealthy = isHealthy(network);
+    if (json.isChosen()) {
+      json.print(NetworkJson.of(network, cpu, isHealthy));
+    } else {
+      lines(network, cpu).forEach(json.text()::println);
+      json.text().flush();
+    }
+    return isHealthy ? Exit.OK : Exit.FAILED;
   }
 
   static List<String> lines(LocalNetwork network, CpuSample cpu) {

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.chain.TextFile;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.Clause;
 import dev.mallard.testnet.sim.Mutant;
@@ -22,7 +23,6 @@ import dev.mallard.testnet.sim.story.StoryText;
 import dev.mallard.testnet.sim.story.Window;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -149,13 +149,13 @@ final class SimCommand implements Callable<Integer> {
 
   private SimPlan saved(Path file) {
     try {
-      return PlanFile.read(Files.readString(file, StandardCharsets.UTF_8));
+      return PlanFile.read(TextFile.read(file));
     } catch (PlanException wrong) {
       throw wrong("--plan " + file + ": " + wrong.getMessage());
     } catch (NoSuchFileException absent) {
       throw wrong("--plan " + file + ": there is no such file; --save FILE writes one");
-    } catch (CharacterCodingException binary) {
-      throw wrong("--plan " + file + ": is no text; --save FILE writes a plan");
+    } catch (TextFile.UnusableException unusable) {
+      throw wrong("--plan " + file + ": " + unusable.reason() + "; --save FILE writes a plan");
     } catch (IOException unreadable) {
       throw wrong("--plan " + file + ": cannot be read: " + unreadable.getMessage());
     }

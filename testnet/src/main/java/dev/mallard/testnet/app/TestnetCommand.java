@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkParts;
@@ -82,17 +83,15 @@ final class TestnetCommand implements Runnable {
               paramLabel = "N",
               defaultValue = "0",
               description = "Measure for so long what the nodes use of a core (default: don't).")
-          int seconds)
+          int seconds,
+      @Mixin JsonOption json)
       throws IOException, InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
     if (seconds < 0 || seconds > SAMPLE_SECONDS_MAX) {
       throw new ParameterException(
           spec.subcommands().get("status"),
           "--seconds " + seconds + " is not between 0 and " + SAMPLE_SECONDS_MAX);
     }
-    return seconds == 0
-        ? NetworkTable.print(folder.folder(), out)
-        : NetworkTable.print(folder.folder(), Duration.ofSeconds(seconds), out);
+    return NetworkTable.print(folder.folder(), Duration.ofSeconds(seconds), json);
   }
 
   @Command(

@@ -1,7 +1,9 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import dev.mallard.testnet.localnet.StartFailedException;
@@ -32,6 +34,14 @@ final class CouncilCommandsTest {
       council(network, 1, "approve", "1");
       assertTrue(council(network, 0, "show").contains("too few agree"));
       assertTrue(council(network, 0, "show", "1").contains("  25.0 %"));
+      assertHas(
+          JsonReport.of(0, arguments(network, 0, "show")),
+          "/proposals/0/state='open'",
+          "/proposals/0/approvedPercent=50.0");
+      assertHas(
+          JsonReport.of(0, arguments(network, 0, "show", "1")),
+          "/number=1",
+          "/approvers/1/percent=25.0");
       assertTrue(refused(network, 0, "approve", "9").contains("there is no proposal 9"));
       council(network, 2, "approve", "1");
       assertTrue(council(network, 0, "show").contains("waits until"));

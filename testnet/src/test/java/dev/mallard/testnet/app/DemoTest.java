@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -98,6 +99,10 @@ final class DemoTest {
       assertTrue(id.find(), sent);
       String life = run(0, "message", id.group(1), "--dir", dir);
       assertTrue(life.contains("message 31337-31338-1: executed"), life);
+      assertHas(
+          JsonReport.of(0, "message", id.group(1), "--dir", dir),
+          "/state='executed'",
+          "/transfer/amount='7000000000000000000'");
       assertTrue(
           run(1, "testnet", "up", "--dir", dir).contains("testnet down"),
           "a second one is refused");
@@ -127,6 +132,23 @@ final class DemoTest {
     run(0, "testnet", "kill", "node-31337-0", "--dir", dir);
     String status = run(1, "testnet", "status", "--dir", dir);
     assertTrue(status.contains("! node-31337-0  does not answer"), status);
+    assertHas(
+        JsonReport.of(1, "testnet", "status", "--dir", dir),
+        "/ok=false",
+        "/nodes/0/reachable=false",
+        "/nodes/1/reachable=true",
+        "/chainNodes/0/state='runs'");
+    assertHas(
+        JsonReport.of(1, "status", "--dir", dir),
+        "/nodes/0/problem='does not answer'",
+        "/nodes/1/status/chain/id=31338");
+    assertHas(
+        JsonReport.of(1, "doctor", "--dir", dir),
+        "/nodes/0/reachable=false",
+        "/nodes/1/reachable=true");
+    assertHas(
+        JsonReport.of(0, "validator", "status", "--config", dir + "/nodes/node-31337-0/node.toml"),
+        "/node/mayStop=false");
     String unknown = run(2, "testnet", "kill", "node-31338-0", "node-7", "--dir", dir);
     assertTrue(unknown.contains("node-31337-0, chain-31337, node-31338-0, chain-31338"), unknown);
     run(0, "testnet", "restart", "node-31337-0", "--dir", dir);

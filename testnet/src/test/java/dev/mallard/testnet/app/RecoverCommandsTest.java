@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static dev.mallard.testnet.app.RecoveryChain.NATIVE;
 import static dev.mallard.testnet.app.RecoveryChain.coins;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -114,6 +115,13 @@ final class RecoverCommandsTest {
         "forged payout 2: " + coins(2) + " units of the native token to " + Forger.ACCOUNT,
         "`mallard council call TokenBridge.setPaused 94 true --at 93`");
     assertFalse(status.contains("entry 2,") || status.contains("payout 1:"), status);
+    assertHas(
+        JsonReport.of(1, words("recover status --from 94")),
+        "/ok=false",
+        "/streams/0/anchor/count=1",
+        "/streams/0/forgedEntries/0/index=3",
+        "/streams/0/forgedEntries/137/index=140",
+        "/streams/0/forgedPayouts/0/amount='" + coins(2) + "'");
     assertSays(refused("recover unwind --from 94" + holder), "no rewind has begun");
     run("council call TokenBridge.setPaused 94 true" + admin);
 

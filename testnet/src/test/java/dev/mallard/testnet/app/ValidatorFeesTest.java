@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.BareDeployment.COIN;
+import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static dev.mallard.testnet.app.Typed.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -166,6 +167,16 @@ final class ValidatorFeesTest {
     assertEquals(nonce, client.nonce(Wallet.open(client, 1).address()));
     credit(1, coins(4));
     assertRow(Typed.run(fees()), "1 3 4 6 1");
+    assertHas(
+        JsonReport.of(0, fees()),
+        "/accounts/0/epochs/0/byStake='" + coins(3) + "'",
+        "/accounts/0/due='" + COIN + "'",
+        "/accounts/0/claimed='0'");
+    assertSays(Typed.run(fees("--key", payer)), "--key has no effect without --claim");
+    assertHas(
+        JsonReport.of(0, fees("--claim", "--key", payer, "--yes")),
+        "/accounts/0/claimed='" + COIN + "'");
+    assertEquals(coins(7), client.balance(node.key()));
   }
 
   @Test

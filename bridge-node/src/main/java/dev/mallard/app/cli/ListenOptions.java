@@ -1,0 +1,60 @@
+package dev.mallard.app.cli;
+
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import dev.mallard.config.Pasted;
+import dev.mallard.stake.registry.Endpoint;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Where a node that is being set up will listen. */
+final class ListenOptions {
+  private static final int API_PORT = 8001;
+  private static final int PORT_MAX = 65_535;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec = CommandSpec.create();
+
+  @Option(
+      names = "--listen-host",
+      paramLabel = "ADDRESS",
+      description = "Address to listen on (default: ${DEFAULT-VALUE}, all).")
+  private String host = "0.0.0.0";
+
+  @Option(
+      names = "--api-port",
+      paramLabel = "PORT",
+      description = "Port of the REST interface on this machine (default: ${DEFAULT-VALUE}).")
+  private int apiPort = API_PORT;
+
+  String host() {
+    return Pasted.trim(host);
+  }
+
+  int apiPort() {
+    return apiPort;
+  }
+
+  /** Reads {@code --endpoint}, and refuses what would give a configuration that cannot run. */
+  Endpoint endpoint(String text) {
+    Arguments arguments = new Arguments(spec);
+    Optional<Endpoint> endpoint = Endpoint.parse(Pasted.trim(text));
+    arguments.require(
+        endpoint.isPresent(), "--endpoint '" + text + "' is no host:port that others could reach");
+    arguments.require(
+        Endpoint.parse((host().contains(":") ? "[" + host() + "]" : host()) + ":1").isPresent()
+            && host().chars().filter(c -> c == ':').count() != 1,
+        "--listen-host '"
+            + host
+            + "' is no host name or IP address; write it without brackets and port");
+    arguments.require(
+        apiPort >= 1 && apiPort <= PORT_MAX,
+        "--api-port " + apiPort + " is not between 1 and " + PORT_MAX);
+    arguments.require(
+        apiPort != endpoint.orElseThrow().port(),
+        "--api-port " + apiPort + " is the port of --endpoint too: choose another");
+    return endpoint.orElseThrow();
+  }
+}

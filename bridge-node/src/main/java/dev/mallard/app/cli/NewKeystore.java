@@ -1,0 +1,80 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.BridgeKeystore;
+import dev.mallard.setup.SecretFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Where a new keystore goes, and its password. */
+final class NewKeystore {
+  @Parameters(
+      paramLabel = "FILE",
+      converter = Converters.SecretPath.class,
+      description = "The keystore to create, as in admin.json. An existing file is never replaced.")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description =
+          "One line: its password (default: FILE with the ending .password if that exists; else it is"
+              + " asked for, or without a terminal generated into that file).")
+  private @Nullable Path passwordFile;
+
+  Path file() {
+    return file;
+  }
+
+  /** Before any secret is asked for. */
+  void requireFree() throws IOException {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new IOException(file + " exists already, and is never replaced: name another file");
+    }
+    if (file.equals(WorkOptions.beside(file))) {
+      throw new IOException(file + " would be its own password file: end its name with .json");
+    }
+  }
+
+  /**
+   * Encrypts a key into the file.
+   *
+   * @param work scrypt's n
+   * @return the file with its password; empty if that was typed
+   */
+  Optional<Path> write(BridgeKey key, Terminal terminal, int work) throws IOException {
+    SecureRandom random = new SecureRandom();
+    Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+    Path source = Objects.requireNonNullElse(passwordFile, WorkOptions.beside(file));
+    if (passwordFile == null && Files.notExists(source)) {
+      Optional<String> typed = askPassword(terminal, source);
+      if (typed.isPresent()) {
+        SecretFile.write(file, BridgeKeystore.encrypt(key, typed.get(), work, random));
+        return Optional.empty();
+      }
+      SecretFile.writePassword(source, random);
+    }
+    SecretFile.write(file, BridgeKeystore.encrypt(key, source, work, random));
+    return Optional.of(source);
+  }
+
+  private static Optional<String> askPassword(Terminal terminal, Path otherwise)
+      throws IOException {
+    Optional<String> typed =
+        terminal
+            .askSecret("New password (empty: generate one into " + otherwise + "): ")
+            .filter(password -> !password.isBlank());
+    if (typed.isPresent() && !typed.equals(terminal.askSecret("Repeat it: "))) {
+      throw new IOException("the two passwords differ, and nothing was written");
+    }
+    return typed;
+  }
+}

@@ -1,0 +1,36 @@
+package dev.mallard.app.cli;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code mallard pause}. */
+@Command(
+    name = "pause",
+    description = "As guardian, hold transfers and payouts, or messages, for up to 7 days.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footer = {
+      "",
+      "TokenBridge: transfers are refused, and arriving payouts wait for `mallard release`.",
+      "Inbox: no message is delivered. Outbox: no message is accepted.",
+      "If one chain fails, it goes on with the others and exits with 1."
+    })
+public final class PauseCommand implements Callable<Integer> {
+  private final Terminal terminal;
+
+  @Mixin private PauseOptions switches = new PauseOptions();
+
+  /**
+   * @param terminal who is asked
+   */
+  public PauseCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    return switches.turn(/* pauses= */ true, terminal);
+  }
+}

@@ -1,0 +1,223 @@
+package dev.mallard.app.cli;
+
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.chain.MessageId;
+import dev.mallard.config.Pasted;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.DelayedPayouts;
+import dev.mallard.setup.DelayedPayouts.Payout;
+import dev.mallard.setup.DeployedChain;
+import dev.mallard.setup.HolderDues;
+import dev.mallard.setup.Wallet;
+import dev.mallard.setup.Work;
+import dev.mallard.stake.BridgeAddress;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code mallard release}: pays what a pause or a rate limit has delayed. */
+@Command(
+    name = "release",
+    description = {
+      "List or pay the payouts that a pause or a rate limit has delayed.",
+      "Any account may pay the gas; tokens go only to each payout's recipient."
+    },
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footer = {"", "Exits with 1 if the named payout cannot be released, or if a chain fails."})
+public final class ReleaseCommand implements Callable<Integer> {
+  private final Terminal terminal;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(
+      paramLabel = "ID",
+      arity = "0..1",
+      description =
+          "A transfer, as in 31337-31338-7, or a payout's number (default: all that are ready).")
+  private @Nullable String text;
+
+  @Option(
+      names = "--at",
+      paramLabel = "CHAIN",
+      description = "The id of the chain that pays (default: each one here).")
+  private @Nullable Long at;
+
+  @Option(names = "--list", description = "Only list the payouts; needs no key.")
+  private boolean isListing;
+
+  @Option(
+      names = "--to",
+      paramLabel = "ADDRESS",
+      converter = Converters.Address.class,
+      description =
+          "Pay this account instead. Needs the payout's number, and its recipient's --key.")
+  private @Nullable BridgeAddress to;
+
+  @Mixin private JsonOption json = new JsonOption();
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private WorkOptions options = new WorkOptions();
+
+  private Optional<BigInteger> number = Optional.empty();
+  private Optional<MessageId> transfer = Optional.empty();
+  private final JsonArray listed = new JsonArray();
+  private final List<String> errors = new ArrayList<>();
+  private boolean isAnyFound;
+  private boolean isRefused;
+
+  /**
+   * @param terminal who is asked
+   */
+  public ReleaseCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    List<ChainFile> files = chains();
+    Optional<BridgeKey> key =
+        isListing ? Optional.empty() : Optional.of(options.open(terminal, bridge.user()));
+    for (ChainFile file : files) {
+      try (ChainClient client = ChainEnds.connect(file)) {
+        DeployedChain chain = new DeployedChain(file, client);
+        List<Payout> payouts = find(chain);
+        isAnyFound |= !payouts.isEmpty();
+        if (key.isPresent()) {
+          release(new DelayedPayouts(chain), payouts, Wallet.open(client, key.get()));
+        } else {
+          list(chain, payouts);
+        }
+      } catch (IOException failure) {
+        if (text != null) {
+          throw failure;
+        }
+        errors.add("chain " + file.id() + ": " + failure.getMessage());
+        json.text().flush();
+        spec.commandLine().getErr().println("mallard: " + errors.getLast());
+        spec.commandLine().getErr().flush();
+      }
+    }
+    if (!isAnyFound && errors.isEmpty()) {
+      json.text()
+          .println(
+              text == null
+                  ? "No payout is waiting."
+                  : "No payout is waiting for "
+                      + text
+                      + ": it has not arrived, or was paid or cancelled.");
+    }
+    json.print(
+        new JsonObject()
+            .put("ok", errors.isEmpty())
+            .put("payouts", listed)
+            .put("errors", new JsonArray(errors)));
+    boolean isMissing = text != null && !isAnyFound && !isListing;
+    return errors.isEmpty() && !isRefused && !isMissing ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  /** Checks the arguments; the chains that may pay. */
+  private List<ChainFile> chains() throws IOException {
+    Optional<String> typed = Optional.ofNullable(text).map(Pasted::trim);
+    number = typed.filter(id -> id.matches("[0-9]{1,19}")).map(BigInteger::new);
+    transfer = typed.filter(id -> number.isEmpty()).map(id -> MessageCommand.id(id, spec));
+    Arguments arguments = new Arguments(spec);
+    arguments.require(isListing || !json.isChosen(), "--json goes with --list");
+    arguments.require(
+        to == null || (number.isPresent() && !isListing),
+        "--to needs a payout's number, and no --list");
+    if (isListing) {
+      arguments.warnOfUnused("with --list", WorkOptions.NAMES);
+    }
+    List<ChainFile> files = bridge.at(at);
+    arguments.require(
+        number.isEmpty() || files.size() == 1,
+        "each chain numbers its own payouts: name one with --at");
+    if (transfer.isEmpty()) {
+      return files;
+    }
+    List<ChainFile> ends = bridge.of(transfer.get()).stream().filter(files::contains).toList();
+    arguments.require(!ends.isEmpty(), "--at " + at + " is no chain of " + transfer.get());
+    return ends;
+  }
+
+  private List<Payout> find(DeployedChain chain) throws IOException {
+    if (transfer.isEmpty()) {
+      return new DelayedPayouts(chain)
+          .waiting().stream()
+              .filter(payout -> number.map(payout.number()::equals).orElse(true))
+              .toList();
+    }
+    ChainFile source = bridge.of(transfer.get()).getFirst();
+    try (ChainClient client = ChainEnds.connect(source)) {
+      return HolderDues.payouts(transfer.get(), new DeployedChain(source, client), chain);
+    }
+  }
+
+  private void release(DelayedPayouts delayed, List<Payout> payouts, Wallet payer)
+      throws IOException {
+    Optional<BridgeAddress> instead = Optional.ofNullable(to);
+    List<Payout> ready = new ArrayList<>();
+    for (Payout payout : payouts) {
+      Optional<String> obstacle = delayed.obstacle(payout, payer.address(), instead);
+      if (obstacle.isEmpty() && text == null) {
+        obstacle = delayed.obstacle(payout);
+      }
+      if (obstacle.isEmpty()) {
+        ready.add(payout);
+      } else {
+        isRefused |= text != null;
+        json.text().println(delayed.refusal(payout, obstacle.get()));
+      }
+    }
+    Work work = delayed.releasing(ready, payer, instead);
+    isRefused |= options.carryOut(List.of(work), terminal, json.text()) == WorkOptions.End.REFUSED;
+  }
+
+  private void list(DeployedChain chain, List<Payout> payouts) throws IOException {
+    DelayedPayouts delayed = new DelayedPayouts(chain);
+    for (Payout payout : payouts) {
+      Optional<String> obstacle = delayed.obstacle(payout);
+      json.text()
+          .println(
+              "Payout "
+                  + payout.number()
+                  + " on chain "
+                  + chain.file().id()
+                  + ", from chain "
+                  + payout.remote()
+                  + ": "
+                  + delayed.amount(payout)
+                  + " to "
+                  + payout.recipient());
+      json.text().println("  " + obstacle.map(why -> "waits: " + why).orElse("ready"));
+      JsonObject row =
+          new JsonObject()
+              .put("chain", chain.file().id().value())
+              .put("number", payout.number().toString())
+              .put("remote", payout.remote())
+              .put("index", payout.index())
+              .put("token", payout.token())
+              .put("amount", payout.amount().toString())
+              .put("recipient", payout.recipient())
+              .put("ready", obstacle.isEmpty());
+      payout.limitEnd().ifPresent(time -> row.put("readyAt", time.toString()));
+      obstacle.ifPresent(why -> row.put("obstacle", why));
+      listed.add(row);
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package dev.mallard.config;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.SignatureScheme;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+/** Reads a private key that a person exported from a wallet. No error repeats any of it. */
+public final class PrivateKeys {
+  private static final int DIGITS = 2 * BridgeKey.BYTES;
+  private static final Pattern KEY = Pattern.compile("(?:0[xX])?\\p{XDigit}{" + DIGITS + ",}");
+
+  private PrivateKeys() {}
+
+  /**
+   * 64 hex digits, with or without {@code 0x}.
+   *
+   * @throws IllegalArgumentException with the cause
+   */
+  public static BridgeKey parse(String text, SignatureScheme scheme) {
+    String digits = Pasted.trim(text).replaceFirst("^0[xX]", "");
+    if (digits.startsWith("{")) {
+      throw new IllegalArgumentException("it is JSON; give a keystore with --keystore");
+    }
+    if (!digits.matches("\\p{XDigit}*")) {
+      throw new IllegalArgumentException(
+          "it has a character that is no hex digit; give one key, not a recovery phrase");
+    }
+    if (digits.length() != DIGITS) {
+      throw new IllegalArgumentException("it has " + digits.length() + " digits, not " + DIGITS);
+    }
+    try {
+      return BridgeKey.of(scheme, HexFormat.of().parseHex(digits));
+    } catch (IllegalArgumentException outside) {
+      throw new IllegalArgumentException("it is zero, or not below the order of secp256k1");
+    }
+  }
+
+  /** Whether an argument may be a private key. */
+  public static boolean isLikeOne(String argument) {
+    return KEY.matcher(Pasted.trim(argument)).matches();
+  }
+
+  /** An error that quotes arguments, without any that may be a private key. */
+  public static String hiddenIn(String error) {
+    return KEY.matcher(error).replaceAll("(hex digits, not shown)");
+  }
+}

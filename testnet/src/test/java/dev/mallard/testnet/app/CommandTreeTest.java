@@ -1,0 +1,162 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.JsonReport.assertHas;
+import static dev.mallard.testnet.app.Typed.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+
+/** What holds for every command, also for the next one. */
+final class CommandTreeTest {
+  /** They change something, or print a file of another format. Every other command reports. */
+  private static final Set<String> WITHOUT_REPORT =
+      Set.of(
+          """
+          init, run, deploy, connect, transfer, migrate, deliver, claim, retry, pause, resume,
+          help, completion, warm-up, token, gateway,
+          gateway deploy, gateway link, gateway deposit, gateway withdraw, gateway pay, gateway retry,
+          validator join, validator leave, validator rotate-key, validator withdraw,
+          council propose, council call, council approve, recover report, recover unwind,
+          ledger init, ledger members, ledger describe, ledger connect, ledger publish,
+          ledger unshare, ledger send, mirror start, mirror promote, reconcile start,
+          testnet up, testnet down, testnet kill, testnet restart, testnet halt, testnet resume,
+          testnet partition, testnet heal, testnet stake, testnet churn\
+          """
+              .split(",\\s+", -1));
+
+  /** They render files of {@code bench --json}, or hand over to another program. */
+  private static final Set<String> RENDERING =
+      Set.of("bench show", "bench compare", "bench parts", "gas");
+
+  private static Stream<CommandLine> below(CommandLine command) {
+    return command.getSubcommands().values().stream()
+        .distinct()
+        .flatMap(child -> Stream.concat(Stream.of(child), below(child)));
+  }
+
+  private static String name(CommandLine command) {
+    return command.getCommandSpec().qualifiedName().substring("mallard ".length());
+  }
+
+  @Test
+  void everyCommandThatReportsHasJson() {
+    List<String> lacking =
+        below(MallardTestnet.commandLine())
+            .filter(command -> command.getSubcommands().isEmpty())
+            .filter(command -> command.getCommandSpec().findOption("--json") == null)
+            .map(CommandTreeTest::name)
+            .filter(name -> !WITHOUT_REPORT.contains(name) && !RENDERING.contains(name))
+            .toList();
+    assertEquals(List.of(), lacking, "mix in JsonOption, or list it here as one that acts");
+  }
+
+  @Test
+  void helpReachesEveryDepth() {
+    assertEquals(Typed.run("--help"), Typed.run("help"));
+    assertEquals(Typed.run("validator", "join", "--help"), Typed.run("help", "validator", "join"));
+    assertEquals(Typed.run("run", "--help"), Typed.run("help", "node"));
+    assertEquals(2, Typed.execute("help", "validator", "jion"));
+    assertSays(
+        Typed.output("help", "validator", "jion"),
+        "has no command 'jion'",
+        "See mallard validator --help");
+  }
+
+  @Test
+  void aSubcommandTellsTheVersion() {
+    assertSays(Typed.run("key", "new", "--version"), Typed.run("--version"), "mallard ");
+  }
+
+  @Test
+  void bashCompletesCommandsAndOptions(@TempDir Path folder) throws Exception {
+    Files.writeString(folder.resolve("completion"), Typed.run("completion"));
+    String typing =
+        """
+        source ./completion
+        tab() {
+          COMP_LINE=$* COMP_WORDS=("$@") COMP_CWORD=$(($# - 1))
+          _complete_mallard 2>/dev/null
+          echo "${COMPREPLY[@]}"
+        }
+        tab mallard pau
+        tab mallard key im
+        tab mallard validator fees --inc
+        """;
+    Process bash =
+        new ProcessBuilder("bash", "-c", typing)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .start();
+    assertEquals(
+        "pause\nimport\n--include-small\n",
+        new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void aPrivateKeyOnTheCommandLineIsNotRepeated() {
+    String key = "0x" + "4c".repeat(32);
+    for (String line :
+        List.of(
+            "key import a.json KEY",
+            "key import KEY",
+            "key import a.json --private-key=KEY",
+            "key import a.json --private-key-file KEY",
+            "key show KEY",
+            "pause --key KEY")) {
+      String[] arguments = line.replace("KEY", key).split(" ", -1);
+      assertEquals(2, Typed.execute(arguments), line);
+      assertFalse(Typed.output(arguments).contains("4c4c"), line);
+    }
+  }
+
+  @Test
+  void aSubcommandThatPrintsThroughItsParentSendsNoEscapeCode(@TempDir Path folder) {
+    assertSays(Typed.run("key", "new", folder + "/a\033[2J.json"), "a?[2J.json");
+  }
+
+  @Test
+  void initRefusesWhatWouldNotRun(@TempDir Path folder) {
+    String init =
+        "ledger init file:/none --id 1 --remote 2@b:1 --dir " + folder + " --endpoint a:7001 ";
+    Map.of(
+            "--api-port 70000", "not between 1 and 65535",
+            "--api-port 7001", "the port of --endpoint too",
+            "--listen-host a\"b", "no host name or IP address",
+            "--listen-host 10.0.0.1:7001", "without brackets and port")
+        .forEach(
+            (option, cause) -> assertSays(Typed.output((init + option).split(" ", -1)), cause));
+    assertFalse(Files.exists(folder.resolve("node.toml")));
+  }
+
+  @Test
+  void aLedgerReportsAndRefusesBadInput(@TempDir Path folder) {
+    String ledger = folder.resolve("ledger").toUri().toString();
+    String member = "--member=0x" + "11".repeat(20) + "@a:1";
+    assertSays(Typed.output("ledger", "members", ledger, "--id=9", member, member + "0"), "twice");
+    assertSays(
+        Typed.output("ledger", "members", "file://srv/log", "--id=9", member), "the absolute path");
+    assertSays(
+        Typed.output("ledger", "status", "http://127.0.0.1:99999/a/"), "an etcd member's address");
+    Typed.run("ledger", "members", ledger, "--id=9", member);
+    assertHas(
+        JsonReport.of(0, "ledger", "status", ledger),
+        "/ok=true",
+        "/chains/0/chain=9",
+        "/chains/0/nodes=1");
+    JsonNode halfAway = JsonReport.of(1, "mirror", "status", ledger, ledger + "2");
+    assertHas(halfAway, "/ok=false", "/chains/0/chain=9");
+    assertEquals(1, halfAway.path("errors").size());
+  }
+}

@@ -1,0 +1,297 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.HolderChains.ADMIN;
+import static dev.mallard.testnet.app.HolderChains.HOLDER;
+import static dev.mallard.testnet.app.HolderChains.OTHER;
+import static dev.mallard.testnet.app.HolderChains.address;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.app.JsonReport.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.testnet.app.HolderBridge.Side;
+import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.localnet.FreePorts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.web3j.utils.Numeric;
+import tools.jackson.databind.JsonNode;
+
+/** {@code pause}, {@code resume}, {@code release} and {@code retry}, on both contract versions. */
+@Tag("system")
+final class RemedyCommandsTest extends HolderScene {
+  private static final String REVERTS = "0x60006000fd";
+
+  /** Adds one to its first storage slot. */
+  private static final String COUNTS = "0x60016000540160005500";
+
+  private static final String APP = "0x" + "a9".repeat(20);
+
+  private static String[] words(HolderBridge bridge, String line) {
+    return Stream.concat(Stream.of(line.split(" ", -1)), bridge.files("--chain").stream())
+        .toArray(String[]::new);
+  }
+
+  private Result typed(String... words) {
+    StringWriter out = new StringWriter();
+    PrintWriter both = new PrintWriter(out);
+    int code = MallardTestnet.commandLineFor(words).setOut(both).setErr(both).execute(words);
+    return new Result(code, out.toString());
+  }
+
+  private String key(int account) throws IOException {
+    Path key = chains.folder.resolve(account + ".json");
+    return Files.exists(key) ? key.toString() : Typed.account(chains.folder, "" + account, account);
+  }
+
+  private Result as(int account, HolderBridge bridge, String line) throws IOException {
+    return typed(words(bridge, line + " --yes --key " + key(account)));
+  }
+
+  /** TokenBridge, Inbox and Outbox. */
+  private static List<Boolean> paused(Side side, Side other) throws Exception {
+    BigInteger id = other.chain().id;
+    return List.of(
+        side.bridge().isPaused(id).send(),
+        side.inbox().isPaused(id).send(),
+        side.outbox().isPaused(id).send());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void payoutsWaitBehindAPauseUntilTheyAreReleased(int major) throws Exception {
+    HolderBridge bridge = version(major);
+    String first = bridge.transfer("--amount 1.5 --recipient " + address(OTHER));
+    bridge.transfer("--amount 2");
+    String last = bridge.transfer("--amount 3");
+    as(ADMIN, bridge, "pause --at 72 --dry-run").is(0, "pause the TokenBridge for chain 71");
+    assertEquals(List.of(false, false, false), paused(bridge.b, bridge.a));
+    as(ADMIN, bridge, "pause --at 72")
+        .is(0, "is paused for chain 71" + (major == 1 ? ", for at most" : " until 20"));
+    assertEquals(List.of(true, false, false), paused(bridge.b, bridge.a));
+    assertEquals(List.of(false, false, false), paused(bridge.a, bridge.b));
+    BigInteger nonce = chains.b.nonce(ADMIN);
+    as(ADMIN, bridge, "pause --with 71").is(0, "is paused for chain 71");
+    assertEquals(nonce, chains.b.nonce(ADMIN));
+
+    bridge.deliver(last).is(0);
+    bridge
+        .run("release " + first)
+        .is(1, "Payout 1 on chain 72 cannot be released yet: the bridge is paused");
+    assertHas(
+        JsonReport.of(0, words(bridge, "release --list")),
+        "/payouts/0/amount='1500000000000000000'",
+        "/payouts/0/recipient='" + address(OTHER) + "'",
+        "/payouts/0/ready=false",
+        "/payouts/2/number='3'");
+    as(ADMIN, bridge, "resume").is(0, "no pause to end on chain 71", "is not paused for chain 71");
+    typed(words(bridge, "release --list")).is(0, "from chain 71: 1.5 of token 0x", "  ready");
+
+    bridge.run("release --dry-run").is(0, "release payout 3");
+    bridge.run("release " + last).is(0, "release payout 3");
+    assertEquals(tokens(3), wrapped(bridge));
+    bridge.run("release").is(0, "release payout 1 to " + address(OTHER), "release payout 2");
+    assertEquals(tokens(5), wrapped(bridge));
+    bridge.run("release").is(0, "No payout is waiting.");
+    bridge.run("release " + last).is(1, "was paid or cancelled");
+    as(ADMIN, bridge, "pause --at 72")
+        .is(1, "the last pause was too recent: the next may begin at 20");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void pausesEveryContractThatTheKeyGuards(int major) throws Exception {
+    HolderBridge bridge = version(major);
+    bridge.run("pause").is(1, "the guardian of the TokenBridge of chain 71 is " + address(ADMIN));
+    chains.b.asAdmin(
+        bridge.b.inbox(), bridge.b.inbox().setGuardian(bridge.b.registry().getContractAddress()));
+    as(ADMIN, bridge, "pause --at 72 --contract inbox").is(1, "a contract: have it call");
+    as(ADMIN, bridge, "pause --contract Outbox,inbox,token-bridge")
+        .is(0, "Not paused for chain 71");
+    assertEquals(List.of(true, true, true), paused(bridge.a, bridge.b));
+    assertEquals(List.of(true, false, true), paused(bridge.b, bridge.a));
+    bridge.run("resume").is(1, "give its keystore");
+    as(ADMIN, bridge, "resume --contract Outbox").is(0);
+    assertEquals(List.of(true, true, false), paused(bridge.a, bridge.b));
+  }
+
+  @Test
+  void aChainThatIsUnreachableDoesNotKeepTheOtherFromPausing() throws Exception {
+    Path away = chains.folder.resolve("away.toml");
+    ChainFile.read(v2.a.file())
+        .at(URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst()))
+        .write(away);
+    typed(
+            "pause",
+            "--chain",
+            away.toString(),
+            "--chain",
+            v2.b.file().toString(),
+            "--yes",
+            "--key",
+            key(ADMIN))
+        .is(1, "chain 71: no chain answers");
+    assertEquals(List.of(true, false, false), paused(v2.b, v2.a));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void anIdleChainThatStillShowsAnOldPauseIsPausedAgain(int major) throws Exception {
+    HolderBridge bridge = version(major);
+    Instant now = Instant.now();
+    chains.b.rpc.order("evm_setTime", now.minus(Duration.ofDays(100)).getEpochSecond());
+    chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().setPaused(chains.a.id, true));
+    chains.b.rpc.order("evm_setTime", now.getEpochSecond());
+    as(ADMIN, bridge, "pause --at 72 --contract Outbox").is(0, "the chain is idle");
+    chains.b.pass(Duration.ofDays(1));
+    assertEquals(List.of(false, false, true), paused(bridge.b, bridge.a));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aRecipientRedirectsWhatARateLimitHeld(int major) throws Exception {
+    HolderBridge bridge = version(major);
+    String token = bridge.b.wrapped(bridge.a, NATIVE);
+    chains.b.asAdmin(
+        bridge.b.bridge(),
+        bridge.b.bridge().setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
+    bridge.deliver(bridge.transfer("--amount 2")).is(0);
+    bridge.run("release").is(0, "the rate limit holds it until 20");
+    chains.b.pass(Duration.ofDays(7));
+    String redirect = "release 1 --at 72 --to " + address(OTHER);
+    as(OTHER, bridge, redirect).is(1, "only its recipient may name another account");
+    bridge.run(redirect).is(0);
+    assertEquals(tokens(2), chains.b.balance(token, OTHER));
+  }
+
+  /** A message from the account {@code OTHER} to {@link #APP}; its ID. */
+  private String send(HolderBridge bridge, int flags) throws Exception {
+    Outbox outbox = bridge.a.outbox();
+    BigInteger none = BigInteger.ZERO;
+    chains.a.send(
+        OTHER,
+        outbox,
+        BigInteger.TEN.pow(16),
+        outbox.send(
+            chains.b.id,
+            APP,
+            BigInteger.valueOf(50_000),
+            BigInteger.valueOf(flags),
+            none,
+            new byte[] {1, 2, 3},
+            none));
+    return bridge.a.last(bridge.b);
+  }
+
+  private static int calls(Side side, String contract) throws IOException {
+    return Numeric.toBigInt(side.chain().rpc.ask("eth_getStorageAt", contract, "0x0", "latest"))
+        .intValueExact();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aKeptMessageRunsOnceItsRecipientWorks(int major) throws Exception {
+    HolderBridge bridge = version(major);
+    chains.b.rpc.order("anvil_setCode", APP, REVERTS);
+    String kept = send(bridge, OutboxEntry.KEEP);
+    String late = send(bridge, OutboxEntry.KEEP);
+    String lost = send(bridge, 0);
+    bridge.run("retry " + kept).is(1, "has not been delivered");
+    bridge.deliver(lost).is(0, "failed");
+    assertHas(
+        JsonReport.of(0, words(bridge, "message " + kept)),
+        "/outcome='failed'",
+        "/stages/0/stage='sent'");
+    BigInteger nonce = chains.b.nonce(HOLDER);
+    bridge.run("retry " + kept).is(1, "cannot be retried");
+    bridge.run("retry " + lost).is(1, "the Inbox has not kept it");
+
+    chains.b.rpc.order("anvil_setCode", APP, COUNTS);
+    bridge.run("retry --dry-run " + kept).is(0, "retry message " + kept);
+    assertEquals(nonce, chains.b.nonce(HOLDER));
+    bridge.run("retry " + kept).is(0, "done: retry message");
+    bridge.run("retry " + kept).is(0, "nothing to retry");
+    assertEquals(1, calls(bridge.b, APP));
+
+    as(ADMIN, bridge, "pause --at 72 --contract Inbox").is(0);
+    bridge.run("retry " + late).is(1, "the bridge is paused");
+    chains.b.pass(Duration.ofDays(31));
+    bridge.run("retry " + late).is(1, "the Inbox kept it only until 20");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aResponseThatWasNotTakenIsRetriedByItsMessagesId(int major) throws Exception {
+    HolderBridge bridge = version(major);
+    chains.b.rpc.order("anvil_setCode", APP, COUNTS);
+    String id = send(bridge, OutboxEntry.RECEIPT | OutboxEntry.ANSWER);
+    chains.a.rpc.order("anvil_setCode", address(OTHER), REVERTS);
+    bridge.deliver(id).is(0, "executed");
+    bridge.deliver(bridge.b.last(bridge.a)).is(0);
+    bridge.run("retry " + id).is(1, "the response to " + id, "cannot be retried");
+    chains.a.rpc.order("anvil_setCode", address(OTHER), COUNTS);
+    bridge.run("retry " + id).is(0, "done: retry the response to " + id);
+    bridge.run("retry " + id).is(0, "nothing to retry");
+    assertEquals(1, calls(bridge.a, address(OTHER)));
+  }
+
+  @Test
+  void badInputGetsASentence() throws Exception {
+    as(ADMIN, v2, "pause --at 73").is(1, "--at 73 is none of the chains here: 71, 72");
+    as(ADMIN, v2, "pause --at 72 --with 73").is(1, "not connected to chain 73");
+    as(ADMIN, v2, "pause --at 72 --with 72").is(2, "the same chain");
+    as(ADMIN, v2, "pause --contract Registry").is(2, "write TokenBridge, Inbox or Outbox");
+    as(ADMIN, v2, "pause --chain " + v1.a.file()).is(1, "a second deployment on chain 71");
+    typed(words(v2, "pause --key " + key(ADMIN))).is(1, "add --yes");
+    assertEquals(List.of(false, false, false), paused(v2.a, v2.b));
+    v2.run("release 1").is(2, "name one with --at");
+    v2.run("release one").is(2, "is no message id");
+    v2.run("release --to " + address(OTHER)).is(2, "--to needs a payout's number");
+    v2.run("release --json").is(2, "--json goes with --list");
+    v2.run("release --list").is(0, "--key has no effect with --list");
+    v2.run("retry 71-72-9").is(1, "has not been sent");
+    v2.run("retry 71-73-1").is(1, "give the file of chain 73");
+
+    Path swapped = chains.folder.resolve("swapped.toml");
+    ChainFile.read(v2.a.file()).at(chains.b.anvil.rpcUrl()).write(swapped);
+    typed("release", "--list", "--chain", swapped.toString()).is(1, "serves chain 72");
+  }
+
+  @Test
+  void reportsOfTheChainsAreJson() throws Exception {
+    v2.transfer("--amount 1");
+    JsonNode status = JsonReport.of(0, words(v2, "status --chain " + v2.a.file()));
+    assertHas(status, "/streams/0/source=71", "/streams/0/inFlight=1", "/nodes=[]");
+    assertEquals(2, status.path("streams").size(), "a copy of a chain's file is no third chain");
+    assertHas(JsonReport.of(1, words(v2, "message 71-72-9")), "/known=false");
+    assertHas(
+        JsonReport.of(0, words(v1, "validator status")),
+        "/chains/1/chain=72",
+        "/chains/1/contractsVersion='1.0'",
+        "/chains/1/validators/0/stake='10'");
+    assertHas(
+        JsonReport.of(0, "probe", "--rpc", chains.a.anvil.rpcUrl().toString()),
+        "/ok=true",
+        "/chain=71",
+        "/profile/finality/value='node'");
+    assertHas(
+        JsonReport.of(0, "key", "show", key(OTHER), "--chain", v2.b.file().toString()),
+        "/balances/0/balance='" + chains.b.client.balance(address(OTHER)) + "'");
+  }
+}
