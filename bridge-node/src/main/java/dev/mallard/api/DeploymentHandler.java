@@ -2,6 +2,7 @@ package dev.mallard.api;
 
 import dev.mallard.setup.BridgeDirectory;
 import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.TokenMetadata;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -10,12 +11,13 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** {@code GET /v1/deployment}: read from the chains once, and kept for a while. */
+/** {@code GET /v1/deployment}: read from the chains for all who ask, and cached briefly. */
 final class DeploymentHandler implements Operation {
-  private static final long GOOD_NANOS = Duration.ofMinutes(10).toNanos();
+  /** A new token shows after so long. */
+  private static final long GOOD_NANOS = Duration.ofSeconds(15).toNanos();
 
-  /** If a chain was away. */
-  private static final long POOR_NANOS = Duration.ofSeconds(15).toNanos();
+  /** If tokens may be missing. */
+  private static final long POOR_NANOS = Duration.ofSeconds(5).toNanos();
 
   private static final int WAITING_MAX = 256;
 
@@ -72,7 +74,7 @@ final class DeploymentHandler implements Operation {
 
   private static JsonObject json(BridgeDirectory deployment) {
     JsonArray chains = new JsonArray();
-    deployment.chains().forEach(chain -> chains.add(json(chain)));
+    deployment.chains().forEach(chain -> chains.add(json(chain, deployment.nativeToken(chain))));
     JsonArray tokens = new JsonArray();
     deployment.tokens().forEach(token -> tokens.add(json(token)));
     JsonObject abi = new JsonObject();
@@ -80,15 +82,25 @@ final class DeploymentHandler implements Operation {
     return new JsonObject().put("chains", chains).put("tokens", tokens).put("abi", abi);
   }
 
-  private static JsonObject json(ChainFile chain) {
-    return new JsonObject()
-        .put("id", chain.id().value())
-        .put("name", chain.name())
-        .put("rpc", chain.publicRpc().toString())
-        .put("outbox", chain.outbox().toHex())
-        .put("inbox", chain.inbox().toHex())
-        .put("registry", chain.registry().toHex())
-        .put("bridge", chain.bridge().toHex());
+  private static JsonObject json(ChainFile chain, TokenMetadata nativeToken) {
+    JsonObject json =
+        new JsonObject()
+            .put("id", chain.id().value())
+            .put("name", chain.name())
+            .put("rpc", chain.publicRpc().toString())
+            .put("outbox", chain.outbox().toHex())
+            .put("inbox", chain.inbox().toHex())
+            .put("registry", chain.registry().toHex())
+            .put("bridge", chain.bridge().toHex())
+            .put(
+                "nativeToken",
+                new JsonObject()
+                    .put("symbol", nativeToken.symbol())
+                    .put("name", nativeToken.name())
+                    .put("decimals", nativeToken.decimals().orElseThrow()));
+    chain.listing().explorer().ifPresent(url -> json.put("explorer", url.toString()));
+    chain.gateway().ifPresent(gateway -> json.put("gateway", gateway.toHex()));
+    return json;
   }
 
   private static JsonObject json(BridgeDirectory.Token token) {

@@ -5,7 +5,6 @@ import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.setup.CouncilCall.Given;
 import dev.mallard.stake.BridgeAddress;
@@ -14,6 +13,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.web3j.utils.Numeric;
 
 /**
@@ -25,8 +25,7 @@ public final class AdminCalls {
   private static final String ADD_SOURCE = "Inbox.addSource";
   private static final String REANCHOR = "Inbox.reanchor";
   private static final String BIND_PEER = "TokenBridge.bindPeer";
-  private static final String REGISTER_WRAPPED = "TokenBridge.registerWrapped";
-  private static final int NATIVE_DECIMALS = 18;
+  static final String REGISTER_WRAPPED = "TokenBridge.registerWrapped";
   private static final long CALL_GAS = 1_500_000;
 
   private final DeployedChain here;
@@ -155,30 +154,16 @@ public final class AdminCalls {
     }
   }
 
-  /** Name and symbol are the administrator's choice; the decimals say what an amount is worth. */
   private static void requireOriginal(Given given, DeployedChain there, String subject)
       throws IOException {
-    String token = given.arguments().get(1);
-    ChainClient chain = there.chain();
-    BigInteger decimals = BigInteger.valueOf(NATIVE_DECIMALS);
-    String name = " " + token + " of chain " + there.id();
-    if (ChainContracts.isSomewhere(token)) {
-      if (!chain.hasCode(token)) {
-        throw new IOException(subject + " names token" + name + ", where there is no contract");
-      }
-      BridgedToken erc20 =
-          BridgedToken.load(token, chain.web3j(), chain.reader(), ChainContracts.UNUSED);
-      Optional<BigInteger> reported = PinnedChain.askIfImplemented(erc20.decimals());
-      if (reported.isEmpty()) {
-        return; // optional in ERC-20
-      }
-      decimals = reported.get();
-    }
-    String typed = given.arguments().getLast();
-    if (!decimals.equals(new BigInteger(typed))) {
-      throw new IOException(
-          subject + " gives " + typed + " decimals, but token" + name + " has " + decimals);
-    }
+    List<String> arguments = given.arguments();
+    OriginToken.read(there, BridgeAddress.fromHex(arguments.get(1)))
+        .verify(
+            new TokenMetadata(
+                arguments.get(2),
+                arguments.get(3),
+                OptionalInt.of(Integer.parseInt(arguments.getLast()))),
+            subject);
   }
 
   private static void requireSame(Given given, List<String> computed, String subject)

@@ -8,7 +8,8 @@ import java.util.Map;
 /**
  * The contracts and tokens of a bridge.
  *
- * @param isComplete false if a chain was away, which costs its tokens' names
+ * @param isComplete false if a chain was unreachable or its logs are still being read, so that
+ *     tokens may be missing
  * @param abis how the contracts are called, as JSON, by name: outbox, inbox, bridge
  */
 public record BridgeDirectory(
@@ -17,6 +18,18 @@ public record BridgeDirectory(
     chains = List.copyOf(chains);
     tokens = List.copyOf(tokens);
     abis = Map.copyOf(abis);
+  }
+
+  /** A chain's native token, named by its file, or else by its wrapped token. */
+  public TokenMetadata nativeToken(ChainFile chain) {
+    Place place = new Place(chain.id(), BridgeAddress.ZERO);
+    TokenMetadata known = NativeToken.declared(chain);
+    for (Token token : tokens) {
+      if (token.home().equals(place)) {
+        known = known.or(new TokenMetadata(token.name(), token.symbol(), known.decimals()));
+      }
+    }
+    return known.or(NativeToken.orPlaceholder(chain));
   }
 
   /**

@@ -57,7 +57,11 @@ public final class ChainClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ChainClient.class);
   private static final Duration SEARCH_TIMEOUT = Duration.ofMinutes(10);
   private static final Pattern REVERT_DATA = Pattern.compile("0x((?:[0-9a-f]{2}){4,})");
-  private static final Pattern REFUSED = Pattern.compile("(?i)revert|out ?of ?gas");
+
+  /** Contracts from before the REVERT opcode refuse with an invalid opcode or jump. */
+  private static final Pattern REFUSED =
+      Pattern.compile("(?i)revert|out ?of ?gas|invalid ?(fe)?opcode|invalid ?jump");
+
   private static final ContractErrors ERRORS = new ContractErrors();
   private static final Duration RECEIPT_PATIENCE = Duration.ofMinutes(3);
 
@@ -344,7 +348,12 @@ public final class ChainClient implements AutoCloseable {
 
   /** Calls a view function in the newest block. */
   public String call(String to, String data) throws IOException {
-    return view(NOBODY, to, data, DefaultBlockParameterName.LATEST);
+    return call(NOBODY, to, data);
+  }
+
+  /** The same as an account. */
+  String call(String from, String to, String data) throws IOException {
+    return view(from, to, data, DefaultBlockParameterName.LATEST);
   }
 
   private String view(String from, String to, String data, DefaultBlockParameter block)

@@ -5,7 +5,6 @@ import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.contracts.BridgedToken;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
@@ -35,8 +34,6 @@ import org.web3j.utils.Convert;
  * register a provisional set, and replaces it if an epoch ends before the other chain follows.
  */
 public final class ChainConnection {
-  private static final BigInteger COIN_DECIMALS = BigInteger.valueOf(18);
-
   /** For the recipient of the message whose price is told. */
   private static final long USUAL_GAS = 100_000;
 
@@ -129,7 +126,9 @@ public final class ChainConnection {
     }
     return List.of(
         new Step(
-            "open the stream to chain " + remote + " with its Inbox " + inbox.toHex() + limitsNote,
+            ("open the stream to chain " + remote + " with its Inbox " + inbox.toHex())
+                + (outbox.equals(BridgeAddress.ZERO) ? "" : " and its Outbox " + outbox.toHex())
+                + limitsNote,
             220_000,
             () -> here.deployed().firstEpoch(remote).signum() > 0,
             transaction(
@@ -197,20 +196,18 @@ public final class ChainConnection {
     steps.add(price(there.finalRegistry().table(), weiPerGas));
     steps.add(
         new Step(
-            "bind the bridge of chain " + remote,
+            "bind the TokenBridge "
+                + there.file().bridge().toHex()
+                + " of "
+                + ChainText.label(there.file()),
             60_000,
             this::isBound,
             transaction(
                 contracts.bridge(),
                 contracts.bridge().bindPeer(remote, there.file().bridge().toHex()))));
-    steps.add(leaving(BridgeAddress.ZERO, "let this chain's coin leave"));
-    for (BridgeAddress token : here.file().tokens()) {
-      steps.add(leaving(token, "let token " + token.toHex() + " leave"));
-    }
-    steps.add(arriving(BridgeAddress.ZERO, "Coin of chain " + remote, "C" + remote, COIN_DECIMALS));
-    for (BridgeAddress token : there.file().tokens()) {
-      steps.add(arriving(there, token));
-    }
+    steps.add(leaving(BridgeAddress.ZERO));
+    here.file().tokens().forEach(token -> steps.add(leaving(token)));
+    steps.addAll(arriving(there));
     return asWork(steps).open();
   }
 
@@ -291,10 +288,9 @@ public final class ChainConnection {
         "set the price of messages to chain "
             + remote
             + ": "
-            + fee
-            + " native tokens for one with "
-            + USUAL_GAS
-            + " of gas",
+            + (fee + " " + ChainText.nativeUnit(here.file()))
+            + (" for one with " + USUAL_GAS + " of gas (" + weiPerGas + " wei per gas, and ")
+            + (messageGas + " gas on top of each message's own)"),
         80_000,
         () -> ChainContracts.ask(contracts.outbox().priceBounds(remote)).component1().signum() > 0,
         transaction(
@@ -319,34 +315,76 @@ public final class ChainConnection {
     return signers;
   }
 
-  private Step leaving(BridgeAddress token, String what) {
+  private Step leaving(BridgeAddress token) {
     return new Step(
-        what,
-        100_000,
+        "allow deposits of " + ChainText.token(here.file(), token),
+        TokenSetup.CALL_GAS,
         () -> ChainContracts.ask(contracts.bridge().isHome(token.toHex())),
         transaction(contracts.bridge(), contracts.bridge().registerHome(token.toHex())));
   }
 
-  private Step arriving(ChainEnd there, BridgeAddress token) throws IOException {
-    BridgedToken home = // any ERC-20 token answers these
-        BridgedToken.load(
-            token.toHex(), there.chain().web3j(), there.chain().reader(), ChainContracts.UNUSED);
-    return arriving(
-        token,
-        ChainContracts.ask(home.name()),
-        ChainContracts.ask(home.symbol()),
-        ChainContracts.ask(home.decimals()));
+  /**
+   * Checks the other chain's tokens, before anything is sent.
+   *
+   * @return a warning if its native token is about to get a placeholder for a name
+   * @throws IOException if one of them cannot be wrapped as it is
+   */
+  public Optional<String> checkTokens(ChainEnd there) throws IOException {
+    List<Step> _ = arriving(there);
+    ChainFile file = there.file();
+    if (isWrapped(BridgeAddress.ZERO) || NativeToken.declared(file).missing().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("the file of chain " + remote + " has no native-symbol, so its native token will")
+            + (" permanently be called " + NativeToken.orPlaceholder(file).symbol())
+            + (" on chain " + here.file().id())
+            + ". To name it, stop here and add native-symbol and native-name to that file");
   }
 
-  private Step arriving(BridgeAddress token, String name, String symbol, BigInteger decimals) {
+  /** The wrapped tokens that are still to be created. */
+  private List<Step> arriving(ChainEnd there) throws IOException {
+    List<Step> steps = new ArrayList<>();
+    if (!isWrapped(BridgeAddress.ZERO)) {
+      steps.add(
+          arriving(
+              OriginToken.read(there.deployed(), BridgeAddress.ZERO),
+              NativeToken.orPlaceholder(there.file())));
+    }
+    for (BridgeAddress address : there.file().tokens().stream().distinct().toList()) {
+      if (!isWrapped(address)) {
+        OriginToken token = OriginToken.read(there.deployed(), address);
+        List<String> missing = token.reported().missing();
+        if (!missing.isEmpty()) {
+          throw new IOException(
+              (token.label() + " reports no " + String.join(" or ", missing))
+                  + ": remove it from the chain file's tokens, connect, and then give the values"
+                  + " to `mallard token add`");
+        }
+        steps.add(arriving(token, token.reported()));
+      }
+    }
+    return steps;
+  }
+
+  private boolean isWrapped(BridgeAddress token) throws IOException {
+    return TokenCatalog.wrappedOn(here.deployed(), remote, token).isPresent();
+  }
+
+  private Step arriving(OriginToken token, TokenMetadata metadata) {
     return new Step(
-        "make the token that stands for " + symbol + " of chain " + remote,
-        900_000,
-        () ->
-            ChainContracts.isSomewhere(
-                ChainContracts.ask(contracts.bridge().bridged(remote, token.toHex()))),
+        token.wrapping(metadata),
+        TokenSetup.WRAP_GAS,
+        () -> isWrapped(token.address()),
         transaction(
             contracts.bridge(),
-            contracts.bridge().registerWrapped(remote, token.toHex(), name, symbol, decimals)));
+            contracts
+                .bridge()
+                .registerWrapped(
+                    remote,
+                    token.address().toHex(),
+                    metadata.name(),
+                    metadata.symbol(),
+                    BigInteger.valueOf(metadata.decimals().orElseThrow()))));
   }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -18,13 +19,23 @@ public final class ChainGuide implements BridgeGuide {
 
   private static final int WAYS_MAX = 256;
 
+  private static final Duration NAME_GOOD = Duration.ofMinutes(10);
+  private static final int NAMES_MAX = 4_096;
+
+  /** How long a request waits for the logs; what takes longer shows in a later one. */
+  private static final Duration SCAN_TIMEOUT = Duration.ofSeconds(4);
+
   private final List<ReadChain> chains;
+  private final List<TokenScan> scans;
+  private final ShortMemory<BridgeDirectory.Place, TokenMetadata> names =
+      new ShortMemory<>(NAME_GOOD, NAMES_MAX, System::nanoTime);
   private final Map<String, String> abis;
   private final ShortMemory<TokenWay.Key, TokenWay> ways =
       new ShortMemory<>(WAY_GOOD, WAYS_MAX, System::nanoTime);
 
   private ChainGuide(List<ReadChain> chains, Map<String, String> abis) {
     this.chains = chains;
+    this.scans = chains.stream().map(chain -> new TokenScan(chain.file())).toList();
     this.abis = abis;
   }
 
@@ -57,9 +68,17 @@ public final class ChainGuide implements BridgeGuide {
 
   @Override
   public BridgeDirectory deployment() {
-    TokenList tokens = new TokenList(chains);
-    List<BridgeDirectory.Token> listed = tokens.read();
-    return new BridgeDirectory(chains(), listed, tokens.isComplete(), abis);
+    long end = System.nanoTime() + SCAN_TIMEOUT.toNanos();
+    for (TokenScan started : scans.stream().filter(TokenScan::start).toList()) {
+      started.await(Duration.ofNanos(end - System.nanoTime()));
+    }
+    boolean isScanned = scans.stream().allMatch(TokenScan::isComplete);
+    TokenList tokens = new TokenList(chains, names);
+    List<BridgeDirectory.Token> listed = new ArrayList<>();
+    for (int i = 0; i < chains.size(); i++) {
+      listed.addAll(tokens.read(chains.get(i), scans.get(i).tokens()));
+    }
+    return new BridgeDirectory(chains(), listed, isScanned && tokens.isComplete(), abis);
   }
 
   @Override
@@ -84,6 +103,7 @@ public final class ChainGuide implements BridgeGuide {
 
   @Override
   public void close() {
+    scans.forEach(TokenScan::close);
     chains.forEach(chain -> chain.chain().close());
   }
 }

@@ -65,7 +65,7 @@ public record CouncilCall(
       TokenBridge.cancelRange uint64 chain, uint256 first, uint256 last : cancels the delayed payouts FIRST to LAST from that chain
       TokenBridge.prolongPause uint64 chain : pays nothing from that chain for as long again
       TokenBridge.registerHome address token : lets a token of this chain leave
-      TokenBridge.registerWrapped uint64 chain, address token, string name, string symbol, uint8 decimals : makes the token that stands here for one of that chain
+      TokenBridge.registerWrapped uint64 chain, address token, string name, string symbol, uint8 decimals : creates the wrapped token for one of that chain, irreversibly; `mallard token add` reads the values for you
       TokenBridge.setAdmin address account : gives the TokenBridge another administrator, irreversibly
       TokenBridge.setArrivalGas uint64 chain, uint32 gasLimit : gives each transfer there so much gas to arrive, 150000 to 600000; its sender pays for it
       TokenBridge.setGuardian address account : says who may pause the TokenBridge for a while
@@ -292,8 +292,16 @@ public record CouncilCall(
     }
 
     String text() {
+      String all = arguments.stream().map(Given::word).collect(Collectors.joining(" "));
       // Somebody else wrote it, and it ends in terminals.
-      return (call.name() + " " + String.join(" ", arguments)).replaceAll("\\p{C}", "?");
+      return (call.name() + " " + all).replaceAll("\\p{C}", "?");
+    }
+
+    /** In quotes where an empty name, or one of several words, could be misread. */
+    private static String word(String argument) {
+      return argument.matches("[^\\p{Z}\"]+")
+          ? argument
+          : '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
   }
 

@@ -77,6 +77,14 @@ public final class CouncilDesk {
     return new CouncilDesk(file, chain, admin);
   }
 
+  /** The council at an administrator's address; empty if that is something else. */
+  static Optional<CouncilDesk> at(ChainFile file, ChainClient chain, BridgeAddress admin)
+      throws IOException {
+    return isCouncil(file, chain, admin)
+        ? Optional.of(new CouncilDesk(file, chain, admin))
+        : Optional.empty();
+  }
+
   /** Whether somebody who administers a contract is a council of this chain's validators. */
   static boolean isCouncil(ChainFile file, ChainClient chain, BridgeAddress admin)
       throws IOException {
@@ -115,7 +123,7 @@ public final class CouncilDesk {
     List<Step> steps = new ArrayList<>();
     steps.add(
         new Step(
-            "deploy the Council",
+            "deploy the Council at " + place,
             1_300_000,
             () -> end.chain().hasCode(place),
             () ->
@@ -170,6 +178,25 @@ public final class CouncilDesk {
       all.add(next);
     }
     return all;
+  }
+
+  /** The open proposal of a call; of several, an approved one, or else the oldest. */
+  Optional<Proposal> find(CouncilCall call, String data) throws IOException {
+    BigInteger now = now();
+    Optional<Proposal> best = Optional.empty();
+    for (long id = ChainContracts.ask(council.count()).longValueExact(); id > 0; id--) {
+      Council.Proposal said = ChainContracts.ask(council.proposal(BigInteger.valueOf(id)));
+      if (said.closesAt.compareTo(now) < 0) {
+        break;
+      }
+      if (!said.isMade
+          && ChainContracts.isSame(said.target, call.target(file))
+          && Numeric.toHexString(said.data).equals(data)
+          && (said.readyAt.signum() > 0 || best.flatMap(Proposal::readyAt).isEmpty())) {
+        best = Optional.of(proposal(id));
+      }
+    }
+    return best;
   }
 
   /** One of them. */
@@ -273,6 +300,19 @@ public final class CouncilDesk {
   }
 
   /**
+   * Checks a proposal that creates a wrapped token once more before it is carried out: its
+   * approvals may not have come through {@link #checkTable}.
+   */
+  public void checkToken(long id, Chains chains) throws IOException {
+    Council.Proposal said = ChainContracts.ask(council.proposal(BigInteger.valueOf(id)));
+    if (CouncilCall.selected(nameOf(said.target), said.data)
+        .filter(call -> call.name().equals(AdminCalls.REGISTER_WRAPPED))
+        .isPresent()) {
+      checkTable(id, chains);
+    }
+  }
+
+  /**
    * Refuses a call that would connect a chain with bundle limits that do not fit ([OUT-3]); they
    * could never be corrected.
    *
@@ -317,8 +357,12 @@ public final class CouncilDesk {
         council.approve(number, isAgreed));
   }
 
+  boolean isValidator(Wallet wallet) throws IOException {
+    return ChainContracts.ask(registry().isActive(wallet.address()));
+  }
+
   private void requireValidator(Wallet wallet) throws IOException {
-    if (!ChainContracts.ask(registry().isActive(wallet.address()))) {
+    if (!isValidator(wallet)) {
       throw new IOException(
           wallet.address() + " does not validate now: give a validator's bridge key with --key");
     }

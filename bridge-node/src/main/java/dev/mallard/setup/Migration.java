@@ -167,14 +167,6 @@ public final class Migration {
     throw new IOException("transaction " + transaction + " shows no transfer on the successor");
   }
 
-  /** Whether the second leg became a delayed payout, in the transaction that executed it. */
-  public boolean isDelayed(MessageId secondLeg, String transaction) throws IOException {
-    String delayed = EventEncoder.encode(TokenBridge.TRANSFERDELAYED_EVENT);
-    return bridges.holder().chain().awaitReceipt(transaction).getLogs().stream()
-        .anyMatch(
-            log -> isOf(log, bridges.newHolder(), delayed) && index(log) == secondLeg.index());
-  }
-
   private static boolean isOf(Log log, ChainFile file, String topic) {
     return ChainContracts.isSame(log.getAddress(), file.bridge().toHex())
         && topic.equals(log.getTopics().getFirst());

@@ -1,16 +1,16 @@
 package dev.mallard.setup;
 
-import dev.mallard.contracts.BridgedToken;
 import dev.mallard.setup.BridgeDirectory.Place;
 import dev.mallard.setup.BridgeDirectory.Token;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /** Finds where each token of a bridge is, and what it is called. One use. */
@@ -20,21 +20,37 @@ final class TokenList {
   /** Control and format characters, and ends of lines. */
   private static final Pattern UNSEEN = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
-  private final List<ReadChain> chains;
-  private final Set<ReadChain> away = new HashSet<>();
-  private boolean isComplete = true;
+  private static final TokenMetadata UNKNOWN = new TokenMetadata("", "", OptionalInt.empty());
 
-  TokenList(List<ReadChain> chains) {
+  private final List<ReadChain> chains;
+  private final ShortMemory<Place, TokenMetadata> names;
+  private final Set<ReadChain> away = ConcurrentHashMap.newKeySet();
+  private volatile boolean isComplete = true;
+
+  TokenList(List<ReadChain> chains, ShortMemory<Place, TokenMetadata> names) {
     this.chains = chains;
+    this.names = names;
   }
 
-  /** Those that a chain said enough of. */
-  List<Token> read() {
+  /**
+   * The tokens of one origin chain that a chain said enough of: the native one, those of its file,
+   * and those of its logs.
+   */
+  List<Token> read(ReadChain home, List<BridgeAddress> logged) {
+    Set<BridgeAddress> listed = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
+    listed.addAll(home.file().tokens());
+    List<Later<Optional<Token>>> asked = new ArrayList<>();
+    listed.forEach(address -> asked.add(Later.ask(() -> token(home, address))));
+    logged.stream()
+        .filter(address -> !listed.contains(address))
+        .forEach(address -> asked.add(Later.ask(() -> registered(home, address))));
     List<Token> tokens = new ArrayList<>();
-    for (ReadChain home : chains) {
-      List<BridgeAddress> addresses = new ArrayList<>(List.of(BridgeAddress.ZERO));
-      addresses.addAll(home.file().tokens());
-      addresses.forEach(address -> token(home, address).ifPresent(tokens::add));
+    for (Later<Optional<Token>> token : asked) {
+      try {
+        token.get().ifPresent(tokens::add);
+      } catch (IOException interrupted) {
+        isComplete = false;
+      }
     }
     return tokens;
   }
@@ -44,42 +60,44 @@ final class TokenList {
     return isComplete;
   }
 
+  /** Empty if a reorg has undone its registration. */
+  private Optional<Token> registered(ReadChain home, BridgeAddress address) {
+    boolean isRegistered =
+        ask(home, () -> ChainContracts.ask(home.contracts().bridge().isHome(address.toHex())))
+            .orElse(true);
+    return isRegistered ? token(home, address) : Optional.empty();
+  }
+
   private Optional<Token> token(ReadChain home, BridgeAddress address) {
     Place first = new Place(home.file().id(), address);
     List<Place> at = new ArrayList<>(List.of(first));
-    List<BridgedToken> named = new ArrayList<>();
-    List<ReadChain> asked = new ArrayList<>();
-    if (!address.equals(BridgeAddress.ZERO)) {
-      named.add(home.token(address));
-      asked.add(home);
-    }
+    TokenMetadata known =
+        address.equals(BridgeAddress.ZERO)
+            ? NativeToken.declared(home.file())
+            : metadata(home, first);
     for (ReadChain other : chains) {
-      if (!other.equals(home)) {
-        ask(other, () -> TokenWay.bridged(other, home.id(), address))
-            .flatMap(found -> found)
-            .ifPresent(found -> {
-              at.add(new Place(other.file().id(), found));
-              named.add(other.token(found));
-              asked.add(other);
-            });
+      Optional<BridgeAddress> wrapped =
+          other.equals(home)
+              ? Optional.empty()
+              : ask(other, () -> TokenWay.bridged(other, home.id(), address)).flatMap(any -> any);
+      if (wrapped.isPresent()) {
+        at.add(new Place(other.file().id(), wrapped.get()));
+        known = known.missing().isEmpty() ? known : known.or(metadata(other, at.getLast()));
       }
     }
-    Optional<Token> token = Optional.empty();
-    for (int i = 0; i < named.size() && token.isEmpty(); i++) {
-      BridgedToken any = named.get(i);
-      token = ask(asked.get(i), () -> token(any, first, at));
-    }
-    return token;
+    return known.decimals().isEmpty() || (known.symbol().isEmpty() && at.size() == 1)
+        ? Optional.empty()
+        : Optional.of(
+            new Token(known.symbol(), known.name(), known.decimals().getAsInt(), first, at));
   }
 
-  private static Token token(BridgedToken contract, Place home, List<Place> at) throws IOException {
-    BigInteger decimals = ChainContracts.ask(contract.decimals());
-    return new Token(
-        legible(ChainContracts.ask(contract.symbol())),
-        legible(ChainContracts.ask(contract.name())),
-        decimals.intValueExact(),
-        home,
-        at);
+  private TokenMetadata metadata(ReadChain chain, Place place) {
+    return ask(
+            chain,
+            () ->
+                names.get(
+                    place, () -> TokenMetadata.read(chain.file(), chain.chain(), place.address())))
+        .orElse(UNKNOWN);
   }
 
   /** Whoever made the token chose it: short, and without marks that turn or hide what is near. */
@@ -94,7 +112,7 @@ final class TokenList {
     return letters.toString();
   }
 
-  /** A chain that is away is asked once and no more; a token without a name costs only itself. */
+  /** A chain that is offline is not asked again; a token without a name costs only itself. */
   private <T> Optional<T> ask(ReadChain chain, ShortMemory.Question<T> question) {
     if (away.contains(chain)) {
       return Optional.empty();

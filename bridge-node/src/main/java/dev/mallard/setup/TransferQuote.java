@@ -35,7 +35,8 @@ final class TransferQuote {
    * What the tokens find.
    *
    * @param balance of the recipient there
-   * @param isContract there, and {@code isContractHere} on the chain that they leave
+   * @param isContract there, and {@code isContractHere} on the chain that they leave; a delegated
+   *     account (EIP-7702) is none, but can be called
    * @param refusal why the bridge would not give them to the recipient
    */
   private record Arrival(
@@ -58,7 +59,7 @@ final class TransferQuote {
       warnings.add(
           "unknown-token",
           "Token " + request.token().toHex() + " doesn't go to chain " + there.id() + ".",
-          "Choose one of /v1/deployment.",
+          "Choose one of /v1/deployment or `mallard token list`.",
           true);
       return new Quote(
           Optional.empty(),
@@ -157,7 +158,10 @@ final class TransferQuote {
     return new Arrival(
         recipient,
         Later.ask(() -> there.balance(token, recipient)),
-        Later.ask(() -> there.chain().isContract(recipient.toHex())),
+        Later.ask(() ->
+            request.isCall()
+                ? there.chain().hasCode(recipient.toHex())
+                : there.chain().isContract(recipient.toHex())),
         Later.ask(() -> here.chain().isContract(recipient.toHex())),
         Later.ask(() ->
             there

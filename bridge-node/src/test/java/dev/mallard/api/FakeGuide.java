@@ -3,6 +3,7 @@ package dev.mallard.api;
 import dev.mallard.setup.BridgeDirectory;
 import dev.mallard.setup.BridgeGuide;
 import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.ChainListing;
 import dev.mallard.setup.Quote;
 import dev.mallard.setup.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
@@ -20,6 +21,14 @@ import java.util.concurrent.CountDownLatch;
 final class FakeGuide implements BridgeGuide {
   static final BridgeAddress CONTRACT =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000000c1");
+
+  private static final ChainListing LISTED =
+      new ChainListing(
+          Optional.empty(),
+          Optional.of("Lake"),
+          Optional.of("DUCK"),
+          Optional.of("Duck Coin"),
+          Optional.of(URI.create("https://scan.example")));
 
   private final List<QuoteRequest> asked = new ArrayList<>();
   private int deployments;
@@ -50,14 +59,15 @@ final class FakeGuide implements BridgeGuide {
 
   private static ChainFile chain(RsmId id) {
     return new ChainFile(
-        id,
-        URI.create("http://127.0.0.1:8545"),
-        CONTRACT,
-        CONTRACT,
-        CONTRACT,
-        CONTRACT,
-        1,
-        List.of());
+            id,
+            URI.create("http://127.0.0.1:8545"),
+            CONTRACT,
+            CONTRACT,
+            CONTRACT,
+            CONTRACT,
+            1,
+            List.of())
+        .with(id.equals(FakeNodeView.REMOTE) ? LISTED : ChainListing.NONE);
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.setup.ChainGuide;
 import dev.mallard.setup.QuoteRequest;
 import dev.mallard.store.MessageStage;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -159,6 +160,18 @@ final class QuoteRoutesTest {
       assertEquals(first, rest.json("/v1/deployment"));
     }
     assertEquals(1, guide.deployments());
+  }
+
+  @Test
+  void aChainHasANameANativeTokenAndPerhapsAnExplorer() throws Exception {
+    JsonArray chains = rest.json("/v1/deployment").getJsonArray("chains");
+    assertFalse(chains.getJsonObject(0).containsKey("explorer"));
+    JsonObject listed = chains.getJsonObject(1);
+    assertEquals("Lake", listed.getString("name"));
+    assertEquals("https://scan.example", listed.getString("explorer"));
+    assertEquals(
+        JsonObject.of("symbol", "DUCK", "name", "Duck Coin", "decimals", 18),
+        listed.getJsonObject("nativeToken"));
   }
 
   @Test

@@ -97,7 +97,10 @@ final class BusyNodeTest {
             ? TEXT
             : text.contains("eth_call") ? "0x" + ONE.repeat(3) : "0x1";
     JsonObject block = new JsonObject().put("number", "0x1").put("timestamp", "0x1");
-    Object value = text.contains("eth_getBlockByNumber") ? block : result;
+    Object value =
+        text.contains("eth_getLogs")
+            ? new JsonArray()
+            : text.contains("eth_getBlockByNumber") ? block : result;
     JsonObject answer =
         text.contains(failing) ? failure.copy() : new JsonObject().put("result", value);
     return answer.put("jsonrpc", "2.0").put("id", call.getValue("id"));

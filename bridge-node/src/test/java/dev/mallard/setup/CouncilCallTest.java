@@ -138,6 +138,14 @@ final class CouncilCallTest {
         CouncilCall.describe("TokenBridge", Numeric.hexStringToByteArray(data)));
   }
 
+  @Test
+  void anEmptyNameOrOneOfSeveralWordsCannotBeMisread() {
+    CouncilCall token = CouncilCall.named("TokenBridge.registerWrapped").orElseThrow();
+    String data = token.encode(List.of("7", "native", "", "USD \"T\" 6", "18"), new byte[0]);
+    String text = CouncilCall.describe("TokenBridge", Numeric.hexStringToByteArray(data));
+    assertTrue(text.endsWith("0 \"\" \"USD \\\"T\\\" 6\" 18"), text);
+  }
+
   private static void assertRefused(CouncilCall call, String reason, String... arguments) {
     IllegalArgumentException refused =
         assertThrows(

@@ -6,6 +6,8 @@ import dev.mallard.chain.TimedWait;
 import dev.mallard.setup.BridgeRecords;
 import dev.mallard.setup.BridgeRecords.Arrival;
 import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.ChainText;
+import dev.mallard.setup.TransferPayout;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -20,6 +22,31 @@ final class ArrivalWait {
   private final PrintWriter out;
   private final TimedWait waiting;
 
+  /** What became of a transfer. */
+  enum State {
+    /** It is in flight. */
+    SENT,
+    /** The recipient has the tokens. */
+    ARRIVED,
+    /** The payout waits behind a pause or a rate limit. */
+    DELAYED,
+    /** The administrator cancelled the delayed payout. */
+    CANCELLED,
+    /** It failed or expired, and is refunded. */
+    FAILED
+  }
+
+  /**
+   * @param transaction that executed it on the destination; empty while it is in flight
+   */
+  record Result(State state, String transaction) {
+    static final Result IN_FLIGHT = new Result(State.SENT, "");
+
+    boolean hasArrived() {
+      return state == State.ARRIVED;
+    }
+  }
+
   ArrivalWait(int timeoutSeconds, PrintWriter out) {
     this.timeoutSeconds = timeoutSeconds;
     this.out = out;
@@ -29,23 +56,24 @@ final class ArrivalWait {
   }
 
   /**
-   * The arrival; empty if the transfer failed or is late. A chain that does not answer delays the
-   * result; the transfer goes on without it.
+   * Waits for the delivery; a delayed payout ends the wait, because it is never released by itself.
+   * A chain that does not answer delays the result; the transfer goes on without it.
    *
    * @param chains source and destination
    */
-  Optional<Arrival> executed(List<ChainFile> chains, MessageId id) {
-    String inFlight = "waiting for chain " + chains.getLast().id() + " to execute it";
-    String status = inFlight;
+  Result await(List<ChainFile> chains, MessageId id) {
+    String inFlight = "waiting for " + ChainText.label(chains.getLast()) + " to execute it";
+    String status;
     boolean isTold = false;
-    while (waiting.pause(status)) {
+    do {
+      status = inFlight;
       try (BridgeRecords records = BridgeRecords.open(chains.getFirst(), chains.getLast())) {
         Optional<Arrival> arrival = records.arrival(id);
         while (arrival.isEmpty() && waiting.pause(inFlight)) {
           arrival = records.arrival(id);
         }
         if (arrival.isPresent()) {
-          return end(arrival.get());
+          return end(chains.getLast(), id, arrival.get());
         }
       } catch (IOException away) {
         if (!isTold) {
@@ -57,22 +85,48 @@ final class ArrivalWait {
         }
         status = String.valueOf(away.getMessage());
       }
-    }
+    } while (waiting.pause(status));
     out.println("not there after " + timeoutSeconds + " s; it is not lost");
     out.println("Where it is:  mallard message " + id);
     out.flush();
-    return Optional.empty();
+    return Result.IN_FLIGHT;
   }
 
-  private Optional<Arrival> end(Arrival arrival) {
-    boolean isExecuted = arrival.outcome() == Outcome.EXECUTED;
-    out.println("  " + arrival.outcome().name().toLowerCase(Locale.ROOT));
-    if (!isExecuted) {
+  private Result end(ChainFile destination, MessageId id, Arrival arrival) throws IOException {
+    String transaction = arrival.mark().transaction();
+    State state = State.FAILED;
+    if (arrival.outcome() == Outcome.EXECUTED) {
+      state = tell(TransferPayout.read(destination, id, transaction), destination, id);
+    } else {
+      out.println("  " + arrival.outcome().name().toLowerCase(Locale.ROOT));
       out.println(
           "  it comes back by itself"
               + (arrival.reason().isEmpty() ? "" : ": " + arrival.reason()));
     }
+    ChainText.transactionUrl(destination, transaction).ifPresent(url -> out.println("  " + url));
     out.flush();
-    return isExecuted ? Optional.of(arrival) : Optional.empty();
+    return new Result(state, transaction);
+  }
+
+  private State tell(TransferPayout payout, ChainFile destination, MessageId id) {
+    String chain = ChainText.label(destination);
+    return switch (payout.state()) {
+      case PAID -> {
+        out.println("  executed");
+        yield State.ARRIVED;
+      }
+      case DELAYED -> {
+        out.println(
+            "  delayed: the recipient does not have the tokens yet; the payout waits on "
+                + (chain + " " + payout.why()));
+        out.println("Don't send it again. To release it:  mallard release " + id);
+        yield State.DELAYED;
+      }
+      case CANCELLED -> {
+        out.println("  cancelled: the administrator of " + chain + " cancelled the payout");
+        out.println("To get a refund:  mallard claim " + id);
+        yield State.CANCELLED;
+      }
+    };
   }
 }

@@ -122,10 +122,17 @@ public final class ConnectCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--coin-value " + coinValue + " is not above 0");
     }
+    Arguments typed = new Arguments(spec);
+    typed.require(
+        weiPerGas == null || weiPerGas.signum() >= 0,
+        "--wei-per-gas " + weiPerGas + " is negative");
     Set<BridgeAddress> leftOut = Set.copyOf(leaveOut);
     for (List<Path> pair : List.of(files, files.reversed())) {
       Optional<LedgerFile> ledger = LedgerFile.read(pair.getLast());
       if (ledger.isPresent()) {
+        typed.require(
+            !spec.commandLine().getParseResult().hasMatchedOption("--coin-value"),
+            "--coin-value has no meaning for a ledger, which has no native token");
         return connect(ChainFile.read(pair.getFirst()), ledger.get(), leftOut, out);
       }
     }
@@ -205,9 +212,14 @@ public final class ConnectCommand implements Callable<Integer> {
               + " see `mallard council` if the validators administer it");
     }
     ChainCapacity.requireConnectable(left, right);
-    WorkOptions.End end = options.carryOut(activations(mine, leftOut, out), terminal, out);
     List<Turn> turns =
         mine.stream().map(here -> new Turn(here, here.equals(left) ? right : left)).toList();
+    for (Turn turn : turns) {
+      turn.connection()
+          .checkTokens(turn.there())
+          .ifPresent(warning -> out.println("Warning: " + warning + "."));
+    }
+    WorkOptions.End end = options.carryOut(activations(mine, leftOut, out), terminal, out);
     if (end == WorkOptions.End.DONE && !(left.hasEpoch() && right.hasEpoch())) {
       // Opening now saves the administrators a turn.
       Turn only = turns.getFirst();
@@ -241,7 +253,7 @@ public final class ConnectCommand implements Callable<Integer> {
     Function<Turn, BigInteger> wei =
         turn -> turn.here().equals(left) ? price.onFirst() : price.onSecond();
     List<String> last = new ArrayList<>();
-    for (Turn turn : turns) { // also refuses a bad price or token before any stage
+    for (Turn turn : turns) { // also refuses a bad price before any stage
       for (String step : turn.connection().lastSteps(turn.there(), wei.apply(turn))) {
         last.add("  - on chain " + turn.here().file().id() + ", " + step);
       }

@@ -2,10 +2,10 @@ package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.MessageId;
-import dev.mallard.setup.BridgeRecords.Arrival;
 import dev.mallard.setup.BridgeSuccession;
 import dev.mallard.setup.ChainEnd;
 import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.ChainText;
 import dev.mallard.setup.Migration;
 import dev.mallard.setup.MigratorContract;
 import dev.mallard.stake.BridgeAddress;
@@ -229,12 +229,11 @@ public final class MigrateCommand implements Callable<Integer> {
     out.println(
         "The fees are "
             + WorkOptions.coins(migration.firstFee())
-            + " native tokens of chain "
-            + here
-            + " and "
+            + (" " + ChainText.nativeUnit(bridges.newHolder()))
+            + (" on " + ChainText.label(bridges.newHolder()) + " and ")
             + WorkOptions.coins(migration.secondFee())
-            + " of chain "
-            + bridges.newOrigin().id()
+            + (" " + ChainText.nativeUnit(bridges.newOrigin()))
+            + (" on " + ChainText.label(bridges.newOrigin()))
             + (migration.isNative()
                 ? ", which come out of the amount."
                 : ", which are prepaid twice over."));
@@ -257,23 +256,17 @@ public final class MigrateCommand implements Callable<Integer> {
   private boolean hasArrived(Migration migration, BridgeSuccession bridges, PrintWriter out)
       throws IOException {
     ArrivalWait waiting = new ArrivalWait(timeoutSeconds, out);
-    Optional<Arrival> first =
-        waiting.executed(
+    ArrivalWait.Result first =
+        waiting.await(
             List.of(bridges.holder().file(), bridges.origin().file()), migration.firstLeg());
-    if (first.isEmpty()) {
+    if (!first.hasArrived()) {
       return false;
     }
-    MessageId id = migration.secondLeg(first.get().mark().transaction());
-    out.println("sent " + id + " through the successor");
+    MessageId id = migration.secondLeg(first.transaction());
+    out.println(
+        "sent " + id + " through the successor; commands for it take the successor's files");
     out.flush();
-    Optional<Arrival> second =
-        waiting.executed(List.of(bridges.newOrigin(), bridges.newHolder()), id);
-    if (second.isPresent() && migration.isDelayed(id, second.get().mark().transaction())) {
-      out.println(
-          "The payout is delayed. Release it with the successor's files:  mallard claim " + id);
-      return false;
-    }
-    return second.isPresent();
+    return waiting.await(List.of(bridges.newOrigin(), bridges.newHolder()), id).hasArrived();
   }
 
   private static String tokens(BigInteger units, int decimals) {

@@ -5,16 +5,26 @@ import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainEnd;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.ChainGuide;
+import dev.mallard.setup.ChainText;
+import dev.mallard.setup.DeployedChain;
 import dev.mallard.setup.Quote;
-import dev.mallard.setup.QuoteRequest;
+import dev.mallard.setup.TokenCatalog;
+import dev.mallard.setup.TokenMetadata;
 import dev.mallard.setup.Transfer;
+import dev.mallard.setup.TransferCalls;
+import dev.mallard.setup.TransferCalls.Call;
 import dev.mallard.setup.TransferRequest;
+import dev.mallard.setup.TransferSent;
 import dev.mallard.setup.Wallet;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -29,12 +39,16 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "transfer",
     description = {
-      "Send native or ERC-20 tokens to another chain. With --wait, exit with 0 only if they arrived."
+      "Send native or ERC-20 tokens to another chain. With --wait, exit with 0 only if the recipient has them.",
+      "For a Safe or another smart account, --sender prints the calls, and --follow finds the transfer."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class TransferCommand implements Callable<Integer> {
-  private static final String COIN = "native";
+  private static final String COIN = TokenChoice.NATIVE;
+  private static final List<String> OF_A_KEY = List.of("--key", "--password-file");
+  private static final List<String> OF_A_NEW_TRANSFER =
+      List.of("--amount", "--token", "--recipient", "--deadline", "--data", "--gas", "--to");
 
   private static final long MILLIS = 1000;
   private static final long CALL_GAS = 150_000;
@@ -51,8 +65,8 @@ public final class TransferCommand implements Callable<Integer> {
 
   @Option(
       names = "--token",
-      paramLabel = COIN + "|ADDRESS",
-      description = "The chain's own coin, or an ERC-20 (default: ${DEFAULT-VALUE}).")
+      paramLabel = COIN + "|ADDRESS|SYMBOL",
+      description = "The chain's native token, or an ERC-20 token (default: ${DEFAULT-VALUE}).")
   private String token = COIN;
 
   @Option(
@@ -82,7 +96,10 @@ public final class TransferCommand implements Callable<Integer> {
       })
   private @Nullable Long gas;
 
-  @Option(names = "--wait", description = "Waits until it has arrived or is on its way back.")
+  @Option(
+      names = "--wait",
+      description =
+          "Waits until it has arrived, has failed, or is delayed by a pause or a rate limit.")
   private boolean wait;
 
   @Option(
@@ -103,6 +120,21 @@ public final class TransferCommand implements Callable<Integer> {
       description = "Chain id to send to (default: the first other chain).")
   private @Nullable Long to;
 
+  @Option(
+      names = "--sender",
+      paramLabel = "ADDRESS",
+      converter = Converters.Address.class,
+      description =
+          "Sends nothing, and prints the calls that this account must make; needs --recipient. With --follow, only this account's transfers.")
+  private @Nullable BridgeAddress sender;
+
+  @Option(
+      names = "--follow",
+      paramLabel = "HASH",
+      description = "Sends nothing, and finds the transfers in a mined transaction.")
+  private @Nullable String followed;
+
+  @Mixin private JsonOption output = new JsonOption();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private WorkOptions options = new WorkOptions();
 
@@ -115,45 +147,148 @@ public final class TransferCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
     typed().require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " is not above 0");
+    // The plan must be seen before the question, also with --json.
+    TransferReport report =
+        new TransferReport(output.isChosen() ? spec.commandLine().getErr() : output.text());
+    boolean isWell;
+    if (followed != null) {
+      isWell = follow(followed.strip(), report);
+    } else if (sender != null) {
+      isWell = printCalls(sender, report);
+    } else {
+      isWell = send(report);
+    }
+    report.out().flush();
+    output.print(report.json());
+    return isWell ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private boolean send(TransferReport report) throws IOException {
     List<ChainFile> chains = ordered(bridge.chains());
     BridgeKey key = options.open(terminal, bridge.user());
     try (ChainClient source = ChainClient.connect(chains.getFirst())) {
       ChainEnd here = new ChainEnd(chains.getFirst(), source, Wallet.open(source, key));
-      TransferRequest request = request(here, key);
+      TransferRequest request = request(chains, source, key.address());
+      List<Call> calls = plan(chains, source, request, key.address(), report);
+      if (calls.isEmpty()) {
+        return false;
+      }
       Transfer transfer = new Transfer(here, chains.getLast(), request);
-      out.println(
-          "The fee is " + WorkOptions.coins(transfer.fee()) + " native tokens; gas comes on top.");
-      QuoteRequest asked =
-          request.asked(key.address(), chains.getFirst().id(), chains.getLast().id());
-      if (!mayBeSent(transfer, asked, chains, out)) {
-        return ExitCode.FAILED;
-      }
-      WorkOptions.End end = options.carryOut(List.of(transfer.work()), terminal, out);
-      if (end != WorkOptions.End.DONE) {
-        return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
-      }
-      out.println("sent " + transfer.id());
-      out.flush();
-      boolean isWell =
-          !wait || new ArrivalWait(timeoutSeconds, out).executed(chains, transfer.id()).isPresent();
-      return isWell ? ExitCode.OK : ExitCode.FAILED;
+      WorkOptions.End end = options.carryOut(List.of(transfer.work(calls)), terminal, report.out());
+      return end == WorkOptions.End.DONE
+          ? track(chains.getFirst(), List.of(transfer.sent()), chains, report)
+          : end == WorkOptions.End.ONLY_SHOWN;
     }
   }
 
-  /** Shows what it would meet. What would fail is not sent. */
-  private static boolean mayBeSent(
-      Transfer transfer, QuoteRequest asked, List<ChainFile> chains, PrintWriter out)
+  private boolean printCalls(BridgeAddress account, TransferReport report) throws IOException {
+    refuse(OF_A_KEY, "--sender");
+    typed().require(!wait, "--sender sends nothing: wait afterwards, with --follow HASH --wait");
+    typed()
+        .require(
+            recipient != null,
+            "--sender needs --recipient: a smart account's address may belong to nobody on the other"
+                + " chain");
+    List<ChainFile> chains = ordered(bridge.chains());
+    try (ChainClient source = ChainClient.connect(chains.getFirst())) {
+      List<Call> calls = plan(chains, source, request(chains, source, account), account, report);
+      if (!calls.isEmpty()) {
+        report.print(account.toHex(), chains.getFirst(), calls);
+      }
+      return !calls.isEmpty();
+    }
+  }
+
+  private boolean follow(String hash, TransferReport report) throws IOException {
+    refuse(OF_A_KEY, "--follow");
+    refuse(OF_A_NEW_TRANSFER, "--follow");
+    typed()
+        .require(
+            hash.matches("(?i)0x[0-9a-f]{64}"),
+            "--follow '" + hash + "' is no transaction hash: it has 0x and 64 hex digits");
+    List<ChainFile> chains = bridge.chains();
+    for (ChainFile source : from == null ? chains : List.of(chain("--from", from, chains))) {
+      Optional<List<TransferSent>> found = TransferSent.find(source, hash.toLowerCase(Locale.ROOT));
+      if (found.isPresent()) {
+        List<TransferSent> sent =
+            found.get().stream()
+                .filter(one -> sender == null || one.sender().equals(sender))
+                .toList();
+        if (sent.isEmpty()) {
+          throw new IOException(
+              ("transaction " + hash + " sent nothing over this bridge")
+                  + (sender == null ? "" : " for " + sender.toHex())
+                  + ": the account's call may have reverted within it");
+        }
+        return track(source, sent, chains, report);
+      }
+    }
+    throw new IOException(
+        ("no chain here has mined transaction " + hash)
+            + ": give the hash that a block explorer shows, not that of a Safe transaction or a"
+            + " user operation");
+  }
+
+  private void refuse(List<String> names, String beside) {
+    for (String name : names) {
+      typed()
+          .require(
+              !spec.commandLine().getParseResult().hasMatchedOption(name),
+              name + " has no meaning with " + beside + ", which sends nothing");
+    }
+  }
+
+  /** Prints the transfers; with {@code --wait}, whether all have arrived. */
+  private boolean track(
+      ChainFile source, List<TransferSent> all, List<ChainFile> chains, TransferReport report)
       throws IOException {
+    ArrivalWait waiting = new ArrivalWait(timeoutSeconds, report.out());
+    boolean isWell = true;
+    for (TransferSent sent : all) {
+      report.sent(source, sent);
+      ArrivalWait.Result result = ArrivalWait.Result.IN_FLIGHT;
+      if (wait) {
+        RsmId other = sent.id().stream().destination();
+        ChainFile destination =
+            chains.stream()
+                .filter(chain -> chain.id().equals(other))
+                .findFirst()
+                .orElseThrow(
+                    () -> new IOException("give the file of chain " + other + " with --chain"));
+        result = waiting.await(List.of(source, destination), sent.id());
+        isWell &= result.hasArrived();
+      }
+      report.ended(sent, result);
+    }
+    return isWell;
+  }
+
+  /** Shows the fee and what the transfer would meet; its calls, or none if it would fail. */
+  private static List<Call> plan(
+      List<ChainFile> chains,
+      ChainClient source,
+      TransferRequest request,
+      BridgeAddress account,
+      TransferReport report)
+      throws IOException {
+    TransferCalls calls =
+        new TransferCalls(
+            new DeployedChain(chains.getFirst(), source), chains.getLast(), request, account);
+    report.fee(chains.getFirst(), calls.fee());
     List<Quote.Warning> warnings;
     try (ChainGuide guide = ChainGuide.open(chains)) {
-      warnings = guide.quote(asked).warnings();
+      warnings =
+          guide
+              .quote(request.asked(account, chains.getFirst().id(), chains.getLast().id()))
+              .warnings();
     } catch (IOException away) {
-      out.println("  " + away.getMessage() + ": what waits for it there is not known.");
-      warnings = transfer.localWarnings();
+      report.out().println("  " + away.getMessage() + ": what waits for it there is not known.");
+      warnings = calls.localWarnings();
     }
-    return show(warnings, out);
+    List<Call> planned = report.warnings(warnings) ? calls.list() : List.of();
+    report.calls(planned);
+    return planned;
   }
 
   /** Prints warnings; whether none of them is fatal. */
@@ -182,29 +317,58 @@ public final class TransferCommand implements Callable<Integer> {
   }
 
   private ChainFile chain(String option, Long id, List<ChainFile> chains) {
-    return chains.stream()
-        .filter(chain -> isOf(chain, id))
-        .findFirst()
-        .orElseThrow(() ->
-            new ParameterException(
-                spec.commandLine(),
-                option
-                    + " "
-                    + id
-                    + " is none of the chains here: "
-                    + chains.stream().map(ChainFile::id).toList()));
+    return new TokenChoice(typed()).chain(option, id, chains);
   }
 
-  private TransferRequest request(ChainEnd here, BridgeKey key) throws IOException {
+  /** The token's address on the source chain. */
+  private BridgeAddress token(List<ChainFile> chains) throws IOException {
+    TokenChoice choice = new TokenChoice(typed());
+    Optional<BridgeAddress> address = choice.address("--token", token);
+    if (address.isPresent()) {
+      return address.get();
+    }
+    try (TokenCatalog catalog = TokenCatalog.open(chains)) {
+      List<TokenCatalog.Entry> crossing =
+          catalog.withSymbol(token.strip()).stream()
+              .filter(entry -> !entry.wrapped().isEmpty())
+              .toList();
+      return choice.only("--token", token, crossing).at(chains.getFirst().id()).orElseThrow();
+    }
+  }
+
+  /** A token that reports none has those that its wrapped token was given. */
+  private static int decimals(List<ChainFile> chains, ChainClient source, BridgeAddress token)
+      throws IOException {
+    OptionalInt reported = TokenMetadata.read(chains.getFirst(), source, token).decimals();
+    if (reported.isPresent()) {
+      return reported.getAsInt();
+    }
+    try (TokenCatalog catalog = TokenCatalog.open(chains)) {
+      return catalog.withAddress(token).stream()
+          .filter(entry -> entry.at(chains.getFirst().id()).equals(Optional.of(token)))
+          .flatMapToInt(entry -> entry.metadata().decimals().stream())
+          .findFirst()
+          .orElseThrow(() ->
+              new IOException(
+                  ChainText.token(chains.getFirst(), token)
+                      + " is no token of this bridge: see `mallard token list`"));
+    }
+  }
+
+  private TransferRequest request(List<ChainFile> chains, ChainClient source, BridgeAddress account)
+      throws IOException {
     Bytes call = bytes();
-    BridgeAddress sent =
-        COIN.equals(token) ? BridgeAddress.ZERO : typed().address("--token", token);
-    BigInteger units = typed().units(amount, here.decimals(sent));
+    BridgeAddress sent = token(chains);
+    BigInteger units = typed().units(amount, decimals(chains, source, sent));
+    typed()
+        .require(
+            gas == null || (gas >= 0 && gas <= Integer.MAX_VALUE),
+            "--gas " + gas + " is no amount of gas");
     typed().require(deadline >= 0, "--deadline " + deadline + " is in the past");
     return new TransferRequest(
         sent,
         units,
-        recipient == null ? key.address() : typed().address("--recipient", recipient),
+        recipient == null ? account : typed().address("--recipient", recipient),
         deadline == 0 ? 0 : System.currentTimeMillis() / MILLIS + deadline,
         gas != null ? gas : call.isEmpty() ? 0 : CALL_GAS,
         call);

@@ -133,7 +133,8 @@ final class BridgeSetup implements Deployment {
       chain.awaitReceipt(mint);
     }
     ChainFile file =
-        ContractDeployment.plan(chain, place.rpc(), admin, List.of(BridgeAddress.fromHex(token)));
+        ContractDeployment.plan(chain, place.rpc(), admin, List.of(BridgeAddress.fromHex(token)))
+            .with(ChainFamily.listing(chain.chainId()));
     RegistryRules rules =
         rules(
             place.operators().isEmpty()

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.setup.ChainListing;
 import dev.mallard.stake.RsmId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,24 +11,46 @@ import java.util.Optional;
 /** The kinds of chain that a local network can have. */
 public enum ChainFamily {
   /** anvil: one process, however many validators; a block a second. */
-  EVM(31_337),
+  EVM(31_337, "Anvil", "Ether", "ETH"),
 
   /** BFT consensus with stake, and an EVM: a chain node for each validator. */
-  BFT(71_001),
+  BFT(71_001, "BFT", "BFT Token", "BFT"),
 
   /** Ethereum's proof of stake, by geth and Lodestar: a block is final after 16 s or more. */
-  ETH(81_001),
+  ETH(81_001, "Ethereum", "Ether", "ETH"),
 
   /** An Avalanche L1, by avalanchego and subnet-evm: a block only for a transaction. */
-  AVALANCHE(91_001);
+  AVALANCHE(91_001, "Avalanche", "AVAX", "AVAX");
 
   /** What a network has unless told otherwise. */
   public static final String DEFAULT = "evm";
 
   private final long firstId;
+  private final String title;
+  private final String nativeName;
+  private final String nativeSymbol;
 
-  ChainFamily(long firstId) {
+  ChainFamily(long firstId, String title, String nativeName, String nativeSymbol) {
     this.firstId = firstId;
+    this.title = title;
+    this.nativeName = nativeName;
+    this.nativeSymbol = nativeSymbol;
+  }
+
+  /** The names of a local chain and its native token, which end with its side's letter. */
+  static ChainListing listing(long chainId) {
+    for (ChainFamily family : values()) {
+      if (family.has(chainId)) {
+        char side = (char) ('A' + chainId - family.firstId);
+        return new ChainListing(
+            Optional.empty(),
+            Optional.of(family.title + " " + side),
+            Optional.of(family.nativeSymbol + side),
+            Optional.of("Test " + family.nativeName + " " + side),
+            Optional.empty());
+      }
+    }
+    return ChainListing.NONE;
   }
 
   /**

@@ -194,14 +194,15 @@ public final class NetworkStarter {
   static ChainFile chainFile(NetworkState.Side side) {
     NetworkState.Contracts contracts = side.contracts().orElseThrow();
     return new ChainFile(
-        new RsmId(side.chainId()),
-        URI.create(side.rpcUrl()),
-        BridgeAddress.fromHex(contracts.outbox()),
-        BridgeAddress.fromHex(contracts.inbox()),
-        BridgeAddress.fromHex(contracts.registry()),
-        BridgeAddress.fromHex(contracts.bridge()),
-        contracts.deploymentBlock(),
-        List.of(BridgeAddress.fromHex(contracts.token())));
+            new RsmId(side.chainId()),
+            URI.create(side.rpcUrl()),
+            BridgeAddress.fromHex(contracts.outbox()),
+            BridgeAddress.fromHex(contracts.inbox()),
+            BridgeAddress.fromHex(contracts.registry()),
+            BridgeAddress.fromHex(contracts.bridge()),
+            contracts.deploymentBlock(),
+            List.of(BridgeAddress.fromHex(contracts.token())))
+        .with(ChainFamily.listing(side.chainId()));
   }
 
   private int nodeCount() {

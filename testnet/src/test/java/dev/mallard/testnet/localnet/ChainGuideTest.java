@@ -24,6 +24,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -114,8 +115,8 @@ final class ChainGuideTest {
   }
 
   private static void checkTokens(ChainGuide guide) {
+    assertTrue(Await.until(Duration.ofMinutes(1), () -> guide.deployment().isComplete()));
     dev.mallard.setup.BridgeDirectory deployment = guide.deployment();
-    assertTrue(deployment.isComplete());
     assertEquals(
         List.of("C81", "T81", "C82", "T82"),
         deployment.tokens().stream().map(Token::symbol).toList());

@@ -1,0 +1,154 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.setup.ChainEnd;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.TokenMetadata;
+import dev.mallard.setup.TokenSetup;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code mallard token add}: registers a token on its origin chain, and wraps it on others. */
+@Command(
+    name = "add",
+    description = {
+      "Register a token on its origin chain, and create its wrapped token on the others.",
+      "Name, symbol and decimals are read from the token, and are permanent."
+    },
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footer = {"", TokenCommand.WHO})
+final class TokenAddCommand implements Callable<Integer> {
+  private static final String IF_MISSING =
+      "For a token that reports none; otherwise it must be the token's own.";
+
+  private final Terminal terminal;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(
+      paramLabel = "TOKEN",
+      description = "The ERC-20 token's address on its origin chain, or native.")
+  private String token = "";
+
+  @Option(
+      names = "--from",
+      paramLabel = "CHAIN",
+      description = "Id of the origin chain (default: the only one with a contract at TOKEN).")
+  private @Nullable Long from;
+
+  @Option(
+      names = "--to",
+      paramLabel = "CHAIN",
+      description = "Id of a chain to wrap it on; may be repeated (default: all connected ones).")
+  private List<Long> to = List.of();
+
+  @Option(
+      names = "--name",
+      paramLabel = "TEXT",
+      converter = Converters.Name.class,
+      description = IF_MISSING)
+  private String name = "";
+
+  @Option(
+      names = "--symbol",
+      paramLabel = "TEXT",
+      converter = Converters.Name.class,
+      description = IF_MISSING)
+  private String symbol = "";
+
+  @Option(names = "--decimals", paramLabel = "N", description = IF_MISSING)
+  private @Nullable Integer decimals;
+
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private TokenChanges changes = new TokenChanges();
+
+  TokenAddCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Arguments typed = new Arguments(spec);
+    TokenChoice choice = new TokenChoice(typed);
+    BridgeAddress address =
+        choice.address("TOKEN", token).orElseGet(() -> typed.address("TOKEN", token));
+    typed.require(
+        decimals == null || (decimals >= 0 && decimals <= TokenMetadata.DECIMALS_MAX),
+        "--decimals " + decimals + " is not from 0 to " + TokenMetadata.DECIMALS_MAX);
+    typed.require(
+        from != null || !address.equals(BridgeAddress.ZERO),
+        "each chain has a native token: name its chain with --from");
+    TokenMetadata given =
+        new TokenMetadata(
+            name, symbol, decimals == null ? OptionalInt.empty() : OptionalInt.of(decimals));
+    List<ChainFile> files = bridge.chains();
+    List<ChainFile> named = to.stream().map(id -> choice.chain("--to", id, files)).toList();
+    List<ChainFile> origins = from == null ? files : List.of(choice.chain("--from", from, files));
+    try (ChainEnds chains = new ChainEnds(changes.key(terminal))) {
+      List<ChainEnd> ends =
+          chains.open(
+              files.stream()
+                  .filter(file -> named.isEmpty() || named.contains(file) || origins.contains(file))
+                  .toList());
+      ChainEnd origin =
+          origin(ends.stream().filter(end -> origins.contains(end.file())).toList(), address);
+      typed.require(
+          !named.contains(origin.file()),
+          "--to " + origin.file().id() + " is the token's origin chain: name another one");
+      return changes.carryOut(
+          TokenSetup.adding(origin, address, destinations(origin, ends, named), given),
+          "The token is registered. Next: mallard token list, and mallard token limit",
+          terminal,
+          spec.commandLine());
+    }
+  }
+
+  private ChainEnd origin(List<ChainEnd> candidates, BridgeAddress address) throws IOException {
+    if (candidates.size() == 1) {
+      return candidates.getFirst();
+    }
+    List<ChainEnd> found = new ArrayList<>();
+    for (ChainEnd end : candidates) {
+      if (end.chain().hasCode(address.toHex())) {
+        found.add(end);
+      }
+    }
+    if (found.isEmpty()) {
+      throw new IOException("there is no contract at " + address.toHex() + " on any of the chains");
+    }
+    new Arguments(spec)
+        .require(
+            found.size() == 1,
+            "several chains have a contract at "
+                + address.toHex()
+                + ": name the token's origin chain with --from");
+    return found.getFirst();
+  }
+
+  private static List<ChainEnd> destinations(
+      ChainEnd origin, List<ChainEnd> ends, List<ChainFile> named) throws IOException {
+    List<ChainEnd> destinations = new ArrayList<>();
+    for (ChainEnd end : ends) {
+      if (named.isEmpty() ? TokenSetup.isConnected(origin, end) : named.contains(end.file())) {
+        destinations.add(end);
+      }
+    }
+    if (destinations.isEmpty()) {
+      throw new IOException(
+          ("chain " + origin.file().id() + " is connected to none of the others:")
+              + " run `mallard connect` first, or name one with --to");
+    }
+    return destinations;
+  }
+}

@@ -1,0 +1,185 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.config.Amounts;
+import dev.mallard.setup.ChainEnd;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.ChainText;
+import dev.mallard.setup.TokenCatalog;
+import dev.mallard.setup.TokenCatalog.Entry;
+import dev.mallard.setup.TokenMetadata;
+import dev.mallard.setup.TokenSetup;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code mallard token limit}: sets or removes a token's rate limit in one direction. */
+@Command(
+    name = "limit",
+    description = {
+      "Set or remove a token's rate limit in one direction.",
+      "The destination delays what exceeds it, by a week at most."
+    },
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footer = {"", TokenCommand.WHO})
+final class TokenLimitCommand implements Callable<Integer> {
+  /** What the TokenBridge stores of a capacity and a rate. */
+  private static final int BITS_MAX = 128;
+
+  private final Terminal terminal;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(
+      paramLabel = "TOKEN",
+      description = "Its symbol, its address on any chain, or native for that of --from.")
+  private String token = "";
+
+  @Option(
+      names = "--capacity",
+      paramLabel = "N",
+      converter = Converters.Decimal.class,
+      description = "Whole tokens that may arrive at once.")
+  private @Nullable BigDecimal capacity;
+
+  @Option(
+      names = "--per-day",
+      paramLabel = "N",
+      converter = Converters.Decimal.class,
+      description = "Whole tokens by which the capacity refills in a day (default: all of it).")
+  private @Nullable BigDecimal perDay;
+
+  @Option(names = "--none", description = "Removes the limit.")
+  private boolean isRemoved;
+
+  @Option(
+      names = "--from",
+      paramLabel = "CHAIN",
+      description = "Id of the chain that transfers leave (default: the origin chain).")
+  private @Nullable Long from;
+
+  @Option(
+      names = "--to",
+      paramLabel = "CHAIN",
+      description = "Id of the chain that enforces the limit (default: the only other one).")
+  private @Nullable Long to;
+
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private TokenChanges changes = new TokenChanges();
+
+  private record Direction(ChainFile source, ChainFile destination) {}
+
+  TokenLimitCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Arguments typed = new Arguments(spec);
+    typed.require(
+        isRemoved ? capacity == null && perDay == null : capacity != null,
+        "give either --capacity, with or without --per-day, or --none");
+    List<ChainFile> files = bridge.chains();
+    Entry entry = entry(files, typed);
+    Direction direction = direction(entry, typed);
+    BigInteger atOnce = BigInteger.ZERO;
+    BigInteger perSecond = BigInteger.ZERO;
+    BigDecimal wanted = capacity;
+    if (wanted != null) {
+      TokenMetadata metadata = entry.metadata();
+      atOnce = units("--capacity", wanted, metadata);
+      perSecond =
+          (perDay == null ? atOnce : units("--per-day", perDay, metadata))
+              .divide(TokenSetup.DAY_SECONDS);
+      typed.require(
+          perSecond.signum() > 0,
+          "--per-day must be at least "
+              + metadata.format(TokenSetup.DAY_SECONDS)
+              + ", one smallest unit a second");
+    }
+    try (ChainEnds chains = new ChainEnds(changes.key(terminal))) {
+      ChainEnd end = chains.open(List.of(direction.destination())).getFirst();
+      return changes.carryOut(
+          List.of(TokenSetup.limiting(entry, direction.source(), end, atOnce, perSecond)),
+          isRemoved ? "There is no limit." : "The limit is set.",
+          terminal,
+          spec.commandLine());
+    }
+  }
+
+  private Entry entry(List<ChainFile> files, Arguments typed) throws IOException {
+    TokenChoice choice = new TokenChoice(typed);
+    Optional<BridgeAddress> address = choice.address("TOKEN", token);
+    Optional<ChainFile> source =
+        Optional.ofNullable(from).map(id -> choice.chain("--from", id, files));
+    if (to != null) {
+      ChainFile _ = choice.chain("--to", to, files);
+    }
+    typed.require(
+        source.isPresent() || !address.equals(Optional.of(BridgeAddress.ZERO)),
+        "each chain has a native token: name its chain with --from");
+    try (TokenCatalog catalog = TokenCatalog.open(files)) {
+      List<Entry> found =
+          address.isPresent()
+              ? catalog.withAddress(address.get())
+              : catalog.withSymbol(token.strip());
+      if (found.size() > 1 && address.isPresent() && source.isPresent()) {
+        found = found.stream().filter(one -> one.at(source.get().id()).equals(address)).toList();
+      }
+      return choice.only("TOKEN", token, found);
+    }
+  }
+
+  /** A token crosses only between its origin chain and one other chain. */
+  private Direction direction(Entry entry, Arguments typed) {
+    boolean isReturn =
+        isNamed(entry.origin(), to) || (from != null && !isNamed(entry.origin(), from));
+    List<Direction> found = new ArrayList<>();
+    for (TokenCatalog.Wrapped wrapped : entry.wrapped()) {
+      Direction one =
+          isReturn
+              ? new Direction(wrapped.chain(), entry.origin())
+              : new Direction(entry.origin(), wrapped.chain());
+      if ((from == null || isNamed(one.source(), from))
+          && (to == null || isNamed(one.destination(), to))) {
+        found.add(one);
+      }
+    }
+    String name = ChainText.token(entry.origin(), entry.address());
+    typed.require(
+        !found.isEmpty(), name + " does not cross in that direction: see `mallard token list`");
+    typed.require(
+        found.size() == 1, name + " is wrapped on several chains: give both --from and --to");
+    return found.getFirst();
+  }
+
+  private static boolean isNamed(ChainFile chain, @Nullable Long id) {
+    return id != null && chain.id().value() == id;
+  }
+
+  private BigInteger units(String option, BigDecimal amount, TokenMetadata metadata) {
+    String subject = option + " " + amount.toPlainString();
+    try {
+      BigInteger units = Amounts.units(amount, metadata.decimals().orElse(0));
+      Arguments typed = new Arguments(spec);
+      typed.require(units.signum() > 0, subject + " is not above 0; --none removes a limit");
+      typed.require(units.bitLength() <= BITS_MAX, subject + " is more than a limit can hold");
+      return units;
+    } catch (IllegalArgumentException wrong) {
+      throw new ParameterException(spec.commandLine(), subject + ": " + wrong.getMessage(), wrong);
+    }
+  }
+}
