@@ -58,7 +58,7 @@
               <apiPackage>dev.mallard.rest</apiPackage>
               <modelPackage>dev.mallard.rest.model</modelPackage>
               <!-- All that answers JSON: this client can't read events. -->
-              <openapiNormalizer>FILTER=operationId:status|streams|stream|peers|message|messages|transfers|deployment|quote|live|ready</openapiNormalizer>
+              <openapiNormalizer>FILTER=operationId:status|streams|stream|peers|message|messages|search|details|transfers|deployment|quote|live|ready</openapiNormalizer>
               <typeMappings>integer=Long</typeMappings>
               <configOptions>
                 <useJackson3>true</useJackson3>

@@ -3,6 +3,8 @@ package dev.mallard.api;
 import dev.mallard.config.ApiToken;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.setup.BridgeGuide;
+import dev.mallard.setup.MessageDetails;
+import dev.mallard.setup.MessageReceipts;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelFuture;
@@ -40,6 +42,7 @@ public final class ApiServer implements AutoCloseable {
           1, Thread.ofPlatform().daemon().name("api").factory(), NioIoHandler.newFactory());
   private final IndexReads reads;
   private final ChainQuestions questions;
+  private final MessageDetails.Source details;
   private final List<Operation> operations;
 
   /**
@@ -50,21 +53,30 @@ public final class ApiServer implements AutoCloseable {
    */
   public ApiServer(
       NodeConfig.Api config, NodeView view, Supplier<String> metrics, BridgeGuide guide) {
-    this(config, ApiLimits.defaults(), view, metrics, guide, Page.read(Page.FOLDER));
+    this(
+        config,
+        ApiLimits.defaults(),
+        view,
+        metrics,
+        guide,
+        new MessageReceipts(guide.chains()),
+        Page.read(Page.FOLDER));
   }
 
-  /** As above with other limits and another page. */
+  /** As above with other limits, another source of details and another page. */
   ApiServer(
       NodeConfig.Api config,
       ApiLimits limits,
       NodeView nodeView,
       Supplier<String> metrics,
       BridgeGuide guide,
+      MessageDetails.Source details,
       Page page) {
     NodeView view = config.isPublic() ? new DiscreetView(nodeView) : nodeView;
     this.config = config;
     this.limits = limits;
     this.page = page;
+    this.details = details;
     this.reads = new IndexReads(eventLoop, limits, faults);
     this.questions = new ChainQuestions(guide, eventLoop, limits, faults, System::nanoTime);
     EventLimits events = limits.events();
@@ -76,6 +88,8 @@ public final class ApiServer implements AutoCloseable {
             new StreamsHandler(view),
             new StreamHandler(view),
             new MessagesHandler(view, reads),
+            new MessageSearchHandler(view, reads), // before the path with an id
+            new MessageDetailsHandler(view, reads, questions, details),
             new MessageHandler(view, reads, watch, events),
             new MessageEventsHandler(watch, events),
             new EventsHandler(watch, events),
@@ -163,6 +177,7 @@ public final class ApiServer implements AutoCloseable {
   public void close() {
     reads.close();
     questions.close();
+    details.close();
     eventLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
   }
 }

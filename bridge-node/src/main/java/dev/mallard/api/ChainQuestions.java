@@ -66,6 +66,11 @@ final class ChainQuestions implements AutoCloseable {
     return guide;
   }
 
+  /** Whether both chains of a stream can be asked. */
+  boolean knows(StreamId stream) {
+    return quotes.containsKey(stream);
+  }
+
   /** Whether chains are known at all; if not, the problem has been sent. */
   boolean checkChains(Exchange exchange) {
     if (guide.chains().isEmpty()) {

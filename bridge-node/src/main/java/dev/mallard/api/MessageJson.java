@@ -44,6 +44,9 @@ final class MessageJson {
     if (message.deadlineSeconds() != 0) {
       json.put("deadlineAt", Times.ofSeconds(message.deadlineSeconds()));
     }
+    if (message.mayRunAgain()) {
+      json.put("isRetryable", true);
+    }
     json.put("payloadBytes", message.payloadBytes());
     message.transfer().ifPresent(transfer -> json.put("transfer", transfer(transfer, message)));
     message.sourceTransaction().ifPresent(tx -> json.put("sourceTransaction", tx.toHex()));

@@ -47,7 +47,9 @@ final class MessagesHandler implements Operation {
     MessageQuery query = query(parameters);
     if (exchange.checkParameters()) {
       reads.read(
-          exchange, () -> view.messages().search(query), page -> exchange.sendJson(json(page)));
+          exchange,
+          () -> view.messages().search(query),
+          page -> exchange.sendJson(json(page, view)));
     }
   }
 
@@ -93,7 +95,8 @@ final class MessagesHandler implements Operation {
         pattern.matcher(text).matches() ? Optional.of(read.apply(text)) : Optional.empty();
   }
 
-  private JsonObject json(MessageIndex.Page page) {
+  /** As the document's schema {@code MessagePage} says. */
+  static JsonObject json(MessageIndex.Page page, NodeView view) {
     JsonArray rows = new JsonArray();
     page.messages().forEach(message -> rows.add(MessageJson.of(message, view.waitsOn(message))));
     JsonObject json = new JsonObject().put("messages", rows);

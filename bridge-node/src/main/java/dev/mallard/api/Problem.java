@@ -113,6 +113,15 @@ record Problem(
         "Check the id; ask again after a few blocks, or ask a node of the other chain.");
   }
 
+  static Problem noDetailsYet() {
+    return of(
+        404,
+        "no-details-yet",
+        "No details yet",
+        "This node has not found the message's transaction on the source chain.",
+        "Ask again in a few seconds, or ask a node of the source chain; its RPC must still have the receipt.");
+  }
+
   static Problem wrongMethod() {
     return of(
         405,

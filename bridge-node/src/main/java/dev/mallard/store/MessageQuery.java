@@ -11,6 +11,7 @@ import org.apache.tuweni.bytes.Bytes;
  * Which messages to list; newest first. Empty fields do not restrict.
  *
  * @param account of token transfers: who sends, receives, or would get a refund
+ * @param party a sender or recipient, of the message or of the transfer in it
  * @param filter of what is known of a message; looks at each one, so pages may be short
  * @param before opaque place to go on from, as a page returned it
  * @param limit rows, 1 to {@link #LIMIT_MAX}
@@ -20,11 +21,24 @@ public record MessageQuery(
     Optional<Hash32> transaction,
     Optional<Bytes> sender,
     Optional<BridgeAddress> account,
+    Optional<MessageParty> party,
     Optional<Predicate<MessageRecord>> filter,
     Optional<String> before,
     int limit) {
   /** Rows of a page at the most. */
   public static final int LIMIT_MAX = 200;
+
+  /** Of any party. */
+  public MessageQuery(
+      Optional<StreamId> stream,
+      Optional<Hash32> transaction,
+      Optional<Bytes> sender,
+      Optional<BridgeAddress> account,
+      Optional<Predicate<MessageRecord>> filter,
+      Optional<String> before,
+      int limit) {
+    this(stream, transaction, sender, account, Optional.empty(), filter, before, limit);
+  }
 
   /** Of any account's messages, transfers or not. */
   public MessageQuery(
@@ -37,10 +51,24 @@ public record MessageQuery(
     this(stream, transaction, sender, Optional.empty(), filter, before, limit);
   }
 
+  /** The messages of one party. */
+  public static MessageQuery of(MessageParty party, Optional<String> before, int limit) {
+    return new MessageQuery(
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(party),
+        Optional.empty(),
+        before,
+        limit);
+  }
+
   /** Whether a message is one of those, whatever became of it and its transactions are. */
   boolean fits(MessageRecord message) {
     return stream.map(message.stream()::equals).orElse(true)
         && sender.map(message.sender()::equals).orElse(true)
+        && party.map(one -> one.isOf(message)).orElse(true)
         && account
             .map(one -> message.transfer().map(t -> t.accounts().contains(one)).orElse(false))
             .orElse(true);

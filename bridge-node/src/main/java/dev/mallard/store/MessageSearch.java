@@ -27,6 +27,7 @@ import org.apache.tuweni.bytes.Bytes;
 final class MessageSearch {
   private final StoreDatabase database;
   private final int scanMax;
+  private final PartyFingerprints fingerprints = new PartyFingerprints();
 
   MessageSearch(StoreDatabase database, int scanMax) {
     this.database = database;
@@ -109,6 +110,8 @@ final class MessageSearch {
         new Walk(query, before, query.before().isEmpty() ? unknown(query, unfinal) : List.of());
     if (query.transaction().isPresent()) {
       walkTransaction(query.transaction().get(), before, walk);
+    } else if (query.party().isPresent() && listing.family() == Family.MESSAGE_ARRIVAL) {
+      walkCandidates(query.party().get().account(), before, walk);
     } else {
       database.scanDown(
           listing.family(),
@@ -147,6 +150,9 @@ final class MessageSearch {
     if (query.account().isPresent()) {
       return bySender(StoreKeys.account(query.account().get(), 0), 'c');
     }
+    if (query.party().filter(party -> party.role() == MessageParty.Role.SENDER).isPresent()) {
+      return bySender(StoreKeys.sender(query.party().get().account(), 0), 'p');
+    }
     if (query.stream().isPresent()) {
       return new Listing(Family.MESSAGE, Bytes.wrap(StoreKeys.stream(query.stream().get())), 'i');
     }
@@ -166,6 +172,38 @@ final class MessageSearch {
       // falls through to the one message for all tokens that no page returned
     }
     throw new IllegalArgumentException("'before' is not what a page of this query returned");
+  }
+
+  /** All messages by arrival, except those known not to name an account. */
+  private void walkCandidates(Bytes account, long before, Walk walk) throws StoreException {
+    long[] ends = {1, 0};
+    database.scanDown(
+        Family.MESSAGE_ARRIVAL,
+        StoreKeys.arrival(before),
+        StoreKeys.arrival(0),
+        row -> {
+          ends[1] = StoreKeys.numberAtEnd(row.key());
+          return false;
+        });
+    database.scan(
+        Family.MESSAGE_ARRIVAL,
+        StoreKeys.arrival(0),
+        StoreKeys.arrival(before),
+        row -> {
+          ends[0] = StoreKeys.numberAtEnd(row.key());
+          return false;
+        });
+    long oldest = ends[0];
+    long arrival = fingerprints.nextCandidate(account, ends[1], oldest);
+    while (arrival >= oldest) {
+      Optional<byte[]> key = database.get(Family.MESSAGE_ARRIVAL, StoreKeys.arrival(arrival));
+      Optional<MessageCodec.Told> told = key.isEmpty() ? Optional.empty() : told(key.get());
+      fingerprints.note(arrival, told.map(MessageCodec.Told::message));
+      if (!walk.visit(arrival, told)) {
+        return;
+      }
+      arrival = fingerprints.nextCandidate(account, arrival - 1, oldest);
+    }
   }
 
   /** All messages of a transaction, which a block's gas bounds, by arrival. */

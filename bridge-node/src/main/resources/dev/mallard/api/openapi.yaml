@@ -15,7 +15,7 @@ info:
     * A field that has no value is absent, never null.
     * Errors are problem details (RFC 9457). Every one carries a `remedy`.
     * A node on a loopback address answers only requests whose Host is a loopback name. On any other address, and
-      wherever a token is configured, every path but `/health/live` needs `Authorization: Bearer TOKEN`. With `api.public`
+      wherever a token is configured, every path but those below `/health` needs `Authorization: Bearer TOKEN`. With `api.public`
       what has the tags `messages` and `bridge` needs none, nor do `/openapi.yaml` and the web page at `/`.
     * Web pages of other origins are refused (`403`) unless `api.allowed-origins` names them.
     * Limits: no request bodies; request line 2048 bytes, headers 8192 bytes; 200 requests a second for each client address
@@ -106,6 +106,27 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Message" }
+        default: { $ref: "#/components/responses/Problem" }
+  /v1/messages/{id}/details:
+    get:
+      operationId: details
+      tags: [messages]
+      summary: A message's payload, result, gas, fee and retry deadline.
+      description: |
+        Read from the receipts of its transactions, through the RPCs of `api.chain-files`; the node trusts them. Shares the rate
+        limit of `/v1/quote`. A node of the destination responds with 404 until the source's nodes have named the transaction.
+      parameters:
+        - name: id
+          in: path
+          required: true
+          description: SOURCE-DESTINATION-INDEX, for example `31337-31338-7`.
+          schema: { $ref: "#/components/schemas/MessageId" }
+      responses:
+        "200":
+          description: What the chains say now.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/MessageDetails" }
         default: { $ref: "#/components/responses/Problem" }
   /v1/messages/{id}/events:
     get:
@@ -274,6 +295,36 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/MessagePage" }
         default: { $ref: "#/components/responses/Problem" }
+  /v1/messages/search:
+    get:
+      operationId: search
+      tags: [messages]
+      summary: An account's messages and token transfers by its role, newest first, a page at a time.
+      description: |
+        Matches `sender` and `recipient` of a message, and of the `transfer` in it. A page may be short or empty and still name a
+        next one: it reads at most 1000 messages, and skips those that earlier searches have ruled out.
+      parameters:
+        - name: account
+          in: query
+          required: true
+          schema: { $ref: "#/components/schemas/Address" }
+        - name: role
+          in: query
+          schema: { type: string, enum: [sender, recipient, any], default: any }
+        - name: limit
+          in: query
+          schema: { type: integer, minimum: 1, maximum: 200, default: 50 }
+        - name: before
+          in: query
+          description: "`next` of the page before, with the same other parameters."
+          schema: { type: string, pattern: "^[A-Za-z0-9._~-]{1,100}$" }
+      responses:
+        "200":
+          description: A page.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/MessagePage" }
+        default: { $ref: "#/components/responses/Problem" }
   /v1/transfers:
     get:
       operationId: transfers
@@ -361,7 +412,8 @@ paths:
     get:
       operationId: ready
       tags: [operations]
-      summary: Whether the node does its work; if not, why and what to do.
+      security: [{}, { token: [] }]
+      summary: Whether the node does its work. The status code needs no token; the reasons do.
       responses:
         "200":
           description: Ready.
@@ -374,7 +426,7 @@ paths:
                 properties:
                   ready: { type: boolean, description: Always true. }
         "503":
-          description: Not ready; `reasons` says why.
+          description: Not ready; `reasons` says why, unless a token is configured and the request has none.
           content:
             application/problem+json:
               schema: { $ref: "#/components/schemas/Problem" }
@@ -510,6 +562,17 @@ components:
         inbox: { $ref: "#/components/schemas/Address" }
         registry: { $ref: "#/components/schemas/Address" }
         bridge: { $ref: "#/components/schemas/Address" }
+        gateway: { type: string, pattern: "^0x[0-9a-fA-F]{40}$", description: "The ERC-7786 gateway, if there is one." }
+        nativeToken: { $ref: "#/components/schemas/NativeToken" }
+        explorer: { type: string, description: "Base URL of a block explorer, which serves `/tx/…` and `/address/…` (EIP-3091)." }
+    NativeToken:
+      type: object
+      description: The token that pays for a chain's gas.
+      required: [symbol, name, decimals]
+      properties:
+        symbol: { type: string }
+        name: { type: string }
+        decimals: { type: integer }
     Token:
       type: object
       description: A token, or a chain's coin, wherever it is.
@@ -665,6 +728,9 @@ components:
         wantsReceipt: { type: boolean }
         isSystem: { type: boolean, description: Written by the bridge contracts themselves. }
         deadlineAt: { type: string, description: By the destination chain's clock. Absent for none. }
+        isRetryable:
+          type: boolean
+          description: Present if it failed and was sent as retryable (flag 16). Its details name the deadline.
         payloadBytes: { type: integer }
         sourceTransaction: { type: string }
         deliveryTransaction: { type: string }
@@ -674,6 +740,41 @@ components:
           description: |
             There if the contract that sent it did not take its answer: the message that brought the answer. Anybody may bring it
             again with the Inbox's `retry`. Nodes of the source know it.
+    MessageDetails:
+      type: object
+      description: With a Message's `index`, `sender` and `recipient`, the first five fields are the entry that `Inbox.retry` takes.
+      required: [gasLimit, flags, deadline, fee, payload, source]
+      properties:
+        gasLimit: { type: integer, description: The gas that its recipient gets. }
+        flags: { type: integer }
+        deadline: { type: integer, description: Seconds since 1970; 0 for none. }
+        fee: { $ref: "#/components/schemas/Amount" }
+        payload: { type: string, pattern: "^0x([0-9a-f]{2})*$" }
+        transferSender:
+          type: string
+          pattern: "^0x[0-9a-fA-F]{40}$"
+          description: The account that sent a token transfer. Unlike `transfer.sender`, a third party cannot choose it.
+        source: { $ref: "#/components/schemas/TransactionCost" }
+        delivery: { $ref: "#/components/schemas/TransactionCost" }
+        result:
+          type: string
+          pattern: "^0x([0-9a-f]{2})*$"
+          description: The recipient's return data, if it was executed and asked for a response (flag 4 or 8). Revert data is in `error`.
+        retry:
+          title: Retry
+          type: object
+          description: Present while the Inbox keeps it for `retry`. A response whose callback reverted has no deadline.
+          properties:
+            untilAt: { type: string, description: "The last moment for a retry, by the destination's clock. It may have passed." }
+            untilMillis: { type: integer }
+    TransactionCost:
+      type: object
+      description: The gas of a whole transaction, which may carry several messages.
+      required: [gasUsed, messages]
+      properties:
+        gasUsed: { type: integer }
+        gasFee: { type: string, description: "Gas used times the effective gas price, in wei of that chain." }
+        messages: { type: integer, description: How many messages it sent or delivered. }
     Transfer:
       type: object
       description: The tokens that a message of a TokenBridge brings.

@@ -33,7 +33,7 @@ final class FakeMessageIndex implements MessageIndex {
       BridgeAddress.fromHex("0x2222222222222222222222222222222222222222");
 
   /** 42 of chain 1's coin, from {@link #ACCOUNT} to another. */
-  private static final TokenTransfer TRANSFER =
+  static final TokenTransfer TRANSFER =
       new TokenTransfer(
           Bytes.fromHexString(
               "0x0000000000000001"
@@ -224,6 +224,7 @@ final class FakeMessageIndex implements MessageIndex {
   private static boolean isWanted(MessageQuery query, MessageRecord record) {
     return query.stream().map(record.stream()::equals).orElse(true)
         && query.sender().map(record.sender()::equals).orElse(true)
+        && query.party().map(party -> party.isOf(record)).orElse(true)
         && query.account().map(TRANSFER.accounts()::contains).orElse(true)
         && query
             .transaction()

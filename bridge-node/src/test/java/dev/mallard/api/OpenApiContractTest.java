@@ -30,6 +30,8 @@ final class OpenApiContractTest {
           Map.entry("stream", "/v1/streams/1-2"),
           Map.entry("message", "/v1/messages/1-2-1"),
           Map.entry("messages", "/v1/messages?limit=2"),
+          Map.entry("search", "/v1/messages/search?limit=2&account=" + FakeMessageIndex.ACCOUNT),
+          Map.entry("details", "/v1/messages/1-2-1/details"),
           Map.entry("messageEvents", "/v1/messages/1-2-1/events"),
           Map.entry("events", "/v1/events"),
           Map.entry("deployment", "/v1/deployment"),

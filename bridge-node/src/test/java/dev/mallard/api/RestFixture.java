@@ -45,7 +45,15 @@ final class RestFixture implements AutoCloseable {
   }
 
   RestFixture(ApiLimits limits, NodeConfig.Api config, BridgeGuide guide) throws IOException {
-    server = new ApiServer(config, limits, view, () -> "mallard_up 1\n", guide, Page.read(PAGE));
+    server =
+        new ApiServer(
+            config,
+            limits,
+            view,
+            () -> "mallard_up 1\n",
+            guide,
+            new FakeDetails(),
+            Page.read(PAGE));
     port = server.start();
   }
 

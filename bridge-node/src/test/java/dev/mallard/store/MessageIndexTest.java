@@ -122,6 +122,40 @@ class MessageIndexTest {
     return indices;
   }
 
+  /** The indices on each page of a search by recipient. */
+  private List<List<Long>> pagesOf(Bytes recipient) throws StoreException {
+    MessageParty party = new MessageParty(recipient, MessageParty.Role.RECIPIENT);
+    List<List<Long>> pages = new ArrayList<>();
+    Optional<String> before = Optional.empty();
+    do {
+      MessageIndex.Page page = index().search(MessageQuery.of(party, before, 2));
+      pages.add(page.messages().stream().map(MessageRecord::index).toList());
+      before = page.next();
+    } while (before.isPresent());
+    return pages;
+  }
+
+  private void tellOne(StreamId stream, long index, Bytes recipient) throws Exception {
+    OutboxEntry entry =
+        new OutboxEntry(index, sender(0), recipient, 50_000, 0, 0, BigInteger.ONE, Bytes.EMPTY);
+    index().onEntries(stream, 4, 2, List.of(entry), List.of());
+    eventually("it is told", () -> index().find(stream, index).isPresent());
+  }
+
+  @Test
+  void aSearchByRecipientIsBoundedAndSkipsWhatItHasRead() throws Exception {
+    Bytes rare = sender(7);
+    assertEquals(List.of(List.of()), pagesOf(rare));
+    tellOne(OUT, 1, rare);
+    tell(OUT, 2, 700);
+    tellOne(OUT, 701, rare);
+    assertEquals(List.of(List.of(701L), List.of(), List.of(1L)), pagesOf(rare));
+    assertEquals(List.of(List.of(701L, 1L)), pagesOf(rare));
+    assertEquals(List.of(List.of()), pagesOf(sender(8)));
+    tellOne(OUT, 702, rare);
+    assertEquals(List.of(List.of(702L, 701L), List.of(1L)), pagesOf(rare));
+  }
+
   private static boolean isExecutedLast(MessageRecord message) {
     return message.fate().has(MessageStage.EXECUTED) && !message.fate().has(MessageStage.RECEIPT);
   }

@@ -123,6 +123,26 @@ class MessageLifeIndexTest {
     return index.find(stream, message).orElseThrow();
   }
 
+  private List<String> idsOf(BridgeAddress account, MessageParty.Role role) throws StoreException {
+    MessageParty party = new MessageParty(Bytes.wrap(account.toBytes()), role);
+    return index.search(MessageQuery.of(party, Optional.empty(), 50)).messages().stream()
+        .map(MessageRecord::id)
+        .toList();
+  }
+
+  @Test
+  void aPartyIsFoundInItsRoleInMessagesAndTransfers() throws Exception {
+    tell(OUT, 1, ALICE, BOB);
+    tell(IN, 1, BOB, ALICE);
+    index.onEntries(OUT, 1, 1, List.of(entry(2, ALICE, Bytes.of(1))), List.of(hash(2)));
+    awaitMessage(OUT, 2);
+    assertEquals(List.of("1-2-2", "1-2-1"), idsOf(ALICE, MessageParty.Role.SENDER));
+    assertEquals(List.of("2-1-1"), idsOf(ALICE, MessageParty.Role.RECIPIENT));
+    assertEquals(List.of("1-2-2", "2-1-1", "1-2-1"), idsOf(ALICE, MessageParty.Role.ANY));
+    assertEquals(List.of("1-2-2", "2-1-1", "1-2-1"), idsOf(BRIDGE, MessageParty.Role.RECIPIENT));
+    assertEquals(List.of(), idsOf(CAROL, MessageParty.Role.ANY));
+  }
+
   @Test
   void anAccountFindsWhatItSendsAndWhatItGets() throws Exception {
     tell(OUT, 1, ALICE, BOB);

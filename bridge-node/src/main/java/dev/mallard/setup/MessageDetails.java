@@ -1,0 +1,53 @@
+package dev.mallard.setup;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The parts of a message that only its chains keep.
+ *
+ * @param entry as the source's Outbox logged it
+ * @param transferSender the account that called the TokenBridge, for a token transfer
+ * @param result the recipient's return data, if it was executed and asked for an answer
+ * @param keptUntilSeconds until when the Inbox accepts a retry, by the destination's clock; empty
+ *     if it does not keep the message, {@link Long#MAX_VALUE} for no deadline
+ */
+public record MessageDetails(
+    OutboxEntry entry,
+    Optional<BridgeAddress> transferSender,
+    Cost source,
+    Optional<Cost> delivery,
+    Optional<Bytes> result,
+    OptionalLong keptUntilSeconds) {
+
+  /**
+   * The gas of a whole transaction.
+   *
+   * @param weiPerGas empty if the chain's receipts do not say
+   * @param messages how many messages it sent or delivered
+   */
+  public record Cost(long gasUsed, Optional<BigInteger> weiPerGas, int messages) {}
+
+  /** Reads details. Blocks, for some seconds if a chain is unreachable; any thread. */
+  public interface Source extends AutoCloseable {
+    /**
+     * Empty if the source chain does not show the message in that transaction.
+     *
+     * @param id of a {@link StreamId stream} between two known chains
+     * @throws IOException if a chain is unreachable
+     */
+    Optional<MessageDetails> read(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
+        throws IOException;
+
+    @Override
+    default void close() {}
+  }
+}

@@ -1,0 +1,49 @@
+package dev.mallard.api;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.setup.MessageDetails;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.tuweni.bytes.Bytes;
+
+/** The chains' view of {@link FakeMessageIndex}'s messages; the index decides what they say. */
+final class FakeDetails implements MessageDetails.Source {
+  /** The chain has another transfer under that number. */
+  static final long REORGED = 2;
+
+  static final long UNKNOWN = 3;
+  static final long CHAIN_AWAY = 4;
+
+  @Override
+  public Optional<MessageDetails> read(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
+      throws IOException {
+    if (id.index() == CHAIN_AWAY) {
+      throw new IOException("http://secret:8545 is unreachable");
+    }
+    Bytes payload = FakeMessageIndex.TRANSFER.head();
+    OutboxEntry entry =
+        new OutboxEntry(
+            id.index(),
+            FakeMessageIndex.SENDER,
+            FakeMessageIndex.SENDER,
+            150_000,
+            OutboxEntry.KEEP,
+            0,
+            BigInteger.valueOf(7),
+            id.index() == REORGED ? payload.not() : payload);
+    return id.index() == UNKNOWN
+        ? Optional.empty()
+        : Optional.of(
+            new MessageDetails(
+                entry,
+                Optional.of(FakeMessageIndex.ACCOUNT),
+                new MessageDetails.Cost(21_000, Optional.of(BigInteger.valueOf(3)), 1),
+                Optional.of(new MessageDetails.Cost(90_000, Optional.empty(), 4)),
+                Optional.of(Bytes.of(1)),
+                OptionalLong.of(2_000_000_000)));
+  }
+}
