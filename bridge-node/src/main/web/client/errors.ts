@@ -12,6 +12,7 @@ import type { Hex } from 'viem';
  * - `replaced`: another transaction took the place of this one
  * - `refused`: a contract refuses it; nothing was sent, or the transaction reverted
  * - `chain-away`: the wallet can't reach its chain
+ * - `unexpected`: anything else, such as an exception in a callback; see `cause`
  */
 export type ErrorKind =
   | 'node-away'
@@ -22,7 +23,8 @@ export type ErrorKind =
   | 'balance'
   | 'replaced'
   | 'refused'
-  | 'chain-away';
+  | 'chain-away'
+  | 'unexpected';
 
 export interface ErrorDetails {
   /** HTTP status of the node's answer, if it gave one. */
@@ -31,6 +33,8 @@ export interface ErrorDetails {
   contractError?: string;
   /** What the contract said, for `decodeErrorResult` of viem. */
   data?: Hex;
+  /** The exception behind it. */
+  cause?: unknown;
 }
 
 /** The message says what happened, `remedy` what to do. */
@@ -44,9 +48,46 @@ export class MallardError extends Error {
     readonly kind: ErrorKind,
     message: string,
     readonly remedy: string,
-    { status, contractError, data }: ErrorDetails = {},
+    { status, contractError, data, cause }: ErrorDetails = {},
   ) {
-    super(message);
+    super(message, cause === undefined ? {} : { cause });
     [this.status, this.contractError, this.data] = [status, contractError, data];
+  }
+}
+
+export function toMallardError(cause: unknown): MallardError {
+  if (cause instanceof MallardError) return cause;
+  const text = cause instanceof Error ? cause.message.split('\n')[0] : typeof cause === 'string' ? cause : 'no reason';
+  const remedy = 'Check the arguments and `cause`. A transaction may have been sent: look in the wallet before you retry.';
+  return new MallardError('unexpected', `Something unexpected failed: ${text}`, remedy, { cause });
+}
+
+export function rethrow(cause: unknown): never {
+  throw toMallardError(cause);
+}
+
+/** Makes every method of a class throw, reject and end its iteration with `MallardError` only. */
+export function guardMethods(prototype: object): void {
+  for (const [name, { value: method }] of Object.entries(Object.getOwnPropertyDescriptors(prototype))) {
+    if (name === 'constructor' || typeof method !== 'function') continue;
+    Object.defineProperty(prototype, name, {
+      value(this: unknown, ...args: unknown[]) {
+        try {
+          const result = method.apply(this, args);
+          if (result instanceof Promise) return result.catch(rethrow);
+          return result?.[Symbol.asyncIterator] ? guardIteration(result) : result;
+        } catch (cause) {
+          return rethrow(cause);
+        }
+      },
+    });
+  }
+}
+
+async function* guardIteration(values: AsyncIterable<unknown>): AsyncGenerator<unknown> {
+  try {
+    yield* values;
+  } catch (cause) {
+    rethrow(cause);
   }
 }

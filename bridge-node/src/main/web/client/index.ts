@@ -1,13 +1,26 @@
-import { type Address, encodeFunctionData, erc20Abi, type Hex, parseEventLogs, zeroAddress } from 'viem';
-import { MallardError } from './errors.js';
-import { SentMessage, sleep } from './message.js';
+import { type Address, type Hex, isHex, stringToHex, zeroAddress } from 'viem';
+import { type Call, type Entry, entryIn, messageCall, releaseCall, retryCall, transferCall } from './calls.js';
+import { guardMethods, MallardError, rethrow } from './errors.js';
+import {
+  checkFields,
+  isSame,
+  readAddress,
+  readChainId,
+  readMessage,
+  readMessageId,
+  readOptionalAddress,
+  readTransfer,
+} from './input.js';
+import { namesAsSender, SentMessage, sleep } from './message.js';
 import { NodeApi, noNode } from './node.js';
 import type {
   Chain,
   Deployment,
   Governance,
   Message,
+  MessageDetails,
   MessageRequest,
+  NativeToken,
   Peers,
   Quote,
   SendStep,
@@ -15,9 +28,10 @@ import type {
   Token,
   TransferRequest,
 } from './types.js';
-import { type Call, type Log, type Wallet, WalletChain } from './wallet.js';
+import { type Wallet, WalletChain } from './wallet.js';
 
 export { MallardError, type ErrorKind } from './errors.js';
+export { isSame } from './input.js';
 export { fromKey } from './key.js';
 export { type FollowOptions, SentMessage } from './message.js';
 export type { Wallet } from './wallet.js';
@@ -31,22 +45,16 @@ const CLOCK_SECONDS_MAX = 15;
 /** Within it the other chain's nodes have told what only they know. */
 const TOLD_SECONDS_MAX = 10;
 
-/** `RETRY_GAS` of the Inbox, which leaves none of it to whoever gives less, and what it takes to get there. */
-const RETRY_GAS = 2_200_000n;
-/** Each byte that a transaction brings costs as much. */
-const BYTE_GAS = 16n;
+/** The rows of a page at most. */
+const PAGE_MAX = 200;
+
+const ETHER = { symbol: 'ETH', name: 'Ether', decimals: 18 };
 
 export interface ConnectOptions {
   /** A browser's wallet (EIP-1193), or `fromKey(…)`. Whoever only reads needs none. */
   wallet?: Wallet | ((chains: Chain[]) => Wallet);
   /** The node's token, if it wants one. */
   token?: string;
-}
-
-/** The event of the Outbox; the Inbox takes it as an entry. */
-interface Sent {
-  destination: bigint;
-  index: bigint;
 }
 
 export interface SendOptions {
@@ -63,7 +71,16 @@ export interface TransferOptions extends SendOptions {
 }
 
 /** Connects to the bridge by way of one of its nodes. */
-export async function connect(url: string, { wallet, token }: ConnectOptions = {}): Promise<Mallard> {
+export function connect(url: string, options?: ConnectOptions): Promise<Mallard> {
+  return open(url, options).catch(rethrow);
+}
+
+async function open(url: string, options: ConnectOptions = {}): Promise<Mallard> {
+  checkFields('second argument', options, ['wallet', 'token']);
+  const { wallet, token } = options;
+  // Only a web page can resolve a relative URL.
+  if (typeof url !== 'string' || !('location' in globalThis || /^\W*https?:\/\//i.test(url)))
+    throw new MallardError('refused', 'The node’s address is no HTTP URL.', 'Write it as in http://127.0.0.1:8080.');
   const node = new NodeApi(url, token);
   const mallard = await new Mallard(node, EMPTY).load().catch(async (error) => {
     if (!(await node.isChain())) throw error;
@@ -77,6 +94,10 @@ export async function connect(url: string, { wallet, token }: ConnectOptions = {
 }
 
 export class Mallard {
+  static {
+    guardMethods(this.prototype);
+  }
+
   readonly #node: NodeApi;
   readonly #wallet: Wallet | undefined;
 
@@ -102,82 +123,109 @@ export class Mallard {
 
   /** Price, time and balances of a transfer, and what stands in its way. */
   async quote(request: TransferRequest, account?: Address, signal?: AbortSignal): Promise<Quote> {
-    checkFields(request, TRANSFER_FIELDS);
-    checkFields(request.call ?? {}, CALL_FIELDS);
-    const { from, to, token, amount, recipient, call } = request;
-    const callGas = call?.gas;
-    const dataBytes = call?.data && (call.data.length - 2) / 2;
-    return this.#node.get('/v1/quote', { from, to, token, amount, account, recipient, callGas, dataBytes }, signal);
+    const { from, to, token, amount, recipient, callGas, callData } = readTransfer(request);
+    const call = request.call && { callGas, dataBytes: (callData.length - 2) / 2 };
+    const query = { from, to, token, amount, account: readOptionalAddress('account', account), recipient, ...call };
+    return this.#node.get('/v1/quote', query, signal);
   }
 
   async quoteMessage(request: MessageRequest, account?: Address): Promise<Quote> {
-    checkFields(request, MESSAGE_FIELDS);
-    const { from, to, recipient, payload, gas, flags = 0 } = request;
-    const payloadBytes = (payload.length - 2) / 2;
-    return this.#node.get('/v1/quote', { from, to, recipient, account, gas, flags, payloadBytes });
+    const { from, to, recipient, payload, gas, flags } = readMessage(request);
+    const query = { from, to, recipient, gas, flags, payloadBytes: (payload.length - 2) / 2 };
+    return this.#node.get('/v1/quote', { ...query, account: readOptionalAddress('account', account) });
   }
 
-  /** Sends tokens; allows the bridge to take them first, if need be. Answers when the transaction is in a block. */
-  async transfer(request: TransferRequest, { onStep, toContract }: TransferOptions = {}): Promise<SentMessage> {
-    const { from, to, token, amount, recipient, call, deadline, refundTo } = request;
-    const { wallet, chain, account } = await this.#open(from);
-    const quote = checkWarnings(await this.quote(request, account), !!toContract);
-    await wallet.comeHere(this.#coinOf(from));
-    if (quote.allowance !== undefined && BigInt(quote.allowance) < amount) {
-      const data = encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args: [chain.bridge, amount] });
-      await wallet.send(
-        account,
-        { to: token, data },
-        {
-          read: () => true,
-          onStep: (transaction) => onStep?.(transaction ? { step: 'allowing', transaction } : { step: 'allow' }),
-        },
-      );
-    }
-    const data = encodeFunctionData({
-      abi: this.deployment.abi.bridge,
-      functionName: 'send',
-      args: [
-        token,
-        BigInt(to),
-        recipient ?? account,
-        amount,
-        seconds(deadline),
-        call?.gas ?? 0,
-        call?.data ?? '0x',
-        refundTo ?? zeroAddress,
-      ],
-    });
-    return this.#send(wallet, chain, account, { to: chain.bridge, data, value: BigInt(quote.value ?? 0) }, onStep);
+  /**
+   * The most that the wallet's account can transfer. Of the native token that is its balance less the fee and a reserve
+   * for gas; the wallet switches to the source chain to estimate it.
+   */
+  async maxAmount(request: Omit<TransferRequest, 'amount'>): Promise<bigint> {
+    const smallest = { ...request, amount: 1n };
+    const transfer = readTransfer(smallest);
+    const { wallet, chain, account } = await this.#open(transfer.from);
+    const quote = await this.quote(smallest, account);
+    if (quote.value === undefined) checkWarnings(quote);
+    const [balance, value] = [BigInt(quote.balance ?? 0), BigInt(quote.value ?? 1)];
+    if (transfer.token !== zeroAddress) return balance;
+    await wallet.comeHere();
+    const gas = await wallet.gasReserve(account, transferCall(this.deployment, chain, account, transfer, value));
+    const most = balance - (value - smallest.amount) - gas;
+    return most > 0n ? most : 0n;
   }
 
-  /** Sends a message to a contract. Answers when the transaction is in a block. */
-  async send(request: MessageRequest, { onStep }: SendOptions = {}): Promise<SentMessage> {
-    const { from, to, recipient, payload, gas, flags = 0, deadline } = request;
-    const { wallet, chain, account } = await this.#open(from);
-    const quote = checkWarnings(await this.quoteMessage(request, account));
-    await wallet.comeHere(this.#coinOf(from));
-    const data = encodeFunctionData({
-      abi: this.deployment.abi.outbox,
-      functionName: 'send',
-      args: [BigInt(to), recipient, gas, flags, seconds(deadline), payload],
-    });
-    return this.#send(wallet, chain, account, { to: chain.outbox, data, value: BigInt(quote.value ?? 0) }, onStep);
+  /** Sends tokens, after approving exactly their amount if need be. Resolves when the transaction is in a block. */
+  async transfer(request: TransferRequest, options: TransferOptions = {}): Promise<SentMessage> {
+    checkFields('second argument', options, ['onStep', 'toContract']);
+    const transfer = readTransfer(request);
+    const sender = await this.#open(transfer.from);
+    const { wallet, chain, account } = sender;
+    const { allowance, value = 0 } = checkWarnings(await this.quote(request, account), !!options.toContract);
+    await wallet.comeHere();
+    const approvals =
+      allowance === undefined ? [] : await wallet.approvals(account, transfer.token, BigInt(allowance), transfer.amount);
+    const call = transferCall(this.deployment, chain, account, transfer, BigInt(value));
+    return this.#send(sender, approvals, call, transfer.refundTo ?? account, options);
+  }
+
+  /** Sends a message to a contract. Resolves when the transaction is in a block. */
+  async send(request: MessageRequest, options: SendOptions = {}): Promise<SentMessage> {
+    const message = readMessage(request);
+    const sender = await this.#open(message.from);
+    const { wallet, chain, account } = sender;
+    const { value = 0 } = checkWarnings(await this.quoteMessage(request, account));
+    await wallet.comeHere();
+    const call = messageCall(this.deployment, chain, account, message, BigInt(value));
+    return this.#send(sender, [], call, account, options);
   }
 
   /** @param transaction has sent it; with it the message is found again after a reorganisation */
   message(id: string, transaction?: Hex): SentMessage {
-    return new SentMessage(this.#node, id, transaction);
+    return new SentMessage(this.#node, readMessageId(id), transaction);
   }
 
   /**
-   * The message that a transaction has sent; undefined if the node doesn't know any (yet).
+   * The first message that a transaction has sent; undefined if the node doesn't know any (yet).
    *
    * @param from its chain: a Byzantine chain can claim any hash
+   * @param account only a message of this account: a bundler's transaction carries other accounts' too
    */
-  async messageOf(transaction: Hex, from: number, signal?: AbortSignal): Promise<Message | undefined> {
-    const { messages } = await this.messages({ tx: transaction }, signal);
-    return messages.findLast(({ stream }) => stream.startsWith(`${from}-`));
+  async messageOf(
+    transaction: Hex,
+    from: number | bigint,
+    signal?: AbortSignal,
+    account?: Address,
+  ): Promise<Message | undefined> {
+    const [source, sender] = [readChainId('from', from), readOptionalAddress('account', account)];
+    const { messages } = await this.messages({ tx: transaction, limit: PAGE_MAX }, signal);
+    for (const message of messages.toReversed()) {
+      if (message.stream.startsWith(`${source}-`) && (!sender || (await this.#isFrom(message, sender, signal))))
+        return message;
+    }
+    return undefined;
+  }
+
+  /** A message's payload, result, gas, fee and retry deadline, which the node reads from the chains. */
+  async details(message: string | Message | SentMessage, signal?: AbortSignal): Promise<MessageDetails> {
+    const id = readMessageId(typeof message === 'string' ? message : message?.id);
+    return this.#node.get(`/v1/messages/${id}/details`, {}, signal);
+  }
+
+  /** An account's messages and transfers, newest first: `limit` or more of them, unless there are no older ones. */
+  async search(
+    account: Address,
+    options: { role?: 'sender' | 'recipient' | 'any'; limit?: number; before?: string } = {},
+    signal?: AbortSignal,
+  ): Promise<{ messages: Message[]; next?: string }> {
+    checkFields('second argument', options, ['role', 'limit', 'before']);
+    const query = { limit: 50, ...options, account: readAddress('account', account) };
+    const found: Message[] = [];
+    for (let { before } = options; ;) {
+      type Page = { messages: Message[]; next?: string };
+      const { messages, next } = await this.#node.get<Page>('/v1/messages/search', { ...query, before }, signal);
+      found.push(...messages);
+      if (!next || found.length >= query.limit) return { messages: found, ...(next && { next }) };
+      before = next;
+    }
   }
 
   /** A page of messages, newest first. */
@@ -198,39 +246,33 @@ export class Mallard {
     }
   }
 
-  transferPage(
+  async transferPage(
     account: Address,
     { limit, before }: { limit?: number; before?: string } = {},
     signal?: AbortSignal,
   ): Promise<{ transfers: Message[]; next?: string }> {
-    return this.#node.get('/v1/transfers', { account, limit, before }, signal);
+    return this.#node.get('/v1/transfers', { account: readAddress('account', account), limit, before }, signal);
   }
 
-  /** Pays out a transfer that had to wait; to its recipient, whoever asks for it. */
+  /** Pays out a delayed transfer to its recipient. Open to the recipient and to any externally owned account. */
   async release(message: Message | SentMessage): Promise<Hex> {
     const waits = (await newest(message)).transfer?.waits;
     if (!waits)
       throw new MallardError('refused', 'Nothing of this message waits to be paid out.', 'Look at its state.');
     const { wallet, chain, account } = await this.#open(waits.chain);
-    await wallet.comeHere(this.#coinOf(chain.id));
-    const data = encodeFunctionData({
-      abi: this.deployment.abi.bridge,
-      functionName: 'release',
-      args: [BigInt(waits.id)],
-    });
-    const call = { to: chain.bridge, data };
+    await wallet.comeHere();
+    const call = releaseCall(this.deployment, chain, BigInt(waits.id));
     for (let patience = CLOCK_SECONDS_MAX; patience > 0; patience--) {
-      const error = await wallet.tryOut(account, call).catch((refused) => refused as MallardError);
-      if (error?.contractError !== 'NotReady') break;
+      const error = await wallet.tryOut(account, call).catch((refused: unknown) => refused);
+      if (!(error instanceof MallardError) || error.contractError !== 'NotReady') break;
       await sleep(1_000);
     }
-    return wallet.send(account, call, { read: hashOf });
+    return (await wallet.send(account, [], call)).transaction;
   }
 
   /**
-   * Runs a message again that has failed, with two million of gas at least: one that was sent to be kept, or the answer
-   * to this one, if its application did not take it. The wallet reads it on the chain that sent it, then goes to the
-   * other one.
+   * Runs a failed message again, with at least two million gas: a retryable one, or the response to this one if its
+   * callback reverted. The Inbox accepts this only from an externally owned account.
    */
   async retry(message: Message | SentMessage): Promise<Hex> {
     const known = await newest(message);
@@ -241,33 +283,19 @@ export class Mallard {
       await sleep(1_000);
       retried = await this.message(retried.id).now();
     }
-    const { id, stream, index, sourceTransaction } = retried;
-    const [source, destination] = stream.split('-').map(Number) as [number, number];
-    const there = await this.#open(source);
-    await there.wallet.comeHere(this.#coinOf(source));
-    const entries = !sourceTransaction
-      ? []
-      : this.#readSent(there.chain, await there.wallet.logsOf(sourceTransaction as Hex));
-    const sent = entries.find((one) => one.index === BigInt(index) && one.destination === BigInt(destination));
-    if (!sent)
-      throw new MallardError('refused', `Message ${id} is not on its chain.`, 'Ask a node that knows its transaction.');
+    const [source, destination] = retried.stream.split('-').map(Number) as [number, number];
     const { wallet, chain, account } = await this.#open(destination);
-    await wallet.comeHere(this.#coinOf(destination));
-    const data = encodeFunctionData({
-      abi: this.deployment.abi.inbox,
-      functionName: 'retry',
-      args: [BigInt(source), sent],
-    });
-    const gas = RETRY_GAS + (BYTE_GAS * BigInt(data.length - 2)) / 2n;
-    return wallet.send(account, { to: chain.inbox, data, gas }, { read: hashOf });
+    const entry = await this.#entryOf(retried, source, destination);
+    await wallet.comeHere();
+    return (await wallet.send(account, [], retryCall(this.deployment, chain, source, entry))).transaction;
   }
 
   /** Lets the wallet list a token of a chain: it does so by itself only for those that it knows. */
-  async showToken(token: Token, chainId: number): Promise<void> {
-    const { wallet } = await this.#open(chainId);
-    const address = token.at.find(({ chain }) => chain === chainId)?.address;
+  async showToken(token: Token, chainId: number | bigint): Promise<void> {
+    const { wallet, chain } = await this.#open(readChainId('chainId', chainId));
+    const address = token.at.find((place) => place.chain === chain.id)?.address;
     if (!address || address === zeroAddress) return;
-    await wallet.comeHere(this.#coinOf(chainId));
+    await wallet.comeHere();
     await wallet.show(address as Address, token);
   }
 
@@ -284,74 +312,97 @@ export class Mallard {
     return this.#node.get('/v1/peers', {}, signal);
   }
 
-  async #open(id: number): Promise<{ wallet: WalletChain; chain: Chain; account: Address }> {
+  async #open(id: number): Promise<Sender> {
     const chain = this.deployment.chains.find((one) => one.id === id);
     if (!chain)
       throw new MallardError('refused', `This bridge does not know chain ${id}.`, 'Choose one of `deployment.chains`.');
-    if (!this.#wallet) throw new MallardError('no-wallet', 'There is no wallet.', 'Connect one first.');
+    if (typeof this.#wallet?.request !== 'function')
+      throw new MallardError('no-wallet', 'There is no wallet.', 'Connect one first.');
     const abi = [...this.deployment.abi.bridge, ...this.deployment.abi.outbox, ...this.deployment.abi.inbox];
-    const wallet = new WalletChain(this.#wallet, chain, abi);
+    const wallet = new WalletChain(this.#wallet, chain, nativeTokenOf(this.deployment, id), abi);
     return { wallet, chain, account: await wallet.account() };
   }
 
+  /** @param named the account that the message names as its sender or refund address */
   async #send(
-    wallet: WalletChain,
-    chain: Chain,
-    account: Address,
+    { wallet, chain, account }: Sender,
+    approvals: Call[],
     call: Call,
-    onStep?: (step: SendStep) => void,
+    named: Address,
+    { onStep }: SendOptions,
   ): Promise<SentMessage> {
-    return wallet.send(account, call, {
-      read: ({ logs, transactionHash }) => {
-        const [sent] = this.#readSent(chain, logs);
-        return this.message(`${chain.id}-${sent?.destination}-${sent?.index}`, transactionHash);
-      },
-      onStep: (transaction) => onStep?.(transaction ? { step: 'sent', transaction } : { step: 'confirm' }),
-      findElsewhere: async (transaction) => {
-        const message = await this.messageOf(transaction, chain.id);
-        return message && this.message(message.id, transaction);
+    const { name, transaction } = await wallet.send(account, approvals, call, {
+      onStep: (place, id) => onStep?.(stepOf(approvals.length - place, id)),
+      findElsewhere: async (hash) => {
+        const message = await this.messageOf(hash, chain.id, undefined, account);
+        return message && { name: message.id, transaction: hash };
       },
     });
-  }
-
-  /** The messages that a transaction has sent. */
-  #readSent({ outbox }: Chain, logs: Log[]): Sent[] {
-    const own = logs.filter(({ address }) => isSame(address, outbox)) as never[];
-    return parseEventLogs({ abi: this.deployment.abi.outbox, eventName: 'Sent', logs: own }).map(
-      (log) => (log as unknown as { args: Sent }).args,
+    if (name) return new SentMessage(this.#node, name, transaction, named);
+    throw new MallardError(
+      'refused',
+      `Transaction ${transaction} succeeded, but sent no such message.`,
+      'Check that the wallet and the bridge node use the same chain.',
     );
   }
 
-  #coinOf(chain: number) {
-    return this.deployment.tokens.find(({ home }) => home.chain === chain && home.address === zeroAddress);
+  /** Only the chain knows the sender of a transfer without a call. A node without details has to be taken at its word. */
+  async #isFrom(message: Message, account: Address, signal?: AbortSignal): Promise<boolean> {
+    const { transfer } = message;
+    if (!transfer || transfer.hasCall) return isSame(transfer?.sender ?? message.sender, account);
+    try {
+      return isSame((await this.details(message, signal)).transferSender ?? '', account);
+    } catch (error) {
+      if ((error as MallardError).status !== 404) throw error;
+      return namesAsSender(message, account);
+    }
+  }
+
+  /** From the node, or else through the wallet, which has to switch to the source chain for that. */
+  async #entryOf(message: Message, source: number, destination: number): Promise<Entry> {
+    const { id, index, sourceTransaction } = message;
+    const details = await this.details(message).catch(() => undefined);
+    if (details) {
+      const [sender, recipient] = [message.sender as Address, message.recipient as Address];
+      const numbers = { index: BigInt(index), deadline: BigInt(details.deadline), fee: BigInt(details.fee) };
+      return { ...details, ...numbers, sender, recipient };
+    }
+    const { wallet, chain } = await this.#open(source);
+    await wallet.comeHere();
+    const logs = sourceTransaction ? await wallet.logsOf(sourceTransaction as Hex) : [];
+    const entry = entryIn(this.deployment, chain, logs, destination, index);
+    if (entry) return entry;
+    throw new MallardError('refused', `Message ${id} is not on its chain.`, 'Ask a node that knows its transaction.');
   }
 }
 
-export function isSame(one: string, other: string): boolean {
-  return one.toLowerCase() === other.toLowerCase();
+interface Sender {
+  wallet: WalletChain;
+  chain: Chain;
+  account: Address;
 }
 
-const TRANSFER_FIELDS = ['from', 'to', 'token', 'amount', 'recipient', 'call', 'deadline', 'refundTo'];
-const CALL_FIELDS = ['gas', 'data'];
-const MESSAGE_FIELDS = ['from', 'to', 'recipient', 'payload', 'gas', 'flags', 'deadline'];
-
-/** In JavaScript a wrong name would mean nothing, and tokens would go without the call that was meant. */
-function checkFields(request: object, fields: string[]): void {
-  const unknown = Object.keys(request).find((field) => !fields.includes(field));
-  if (unknown) throw new MallardError('refused', `There is no field “${unknown}”.`, `Write ${fields.join(', ')}.`);
+/** A chain's native token. An older node names it only in its list of tokens, if at all. */
+export function nativeTokenOf(deployment: Deployment, chainId: number | bigint): NativeToken {
+  const id = readChainId('chainId', chainId);
+  const { symbol, name, decimals } =
+    deployment?.chains?.find((chain) => chain.id === id)?.nativeToken ??
+    deployment?.tokens?.find(({ home }) => home.chain === id && home.address === zeroAddress) ??
+    ETHER;
+  return { symbol, name, decimals };
 }
 
-function seconds(time: Date | undefined): bigint {
-  if (time && !(time instanceof Date)) throw new MallardError('refused', 'A deadline is a Date.', 'Write new Date(…).');
-  return BigInt(Math.floor((time?.getTime() ?? 0) / 1000));
+/** @param callsAfter how many calls follow this one */
+function stepOf(callsAfter: number, id: string | undefined): SendStep {
+  const reset = callsAfter > 1 && { isReset: true as const };
+  if (id === undefined) return { step: callsAfter ? 'allow' : 'confirm', ...reset };
+  return { step: callsAfter ? 'allowing' : 'sent', transaction: isHex(id) ? id : stringToHex(id), ...reset };
 }
 
 async function newest(message: Message | SentMessage): Promise<Message> {
-  return message instanceof SentMessage ? message.now() : message;
-}
-
-function hashOf({ transactionHash }: { transactionHash: Hex }): Hex {
-  return transactionHash;
+  if (message instanceof SentMessage) return message.now();
+  readMessageId(message?.id);
+  return message;
 }
 
 function checkWarnings(quote: Quote, toContract = true): Quote {

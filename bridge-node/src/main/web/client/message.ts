@@ -1,5 +1,6 @@
-import type { Hex } from 'viem';
-import { MallardError } from './errors.js';
+import type { Address, Hex } from 'viem';
+import { guardMethods, MallardError } from './errors.js';
+import { isSame } from './input.js';
 import type { NodeApi } from './node.js';
 import type { Message } from './types.js';
 
@@ -14,14 +15,22 @@ export interface FollowOptions {
 
 /** A message that can be followed. */
 export class SentMessage {
+  static {
+    guardMethods(this.prototype);
+  }
+
   readonly #node: NodeApi;
+  readonly #account: Address | undefined;
   #id: string;
   #transaction: string | undefined;
   #last: Message | undefined;
 
-  /** @param transaction has sent it; what the node tells first, if it is left out */
-  constructor(node: NodeApi, id: string, transaction?: Hex) {
-    [this.#node, this.#id, this.#transaction] = [node, id, transaction];
+  /**
+   * @param transaction has sent it; what the node tells first, if it is left out
+   * @param account that it names as sender or refund address: a relayer's transaction may carry others' messages
+   */
+  constructor(node: NodeApi, id: string, transaction?: Hex, account?: Address) {
+    [this.#node, this.#id, this.#transaction, this.#account] = [node, id, transaction?.toLowerCase(), account];
   }
 
   /** SOURCE-DESTINATION-INDEX. Another one after a reorganisation that put its transaction behind others. */
@@ -84,18 +93,22 @@ export class SentMessage {
     const { sourceTransaction } = message;
     this.#transaction ??= sourceTransaction;
     if (sourceTransaction && sourceTransaction !== this.#transaction) return false;
+    if (this.#transaction && !this.#isAlike(message)) return false;
     this.#last = message;
     return true;
+  }
+
+  #isAlike(message: Message): boolean {
+    if (this.#last) return contentOf(message) === contentOf(this.#last);
+    return !this.#account || namesAsSender(message, this.#account);
   }
 
   /** Finds its new number. Of several messages of one transaction it is the first that is like what was seen. */
   async #findAgain(signal?: AbortSignal): Promise<Message> {
     const tx = this.#transaction;
-    const { messages } = await this.#node.get<{ messages: Message[] }>('/v1/messages', { tx }, signal);
+    const { messages } = await this.#node.get<{ messages: Message[] }>('/v1/messages', { tx, limit: 200 }, signal);
     const stream = this.#id.replace(/-\d+$/, '');
-    const found = messages.findLast(
-      (one) => one.stream === stream && (!this.#last || contentOf(one) === contentOf(this.#last)),
-    );
+    const found = messages.findLast((one) => one.stream === stream && this.#isAlike(one));
     if (!found) {
       throw new MallardError(
         'node-refused',
@@ -117,6 +130,11 @@ export class SentMessage {
   async *#ask(signal?: AbortSignal): AsyncGenerator<Message> {
     yield await this.#node.get<Message>(`/v1/messages/${this.id}`, {}, signal);
   }
+}
+
+/** Whether a message names an account as its sender or refund address. Any third party can choose the latter. */
+export function namesAsSender({ sender, transfer }: Message, account: Address): boolean {
+  return [sender, transfer?.sender, transfer?.refundTo].some((one) => one && isSame(one, account));
 }
 
 /** What no reorganisation changes. */

@@ -1,4 +1,5 @@
 import { MallardError } from './errors.js';
+import { trim } from './input.js';
 
 /** Longest silence of a node that sends a sign of life every 15 seconds. */
 const SILENCE_MILLIS_MAX = 40_000;
@@ -11,8 +12,8 @@ export class NodeApi {
   readonly #headers: Record<string, string>;
 
   constructor(url: string, token?: string) {
-    this.#url = url.replace(/\/+$/, '');
-    this.#headers = token ? { authorization: `Bearer ${token}` } : {};
+    this.#url = trim(url).replace(/\/+$/, '');
+    this.#headers = token ? { authorization: `Bearer ${trim(token)}` } : {};
   }
 
   async get<T>(path: string, query: Query = {}, signal?: AbortSignal): Promise<T> {
@@ -45,8 +46,7 @@ export class NodeApi {
               .map((line) => line.slice(name.length + 1).trimStart())
               .join('\n');
           const data = field('data');
-          if (data || field('event'))
-            yield { event: field('event') || 'message', data: data ? JSON.parse(data) : undefined };
+          if (data || field('event')) yield { event: field('event') || 'message', data: parse(data) as T };
         }
       }
     } finally {
@@ -73,7 +73,8 @@ export class NodeApi {
       signal: signal ?? null,
     }).catch(away);
     if (response.ok) return response;
-    const problem = (await response.json().catch(() => ({}))) as { title?: string; detail?: string; remedy?: string };
+    type Problem = { title?: string; detail?: string; remedy?: string };
+    const problem: Problem = (await response.json().catch(() => null)) ?? {};
     throw new MallardError(
       'node-refused',
       problem.detail ?? problem.title ?? `The bridge node answered with status ${response.status}.`,
@@ -85,6 +86,14 @@ export class NodeApi {
 
 export function noNode(): MallardError {
   return new MallardError('node-refused', 'What answered is no bridge node.', 'Check the address of the node.');
+}
+
+function parse(json: string): unknown {
+  try {
+    return json ? JSON.parse(json) : undefined;
+  } catch (cause) {
+    return away(cause);
+  }
 }
 
 function away(cause: unknown): never {

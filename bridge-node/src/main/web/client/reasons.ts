@@ -22,11 +22,16 @@ const SENTENCES: Record<string, [text: string, remedy: string]> = {
   NothingSent: ['The amount is nothing.', 'Send more than that.'],
   NotReady: ['It is not yet time to pay this out.', 'Wait until the time that the message names.'],
   NotDelayed: ['This has been paid out already.', 'Look at the balance of its recipient.'],
+  PaymentFailed: ['The account does not accept the native token.', 'Name another recipient or refund address.'],
+  EntryIsVoid: ['This message was forged, and is void.', 'It cannot run again.'],
   NotKept: ['This is not kept to run again.', 'It has been executed meanwhile, or its sender did not want that.'],
   DeadlinePassed: ['Its deadline has passed.', 'Send it again.'],
   InsufficientGas: ['It got too little gas.', 'Give it more.'],
   TooLittleGas: ['It got too little gas.', 'Give it more.'],
-  OnlyPlainAccount: ['Only an externally owned account (EOA) may do this.', 'Use another wallet.'],
+  OnlyPlainAccount: [
+    'Only an externally owned account (EOA) may do this.',
+    'Use one: a smart account, or an account with EIP-7702 code, cannot.',
+  ],
   ERC20InsufficientBalance: ['The account has too little of this token.', 'Send less.'],
   ERC20InsufficientAllowance: ['The bridge may not take that many tokens.', 'Allow it, then try again.'],
 };
@@ -63,7 +68,7 @@ export function explain(cause: unknown, abi: Abi = []): MallardError {
       'It needs the amount, the fee and some gas.',
     );
   }
-  if (/revert/i.test(text)) {
+  if (/revert|invalid ?(fe)?opcode/i.test(text)) {
     return new MallardError(
       'refused',
       'A contract refuses this and does not say why.',
@@ -74,7 +79,15 @@ export function explain(cause: unknown, abi: Abi = []): MallardError {
     'chain-away',
     `The wallet could not do it: ${all.find(({ message }) => message)?.message ?? 'it gives no reason'}`,
     'Check that the wallet reaches its network, then try again.',
+    { cause },
   );
+}
+
+/** Codes of JSON-RPC, EIP-1193 and EIP-5792 for a method, parameter, capability, chain or batch that is not supported. */
+const UNSUPPORTED = [-32601, -32602, 4200, 5700, 5710, 5740, 5760];
+
+export function isUnsupported(cause: unknown): boolean {
+  return unfold(cause).some(({ code = 0 }) => UNSUPPORTED.includes(code));
 }
 
 function explainRevert(data: Hex, abi: Abi): MallardError {

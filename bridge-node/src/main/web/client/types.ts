@@ -11,6 +11,8 @@ export type Governance = Schemas['Governance'];
 export type GovernanceNotice = Schemas['Notice'];
 export type Stage = Schemas['Stage'];
 export type Message = Schemas['Message'];
+export type MessageDetails = Schemas['MessageDetails'];
+export type NativeToken = Schemas['NativeToken'];
 export type Chain = Schemas['DeployedChain'];
 export type Token = Schemas['Token'];
 export type Quote = Schemas['Quote'];
@@ -20,8 +22,8 @@ export type Deployment = Omit<Schemas['Deployment'], 'abi'> & { abi: Record<'out
 
 export interface TransferRequest {
   /** Chain ids. */
-  from: number;
-  to: number;
+  from: number | bigint;
+  to: number | bigint;
   /** Its address on the chain that it leaves; address zero for the coin. */
   token: Address;
   /** In the token's smallest unit. */
@@ -37,8 +39,8 @@ export interface TransferRequest {
 }
 
 export interface MessageRequest {
-  from: number;
-  to: number;
+  from: number | bigint;
+  to: number | bigint;
   /** The contract that is called there. */
   recipient: Address;
   payload: Hex;
@@ -49,5 +51,11 @@ export interface MessageRequest {
   deadline?: Date;
 }
 
-/** Where sending is: the wallet is asked to allow the token or to send, or a transaction is on its way. */
-export type SendStep = { step: 'allow' | 'confirm' } | { step: 'allowing' | 'sent'; transaction: Hex };
+/**
+ * Where sending is: the wallet is asked to approve the token or to send, or it has accepted that. `isReset` marks an
+ * approval of zero, which some tokens need first. For a smart account, `transaction` is the wallet's own ID of the
+ * request; `SentMessage.transaction` is the chain's.
+ */
+export type SendStep =
+  | { step: 'allow' | 'confirm'; isReset?: true }
+  | { step: 'allowing' | 'sent'; transaction: Hex; isReset?: true };

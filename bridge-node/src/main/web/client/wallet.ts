@@ -1,66 +1,43 @@
-import { type Abi, type Address, type Hex, numberToHex } from 'viem';
+import { type Abi, type Address, decodeFunctionResult, encodeFunctionData, erc20Abi, type Hex, numberToHex } from 'viem';
+import { approveCall, type Call, type Log } from './calls.js';
 import { MallardError } from './errors.js';
 import { sleep } from './message.js';
-import { explain } from './reasons.js';
-import type { Chain, Token } from './types.js';
+import { type Mined, PendingCall, type Rpc } from './pending.js';
+import { explain, isUnsupported } from './reasons.js';
+import type { Chain, NativeToken, Token } from './types.js';
 
-const POLL_MILLIS = 400;
-/** How far back another transaction with the same number is looked for. */
-const BLOCKS_BACK_MAX = 50n;
+/** Some wallets never respond to a method that they do not know. */
+const CAPABILITIES_MILLIS_MAX = 3_000;
+/** For a transfer whose gas the chain cannot estimate. */
+const TRANSFER_GAS = 300_000n;
+/** Wallets raise both the estimated gas and its price, and the balance must cover their product. */
+const GAS_MARGIN = 4n;
 
 /** EIP-1193: what browsers' wallets offer. */
 export interface Wallet {
   request(args: { method: string; params?: unknown }): Promise<unknown>;
 }
 
-export interface Call {
-  to: Address;
-  data: Hex;
-  value?: bigint;
-  /** As much as the wallet thinks right, if it is left out. */
-  gas?: bigint;
+/** How to report on calls that are sent. */
+export interface Sending {
+  /** Called when the wallet is asked for a call, and then with its ID. A batch counts as its last call. */
+  onStep?: (place: number, id?: string) => void;
+  /** Looks for the last call's transaction without the wallet, which may have switched chains. */
+  findElsewhere?: (transaction: Hex) => Promise<Mined | undefined>;
 }
 
-export interface Log {
-  address: Address;
-  topics: [Hex, ...Hex[]];
-  data: Hex;
-}
-
-/** What to do with a call that is sent. */
-export interface Sending<T> {
-  read: (receipt: Receipt) => T;
-  /** Hears that the wallet asks, then which transaction it is. */
-  onStep?: (transaction?: Hex) => void;
-  /** Looks for it without the wallet, which may have gone to another chain. */
-  findElsewhere?: (transaction: Hex) => Promise<T | undefined>;
-}
-
-interface Receipt {
-  status: Hex;
-  transactionHash: Hex;
-  logs: Log[];
-}
-
-interface Transaction {
-  hash: Hex;
-  from: Address;
-  to: Address | null;
-  input: Hex;
-  nonce: Hex;
-}
-
-/** A wallet with errors that people understand. */
-export class WalletChain {
+/** A wallet on one chain, with errors that people understand. */
+export class WalletChain implements Rpc {
   readonly #wallet: Wallet;
   readonly #chain: Chain;
+  readonly #coin: NativeToken;
   readonly #abi: Abi;
 
-  constructor(wallet: Wallet, chain: Chain, abi: Abi) {
-    [this.#wallet, this.#chain, this.#abi] = [wallet, chain, abi];
+  constructor(wallet: Wallet, chain: Chain, coin: NativeToken, abi: Abi) {
+    [this.#wallet, this.#chain, this.#coin, this.#abi] = [wallet, chain, coin, abi];
   }
 
-  async #ask<T>(method: string, ...params: unknown[]): Promise<T> {
+  async ask<T>(method: string, ...params: unknown[]): Promise<T> {
     try {
       return (await this.#wallet.request({ method, params })) as T;
     } catch (error) {
@@ -69,8 +46,12 @@ export class WalletChain {
   }
 
   async account(): Promise<Address> {
-    const [account] = await this.#ask<Address[]>('eth_requestAccounts');
-    if (account) return account;
+    // A Safe App's provider may know only eth_accounts.
+    const accounts = await this.ask<Address[] | null>('eth_requestAccounts').catch((error: MallardError) => {
+      if (error.kind !== 'chain-away') throw error;
+      return this.ask<Address[] | null>('eth_accounts');
+    });
+    if (accounts?.[0]) return accounts[0].toLowerCase() as Address;
     throw new MallardError(
       'no-wallet',
       'The wallet shows no account.',
@@ -79,26 +60,25 @@ export class WalletChain {
   }
 
   async isHere(): Promise<boolean> {
-    return Number(await this.#ask('eth_chainId')) === this.#chain.id;
+    return Number(await this.ask('eth_chainId')) === this.#chain.id;
   }
 
-  /** Lets the wallet go to this chain; tells it of the chain if it doesn't know it. */
-  async comeHere(coin: Token | undefined): Promise<void> {
+  /** Switches the wallet to this chain, and adds the chain if the wallet does not know it. */
+  async comeHere(): Promise<void> {
     if (await this.isHere()) return;
     const chainId = numberToHex(this.#chain.id);
-    const go = () => this.#wallet.request({ method: 'wallet_switchEthereumChain', params: [{ chainId }] });
-    const { name, rpc } = this.#chain;
+    const go = () => this.ask('wallet_switchEthereumChain', { chainId });
+    const { name, rpc, explorer } = this.#chain;
     try {
-      await go().catch(async (error: { code?: number }) => {
-        if (explain(error).kind === 'rejected') throw error;
-        const nativeCurrency = {
-          name: coin?.name ?? 'Ether',
-          symbol: coin?.symbol ?? 'ETH',
-          decimals: coin?.decimals ?? 18,
-        };
-        await this.#wallet.request({
-          method: 'wallet_addEthereumChain',
-          params: [{ chainId, chainName: name, rpcUrls: [rpc], nativeCurrency }],
+      await go().catch(async (error: MallardError) => {
+        if (error.kind === 'rejected') throw error;
+        await this.ask('wallet_addEthereumChain', {
+          chainId,
+          chainName: name,
+          rpcUrls: [rpc],
+          nativeCurrency: this.#coin,
+          // Wallets refuse the whole chain for an explorer without TLS.
+          ...(explorer?.startsWith('https://') && { blockExplorerUrls: [explorer] }),
         });
         if (!(await this.isHere())) await go();
       });
@@ -113,93 +93,134 @@ export class WalletChain {
     );
   }
 
-  /** Lets the wallet list a token. */
-  async show(address: Address, { symbol, decimals }: Token): Promise<void> {
-    const params = { type: 'ERC20', options: { address, symbol, decimals } };
-    await this.#wallet.request({ method: 'wallet_watchAsset', params }).catch((error) => {
-      throw explain(error);
-    });
-  }
-
-  /** Asks the chain whether it would take this, so that a refusal costs nothing. */
-  async tryOut(from: Address, call: Call): Promise<void> {
-    await this.#ask('eth_call', requestOf(from, call), 'latest');
-  }
-
-  /** Tries a call out, sends it, and waits until it is in a block. */
-  async send<T>(from: Address, call: Call, { read, onStep, findElsewhere }: Sending<T>): Promise<T> {
-    await this.tryOut(from, call);
-    onStep?.();
-    const transaction = await this.#ask<Hex>('eth_sendTransaction', requestOf(from, call));
-    onStep?.(transaction);
+  /** Adds a token to the wallet's list, under the contract's own symbol: wallets compare the two. */
+  async show(address: Address, token: Token): Promise<void> {
+    const call = { abi: erc20Abi, functionName: 'symbol' } as const;
+    const symbol = await this.ask<Hex>('eth_call', { to: address, data: encodeFunctionData(call) }, 'latest')
+      .then((data) => decodeFunctionResult({ ...call, data }))
+      .catch(() => token.symbol);
+    const params = { type: 'ERC20', options: { address, symbol, decimals: token.decimals } };
     try {
-      return await this.#waitFor(transaction, read, async () => findElsewhere?.(transaction));
+      await this.#wallet.request({ method: 'wallet_watchAsset', params });
     } catch (error) {
-      if (error instanceof MallardError && error.kind === 'refused') await this.tryOut(from, call); // may say why
-      throw error;
+      throw explain(error);
+    }
+  }
+
+  /** Simulates a call, so that a refusal costs nothing. Returns its return data. */
+  tryOut(from: Address, call: Call): Promise<Hex> {
+    return this.ask('eth_call', requestOf(from, call), 'latest');
+  }
+
+  /** The approvals that let the bridge take exactly an amount: none, one, or a reset to zero and then one. */
+  async approvals(from: Address, token: Address, allowance: bigint, amount: bigint): Promise<Call[]> {
+    if (allowance >= amount) return [];
+    const approve = approveCall(this.#chain, from, token, amount);
+    const reset = approveCall(this.#chain, from, token, 0n);
+    // USDT returns nothing; other tokens refuse by returning false.
+    const check = async (call: Call) => {
+      if (!/^0x0{64}$/.test(await this.tryOut(from, call))) return;
+      throw new MallardError('refused', 'The token refuses the approval.', 'Ask its issuer. Nothing was sent.');
+    };
+    try {
+      await check(approve);
+      return [approve];
+    } catch (error) {
+      if (allowance === 0n) throw error;
+      await check(reset);
+      return [reset, approve];
+    }
+  }
+
+  /** The wei to leave in the account for a call's gas. */
+  async gasReserve(from: Address, call: Call): Promise<bigint> {
+    const gas = await this.ask<Hex>('eth_estimateGas', requestOf(from, call)).then(BigInt, () => TRANSFER_GAS);
+    return GAS_MARGIN * gas * BigInt(await this.ask<Hex>('eth_gasPrice'));
+  }
+
+  /**
+   * Sends a call after its approvals, as one atomic batch if the wallet can, and waits until it is in a block.
+   */
+  async send(from: Address, approvals: Call[], call: Call, sending: Sending = {}): Promise<Mined> {
+    const { onStep, findElsewhere } = sending;
+    const calls = [...approvals, call];
+    await this.#check(from, call, approvals.length === 0);
+    if (!call.gas && (await this.#isAtomic(from))) {
+      const pending = await this.#expect(from, call);
+      onStep?.(approvals.length);
+      const id = await this.#sendBatch(from, calls);
+      if (id !== undefined) {
+        onStep?.(approvals.length, id);
+        return this.#explained(pending.wait(id, true, findElsewhere), from, call, approvals.length === 0);
+      }
+    }
+    for (let place = 0; ; place++) {
+      const next = calls[place] as Call;
+      if (place > 0) await this.tryOut(from, next);
+      const pending = await this.#expect(from, next);
+      onStep?.(place);
+      const id = await this.ask<string>('eth_sendTransaction', requestOf(from, next));
+      onStep?.(place, id);
+      const waiting = pending.wait(id, false, next === call ? findElsewhere : undefined);
+      const mined = await this.#explained(waiting, from, next, true);
+      if (next === call) return mined;
     }
   }
 
   /** What a transaction has logged; nothing if the chain doesn't know it. */
   async logsOf(transaction: Hex): Promise<Log[]> {
-    return (await this.#ask<Receipt | null>('eth_getTransactionReceipt', transaction))?.logs ?? [];
+    return (await this.ask<{ logs: Log[] } | null>('eth_getTransactionReceipt', transaction))?.logs ?? [];
   }
 
-  /** Waits until a transaction is in a block. One that the wallet has sent again with a higher price is followed. */
-  async #waitFor<T>(hash: Hex, read: (receipt: Receipt) => T, findElsewhere: () => Promise<T | undefined>): Promise<T> {
-    let known: Transaction | undefined;
-    for (let round = 1; ; round++) {
-      try {
-        if (await this.isHere()) {
-          const receipt = await this.#ask<Receipt | null>('eth_getTransactionReceipt', hash);
-          if (receipt) return read(checkStatus(receipt));
-          known ??= (await this.#ask<Transaction | null>('eth_getTransactionByHash', hash)) ?? undefined;
-          if (known) hash = (await this.#findReplacement(known)) ?? hash;
-        }
-      } catch (error) {
-        // A wallet that loses its chain for a moment has not lost the transaction.
-        if (!(error instanceof MallardError) || error.kind !== 'chain-away') throw error;
-      }
-      const found = round % 5 === 0 ? await findElsewhere().catch(() => undefined) : undefined;
-      if (found) return found;
-      await sleep(POLL_MILLIS);
+  /** Before its approval a transfer fails in the token, so only the bridge's own refusals count then. */
+  async #check(from: Address, call: Call, isApproved: boolean): Promise<void> {
+    await this.tryOut(from, call).catch((error: MallardError) => {
+      if (isApproved || (error.contractError && !/ERC20|^Panic$/.test(error.contractError))) throw error;
+    });
+  }
+
+  /** A second simulation may say why a call failed. */
+  async #explained(waiting: Promise<Mined>, from: Address, call: Call, isApproved: boolean): Promise<Mined> {
+    try {
+      return await waiting;
+    } catch (error) {
+      if (error instanceof MallardError && error.kind === 'refused') await this.#check(from, call, isApproved);
+      throw error;
     }
   }
 
-  async #findReplacement({ hash, from, to, input, nonce }: Transaction): Promise<Hex | undefined> {
-    if (Number(await this.#ask('eth_getTransactionCount', from, 'latest')) <= Number(nonce)) return undefined;
-    if (await this.#ask('eth_getTransactionReceipt', hash)) return undefined;
-    const newest = BigInt(await this.#ask<Hex>('eth_blockNumber'));
-    for (let number = newest; number >= 0n && number > newest - BLOCKS_BACK_MAX; number--) {
-      const block = await this.#ask<{ transactions: Transaction[] } | null>(
-        'eth_getBlockByNumber',
-        numberToHex(number),
-        true,
-      );
-      const other = block?.transactions.find(
-        (one) => one.nonce === nonce && one.from.toLowerCase() === from.toLowerCase(),
-      );
-      if (!other) continue;
-      if (other.to === to && other.input === input) return other.hash;
-      break;
-    }
-    throw new MallardError(
-      'replaced',
-      'Another transaction took the place of this one. Nothing was sent over the bridge.',
-      'If you did not cancel it in the wallet, try again.',
+  async #expect(from: Address, call: Call): Promise<PendingCall> {
+    return new PendingCall(this, from, call, BigInt(await this.ask<Hex>('eth_blockNumber')));
+  }
+
+  /** EIP-5792. The status `ready` does not count: the wallet would ask to upgrade the account first. */
+  async #isAtomic(from: Address): Promise<boolean> {
+    type Capabilities = Record<string, { atomic?: { status?: string } } | null> | null;
+    const timeout = new AbortController();
+    const capabilities = await Promise.race([
+      this.ask<Capabilities>('wallet_getCapabilities', from, [numberToHex(this.#chain.id)]).catch(() => null),
+      sleep(CAPABILITIES_MILLIS_MAX, timeout.signal),
+    ]);
+    timeout.abort();
+    return Object.entries(capabilities ?? {}).some(
+      ([chain, own]) => [0, this.#chain.id].includes(Number(chain)) && own?.atomic?.status === 'supported',
     );
+  }
+
+  /** The batch's ID; undefined if the wallet refuses this kind of request, and so has sent nothing. */
+  async #sendBatch(from: Address, all: Call[]): Promise<string | undefined> {
+    const calls = all.map(({ to, data, value = 0n }) => ({ to, data, value: numberToHex(value) }));
+    const params = [{ version: '2.0.0', chainId: numberToHex(this.#chain.id), from, atomicRequired: true, calls }];
+    try {
+      const result = (await this.#wallet.request({ method: 'wallet_sendCalls', params })) as string | { id: string };
+      return typeof result === 'string' ? result : String(result.id);
+    } catch (error) {
+      if (isUnsupported(error)) return undefined;
+      throw explain(error, this.#abi);
+    }
   }
 }
 
 function requestOf(from: Address, { to, data, value = 0n, gas }: Call) {
   return { from, to, data, value: numberToHex(value), ...(gas && { gas: numberToHex(gas) }) };
-}
-
-function checkStatus(receipt: Receipt): Receipt {
-  if (Number(receipt.status) === 1) return receipt;
-  throw new MallardError(
-    'refused',
-    'The transaction failed on its chain. Only its gas was paid.',
-    'Try again: prices and limits may have changed meanwhile.',
-  );
 }

@@ -1,10 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
-import { EMPTY, Mallard, MallardError } from '../client/index.js';
+import { type Deployment, EMPTY, Mallard, MallardError, type Token } from '../client/index.js';
 import { sleep } from '../client/message.js';
 import { NodeApi } from '../client/node.js';
 import { Cell } from './cell.js';
 
 const TOKEN_KEY = 'mallard-token';
+const DEPLOYMENT_MILLIS = 15_000;
 
 /** The bridge by way of the node that serves this page. Its deployment is empty until the node has told it. */
 export const bridge = new Cell(reader());
@@ -13,8 +14,8 @@ export const deploymentError = new Cell<MallardError | undefined>(undefined);
 /** Set while the node does not answer. */
 export const isAway = new Cell(false);
 
-function reader(): Mallard {
-  return new Mallard(new NodeApi('', sessionStorage.getItem(TOKEN_KEY) ?? undefined), EMPTY);
+function reader(deployment = EMPTY): Mallard {
+  return new Mallard(new NodeApi('', sessionStorage.getItem(TOKEN_KEY) ?? undefined), deployment);
 }
 
 /** The node's token, until the tab is closed. */
@@ -24,22 +25,33 @@ export function useToken(token: string): void {
   void readDeployment();
 }
 
-/** Asks until the node answers. */
+/** Asks until the node answers, and then from time to time: tokens are registered while the page is open. */
 export async function readDeployment(): Promise<void> {
-  const asked = bridge.value;
-  while (bridge.value === asked) {
+  for (let asked = bridge.value; bridge.value === asked; ) {
+    const known = asked.deployment;
     try {
-      bridge.value = await asked.load();
+      const next = document.hidden && known !== EMPTY ? known : merge(known, (await asked.load()).deployment);
+      if (bridge.value !== asked) return;
+      if (JSON.stringify(next) !== JSON.stringify(known)) bridge.value = asked = reader(next);
+      if (deploymentError.value) isAway.value = false;
       deploymentError.value = undefined;
-      isAway.value = false;
-      return;
     } catch (error) {
       deploymentError.value = toError(error);
       isAway.value = deploymentError.value.kind === 'node-away';
-      if (!isAway.value && deploymentError.value.status === 401) return;
+      if (deploymentError.value.status === 401) return;
     }
-    await sleep(2_000);
+    await sleep(deploymentError.value ? 2_000 : DEPLOYMENT_MILLIS);
   }
+}
+
+/** No token is ever unregistered. The node leaves some out only while a chain is unreachable. */
+function merge(known: Deployment, next: Deployment): Deployment {
+  const keyOf = ({ home }: Token) => `${home.chain} ${home.address}`;
+  if (JSON.stringify(known.chains) !== JSON.stringify(next.chains)) return next;
+  const tokens = new Map(known.tokens.map((token) => [keyOf(token), token]));
+  for (const token of next.tokens)
+    if (token.at.length >= (tokens.get(keyOf(token))?.at.length ?? 0)) tokens.set(keyOf(token), token);
+  return { ...next, tokens: [...tokens.values()] };
 }
 
 export function toError(error: unknown): MallardError {

@@ -1,21 +1,29 @@
 import { useEffect, useState } from 'preact/hooks';
-import { type Address, isAddress, isHash } from 'viem';
-import type { Message } from '../client/index.js';
-import { bridge, useAnswer } from './bridge.js';
+import { type Address, type Hex, isHash } from 'viem';
+import type { MallardError, Message } from '../client/index.js';
+import { parseAddress, trim } from '../client/input.js';
+import { bridge, toError, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import { MessageList, Notice, Trouble, Waiting } from './parts.js';
 import { route } from './route.js';
 
-/** Finds messages by number, transaction or account; without a question it shows the newest. */
+const ROLES = { any: 'All', sender: 'Sent', recipient: 'Received' };
+
+type Role = keyof typeof ROLES;
+
+/** Finds messages by ID, transaction, sender or recipient; without a query it shows the newest. */
 export function Explorer() {
-  const { name } = useCell(route);
+  const { name, query } = useCell(route);
   const [text, setText] = useState(name);
   useEffect(() => setText(name), [name]);
   const search = (event: Event) => {
     event.preventDefault();
-    const wanted = text.trim();
-    location.hash = /^\d+-\d+-\d+$/.test(wanted) ? `#/message/${wanted}` : `#/explorer/${wanted}`;
+    const wanted = trim(text);
+    location.hash = /^\d+-\d+-\d+$/.test(wanted) ? `#/message/${wanted}` : `#/explorer/${encodeURIComponent(wanted)}`;
   };
+  const role = (Object.keys(ROLES) as Role[]).find((one) => one === query.get('role')) ?? 'any';
+  const { address, problem } = parseAddress(name);
+  const transaction = trim(name).toLowerCase();
   return (
     <section class="explorer" aria-labelledby="title">
       <h1 id="title">Find a message</h1>
@@ -31,7 +39,37 @@ export function Explorer() {
         />
         <button class="main">Find</button>
       </form>
-      <Results key={name} wanted={name} />
+      {address ? (
+        <>
+          <h2>Messages of this account</h2>
+          <nav class="roles" aria-label="Role of the account">
+            {Object.entries(ROLES).map(([key, label]) => (
+              <a key={key} href={`#/explorer/${name}?role=${key}`} aria-current={key === role ? 'true' : undefined}>
+                {label}
+              </a>
+            ))}
+          </nav>
+          {role !== 'recipient' && (
+            <p class="soft">A transfer counts as sent by its refund address, which any third party can name.</p>
+          )}
+          <Results key={`${address} ${role}`} account={address} role={role} />
+        </>
+      ) : isHash(transaction) ? (
+        <>
+          <h2>Messages of this transaction</h2>
+          <Results key={transaction} transaction={transaction} />
+        </>
+      ) : name ? (
+        <Notice mood="waits" title="This is none of the three.">
+          A message looks like 31337-31338-7, a transaction is 0x and 64 digits, an account is 0x and 40 digits.{' '}
+          {transaction.startsWith('0x') && transaction.length < 50 && problem}
+        </Notice>
+      ) : (
+        <>
+          <h2>Newest</h2>
+          <Results key="" />
+        </>
+      )}
     </section>
   );
 }
@@ -41,53 +79,45 @@ interface Page {
   next?: string | undefined;
 }
 
-function Results({ wanted }: { wanted: string }) {
+function Results({ account, role = 'any', transaction }: { account?: Address; role?: Role; transaction?: Hex }) {
   const mallard = useCell(bridge);
-  const [older, setOlder] = useState<Page>({ messages: [] });
-  const isAccount = isAddress(wanted, { strict: false });
-  const isKnownKind = !wanted || isAccount || isHash(wanted);
+  const [older, setOlder] = useState<Page>();
+  const [olderError, setOlderError] = useState<MallardError>();
   const find = async (signal?: AbortSignal, before?: string): Promise<Page> => {
-    if (!isKnownKind) return { messages: [] };
     const page = { limit: 20, ...(before && { before }) };
-    if (isHash(wanted)) return mallard.messages({ ...page, tx: wanted }, signal);
-    if (!isAccount) {
-      // Half of all messages are the contracts' own: receipts and stake tables. Who looks for one finds it.
-      const { messages, next } = await mallard.messages({ ...page, limit: 60 }, signal);
-      return { messages: messages.filter(({ isSystem }) => !isSystem), next };
-    }
-    const { transfers, next } = await mallard.transferPage(wanted as Address, page, signal);
-    return { messages: transfers, next };
+    if (account) return mallard.search(account, { ...page, role }, signal);
+    if (transaction) return mallard.messages({ ...page, tx: transaction }, signal);
+    // Half of all messages are the contracts' own: receipts and validator sets. A search finds those too.
+    const { messages, next } = await mallard.messages({ ...page, limit: 60 }, signal);
+    return { messages: messages.filter(({ isSystem }) => !isSystem), next };
   };
-  const { value, error } = useAnswer(find, [wanted, mallard], 3_000);
-  if (!isKnownKind) {
-    return (
-      <Notice mood="waits" title="This is none of the three.">
-        A message looks like 31337-31338-7, a transaction is 0x and 64 digits, an account is 0x and 40 digits.
-      </Notice>
-    );
-  }
+  const { value, error } = useAnswer(find, [mallard], 3_000);
   if (error && !value) return <Trouble error={error} what="The explorer" />;
   if (!value) return <Waiting rows={6} label="Looking for messages" />;
-  const all = [...value.messages, ...older.messages];
+  const all = [...value.messages, ...(older?.messages ?? [])];
   const messages = all.filter(({ id }, i) => all.findIndex((one) => one.id === id) === i);
-  const next = older.messages.length ? older.next : value.next;
+  const { next } = older ?? value;
   const showMore = async () => {
-    const page = await find(undefined, next).catch(() => undefined);
-    if (page) setOlder({ messages: [...older.messages, ...page.messages], next: page.next });
+    try {
+      const page = await find(undefined, next);
+      setOlder({ messages: [...messages, ...page.messages], next: page.next });
+      setOlderError(undefined);
+    } catch (thrown) {
+      setOlderError(toError(thrown));
+    }
   };
   return (
     <>
-      <h2>{wanted ? (isAccount ? 'Transfers that name this account' : 'Messages of this transaction') : 'Newest'}</h2>
-      {isAccount && <p class="soft">Anybody can name an account for a refund. So not all of them need be its own.</p>}
       {messages.length ? (
         <MessageList messages={messages} label="Messages" />
       ) : (
         <p class="soft empty">
-          {wanted
+          {account || transaction
             ? 'This node knows none. Nodes keep the newest only; a transaction shows up once its block has been seen.'
             : 'Nothing has crossed yet. The first message shows up here.'}
         </p>
       )}
+      {olderError && <Trouble error={olderError} what="The explorer" />}
       {next && (
         <button class="quiet" onClick={() => void showMore()}>
           Older ones

@@ -1,6 +1,6 @@
-import { type Address, formatUnits, zeroAddress } from 'viem';
-import type { Chain, Deployment, Message, Token } from '../client/index.js';
-import { isSame } from '../client/index.js';
+import { type Address, formatUnits, isAddress, isHash, zeroAddress } from 'viem';
+import type { Chain, Deployment, Message, NativeToken, Token } from '../client/index.js';
+import { isSame, nativeTokenOf } from '../client/index.js';
 
 /** 1,234.5678: exact for people; to the last unit only if asked. */
 export function amountOf(units: bigint | string, decimals: number, isWhole = false): string {
@@ -11,9 +11,9 @@ export function amountOf(units: bigint | string, decimals: number, isWhole = fal
   return BigInt(whole).toLocaleString('en') + (shown && `.${shown}`);
 }
 
-/** An amount of a chain's coin, which may have no name yet. */
-export function coinsOf(wei: string, coin: Token | undefined): string {
-  return `${amountOf(wei, coin?.decimals ?? 18)} ${coin?.symbol ?? 'ETH'}`;
+/** An amount of a chain's native token. */
+export function coinsOf(wei: string, { decimals, symbol }: NativeToken, isWhole = false): string {
+  return `${amountOf(wei, decimals, isWhole)} ${symbol}`;
 }
 
 /** What nodes tell as half a sentence. */
@@ -67,16 +67,28 @@ export function nameOf(deployment: Deployment, id: number): string {
   return chainOf(deployment, id)?.name ?? `Chain ${id}`;
 }
 
-export function coinOf({ tokens }: Deployment, chain: number): Token | undefined {
-  return tokens.find(({ home }) => home.chain === chain && home.address === zeroAddress);
+/** A native token is called what its chain calls it, whatever its wrapped token was named. */
+export function namesOf(deployment: Deployment, token: Token): NativeToken {
+  return token.home.address === zeroAddress ? nativeTokenOf(deployment, token.home.chain) : token;
 }
 
-/** As people choose it: two chains may have coins of the same name. */
+export function symbolOf(deployment: Deployment, token: Token): string {
+  return namesOf(deployment, token).symbol;
+}
+
+/** As people choose it: two chains may have tokens with the same symbol. */
 export function labelOf(deployment: Deployment, token: Token, from: number): string {
-  const isAlone = deployment.tokens.filter(({ symbol }) => symbol === token.symbol).length === 1;
-  return isAlone || token.home.chain === from
-    ? token.symbol
-    : `${token.symbol} of ${nameOf(deployment, token.home.chain)}`;
+  const symbol = symbolOf(deployment, token);
+  const isAlone = deployment.tokens.filter((one) => symbolOf(deployment, one) === symbol).length === 1;
+  return isAlone || token.home.chain === from ? symbol : `${symbol} of ${nameOf(deployment, token.home.chain)}`;
+}
+
+/** The page of an address or a transaction in a chain's block explorer (EIP-3091), if it has one. */
+export function explorerUrl(deployment: Deployment, chain: number, value: string): string | undefined {
+  const base = chainOf(deployment, chain)?.explorer;
+  const kind = isAddress(value, { strict: false }) ? 'address' : isHash(value) && 'tx';
+  if (!base || !kind || !/^https?:\/\//i.test(base)) return undefined;
+  return base.replace(/\/*(?=[?#]|$)/, `/${kind}/${value}`);
 }
 
 export function addressOn({ at }: Token, id: number): Address | undefined {
@@ -96,7 +108,7 @@ export function subjectOf(deployment: Deployment, message: Message): string {
   if (!transfer) return message.isSystem ? 'News between the contracts' : 'Message';
   const token = tokenOf(deployment, message);
   if (!token) return `Tokens of ${shorten(transfer.token.homeToken)}`;
-  return `${amountOf(transfer.amount, token.decimals)} ${token.symbol}`;
+  return `${amountOf(transfer.amount, token.decimals)} ${symbolOf(deployment, token)}`;
 }
 
 export function endsOf(message: Message): [source: number, destination: number] {

@@ -1,10 +1,13 @@
 import { useEffect, useState } from 'preact/hooks';
-import { type Hex as HexText, zeroAddress } from 'viem';
-import { isSame, type Mallard, type MallardError, type Message } from '../client/index.js';
+import { type Address, type Hex as HexText, isHash, zeroAddress } from 'viem';
+import { isSame, type Mallard, type MallardError, type Message, type MessageDetails } from '../client/index.js';
+import { parseAddress } from '../client/input.js';
 import { sleep } from '../client/message.js';
 import { bridge, isAway, toError } from './bridge.js';
 import { useCell } from './cell.js';
-import { addressOn, clock, duration, endsOf, nameOf, roughly, sentence, subjectOf, tokenOf } from './format.js';
+import { Details, useDetails } from './details.js';
+import { addressOn, clock, duration, endsOf, nameOf, roughly, sentence, subjectOf, symbolOf, tokenOf } from './format.js';
+import { noteSent } from './own.js';
 import { Hex, Notice, Track, Trouble, useNow, Waiting } from './parts.js';
 import { replaceRoute, route } from './route.js';
 import { sendingError } from './transfer.js';
@@ -16,11 +19,15 @@ import { outcomeOf, STAGES, storyOf } from './words.js';
 export function MessageView({ id }: { id: string }) {
   const { query } = useCell(route);
   const transaction = query.get('tx') as HexText | null;
-  if (id.startsWith('0x')) return <Unnumbered transaction={id as HexText} from={Number(query.get('from'))} />;
+  const { address } = parseAddress(query.get('account') ?? '');
+  if (id.startsWith('0x'))
+    return <Unnumbered transaction={id as HexText} from={Number(query.get('from'))} account={address} />;
   return <Numbered id={id} transaction={transaction ?? undefined} />;
 }
 
-function Unnumbered({ transaction, from }: { transaction: HexText; from: number }) {
+/** A smart account's wallet may have returned no transaction's hash: then only the form that sent it can follow it. */
+function Unnumbered(props: { transaction: HexText; from: number; account: Address | undefined }) {
+  const { transaction, from, account } = props;
   const mallard = useCell(bridge);
   const error = useCell(sendingError);
   const began = useState(Date.now)[0];
@@ -28,14 +35,15 @@ function Unnumbered({ transaction, from }: { transaction: HexText; from: number 
   useEffect(() => {
     const end = new AbortController();
     void (async () => {
-      while (!end.signal.aborted) {
-        const message = await mallard.messageOf(transaction, from, end.signal).catch(() => undefined);
+      while (!end.signal.aborted && isHash(transaction)) {
+        const message = await mallard.messageOf(transaction, from, end.signal, account).catch(() => undefined);
+        if (message && account) noteSent(account, message.id, transaction);
         if (message && !end.signal.aborted) return replaceRoute(`#/message/${message.id}?tx=${transaction}`);
         await sleep(1_000, end.signal);
       }
     })();
     return () => end.abort();
-  }, [transaction, from, mallard]);
+  }, [transaction, from, account, mallard]);
   if (error) {
     return (
       <article class="message">
@@ -65,8 +73,8 @@ function Unnumbered({ transaction, from }: { transaction: HexText; from: number 
       />
       {now - began > 30_000 && (
         <Notice mood="waits" title="This takes long.">
-          Look in your wallet whether it is still pending; there you can speed it up or cancel it. This page follows
-          either.
+          Look in your wallet whether it is still pending or needs more signatures; there you can also speed it up or
+          cancel it. Once it is sent, it is among <a href={`#/explorer/${account ?? ''}`}>your account’s messages</a>.
         </Notice>
       )}
     </article>
@@ -135,10 +143,47 @@ function Numbered({ id, transaction }: { id: string; transaction: HexText | unde
       </div>
       <Track steps={steps} />
       {mood === 'busy' && <TimeLeft message={message} now={now} />}
-      <Help message={message} now={now} />
-      <Details message={message} />
+      <HelpAndDetails key={`${message.id} ${message.sourceTransaction}`} message={message} now={now} />
       <Life message={message} />
     </article>
+  );
+}
+
+function HelpAndDetails({ message, now }: { message: Message; now: number }) {
+  const detailed = useDetails(message);
+  return (
+    <>
+      {message.isRetryable ? (
+        <Retry message={message} details={detailed.details} now={now} />
+      ) : (
+        <Help message={message} now={now} />
+      )}
+      <Details message={message} {...detailed} />
+    </>
+  );
+}
+
+/** Without details the deadline is unknown, and the simulation before the wallet opens decides. */
+function Retry({ message, details, now }: { message: Message; details: MessageDetails | undefined; now: number }) {
+  const until = details?.retry?.untilMillis;
+  const date = until && (
+    <time dateTime={details?.retry?.untilAt}>
+      {new Date(until).toLocaleString('en-GB', { dateStyle: 'long', timeStyle: 'short', timeZone: 'UTC' })} UTC
+    </time>
+  );
+  if (until && until < now) return <p class="soft help">The deadline for a retry passed on {date}.</p>;
+  return (
+    <>
+      <p class="soft help">
+        Any externally owned account can retry it, and pays the gas.{' '}
+        {until && (
+          <>
+            The deadline is {date}, in {duration(until - now)}.
+          </>
+        )}
+      </p>
+      <Ask label="Retry" done="Retried" act={(mallard) => mallard.retry(message)} />
+    </>
   );
 }
 
@@ -186,7 +231,7 @@ function Help({ message, now }: { message: Message; now: number }) {
   const isMine = !!wallet && !!message.transfer && isSame(message.transfer.recipient, wallet.account);
   if (!token || !isMine || outcomeOf(message) !== 'executed' || addressOn(token, destination) === zeroAddress)
     return null;
-  const label = `Show ${token.symbol} in my wallet`;
+  const label = `Show ${symbolOf(deployment, token)} in my wallet`;
   return (
     <Ask
       key="show"
@@ -228,49 +273,6 @@ function Ask(props: { label: string; done: string; isAside?: boolean; act: (mall
         </Notice>
       )}
     </div>
-  );
-}
-
-function Details({ message }: { message: Message }) {
-  const { deployment } = useCell(bridge);
-  const [source, destination] = endsOf(message);
-  const { transfer, sourceTransaction, deliveryTransaction, receiptTransaction } = message;
-  const rows: [string, string | undefined][] = [
-    // Without a call nobody vouches for who has sent a transfer.
-    ['From', transfer ? (transfer.hasCall ? transfer.sender : undefined) : message.sender],
-    ['Refund to', transfer?.refundTo],
-    ['To', transfer?.recipient ?? message.recipient],
-    [`Transaction on ${nameOf(deployment, source)}`, sourceTransaction],
-    [`Transaction on ${nameOf(deployment, destination)}`, deliveryTransaction],
-    ['Transaction of the answer', receiptTransaction],
-  ];
-  return (
-    <section aria-labelledby="details">
-      <h2 id="details">Details</h2>
-      <dl class="facts">
-        <div>
-          <dt>Message</dt>
-          <dd>{message.id}</dd>
-        </div>
-        {rows.map(
-          ([label, value]) =>
-            value && (
-              <div key={label}>
-                <dt>{label}</dt>
-                <dd>
-                  <Hex value={value} />
-                </dd>
-              </div>
-            ),
-        )}
-        {message.deadlineAt && (
-          <div>
-            <dt>Deadline</dt>
-            <dd>{clock(Date.parse(message.deadlineAt))}</dd>
-          </div>
-        )}
-      </dl>
-    </section>
   );
 }
 

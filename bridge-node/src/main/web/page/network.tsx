@@ -1,7 +1,7 @@
-import type { Deployment, Health, Peers, Status, Stream } from '../client/index.js';
+import { type Deployment, type Health, nativeTokenOf, type Peers, type Status, type Stream } from '../client/index.js';
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
-import { coinOf, coinsOf, count, duration, nameOf, percent, sentence, shorten } from './format.js';
+import { coinsOf, count, duration, nameOf, percent, sentence, shorten } from './format.js';
 import { Trouble, useNow, Waiting } from './parts.js';
 
 const VALIDATORS_SHOWN = 12;
@@ -172,7 +172,7 @@ function StreamRow({ stream, deployment }: { stream: Stream; deployment: Deploym
 function NodePanel({ status, deployment }: { status: Status; deployment: Deployment }) {
   const { node, version, uptimeSeconds, chain, health } = status;
   const { submitter } = chain;
-  const coin = coinOf(deployment, node.rsm);
+  const coin = nativeTokenOf(deployment, node.rsm);
   const deliveries =
     submitter && BigInt(submitter.deliveryWei) > 0n
       ? BigInt(submitter.balanceWei) / BigInt(submitter.deliveryWei)

@@ -1,7 +1,7 @@
-import type { Hex } from 'viem';
-import { isSame, type Message } from '../client/index.js';
+import { type Log, senderIn } from '../client/calls.js';
+import { type Deployment, isSame, type Message } from '../client/index.js';
 import { sleep } from '../client/message.js';
-import { endsOf } from './format.js';
+import { chainOf, endsOf } from './format.js';
 import type { Connected } from './wallets.js';
 
 const SENT_KEY = 'mallard-sent';
@@ -12,9 +12,14 @@ const PATIENCE_MILLIS = 2_000;
 const sent: string[] = JSON.parse(localStorage.getItem(SENT_KEY) ?? '[]');
 const asked = new Map<string, Promise<boolean>>();
 
-/** Remembers a transaction that this browser's wallet has sent on a chain. */
-export function noteSent(chain: number, transaction: string): void {
-  const name = `${chain}:${transaction}`;
+/** A transaction alone would not do: a bundler's carries other accounts' transfers too. */
+function nameOf(account: string, id: string, transaction: string): string {
+  return `${account} ${id} ${transaction}`.toLowerCase();
+}
+
+/** Remembers a transfer that an account is known to have sent. */
+export function noteSent(account: string, id: string, transaction: string): void {
+  const name = nameOf(account, id, transaction);
   if (sent.includes(name)) return;
   sent.push(name);
   localStorage.setItem(SENT_KEY, JSON.stringify(sent.slice(-SENT_MAX)));
@@ -24,27 +29,30 @@ export function noteSent(chain: number, transaction: string): void {
  * Whether a transfer is this account's: it gets the tokens, or it has sent them. That it would get a refund proves
  * nothing: strangers write that into transfers to accounts that look like one that their victim knows.
  */
-export async function isOwn(message: Message, connected: Connected): Promise<boolean> {
-  const { transfer, sourceTransaction } = message;
+export async function isOwn(deployment: Deployment, message: Message, connected: Connected): Promise<boolean> {
+  const { id, transfer, sourceTransaction } = message;
   const { account } = connected;
   if (!transfer) return false;
   if (isSame(transfer.recipient, account) || (transfer.hasCall && isSame(transfer.sender, account))) return true;
   if (!sourceTransaction) return false;
-  const [chain] = endsOf(message);
-  const name = `${chain}:${sourceTransaction}`;
-  if (sent.includes(name)) return true;
-  const key = `${account} ${name}`;
-  if (!asked.has(key)) asked.set(key, hasSent(connected, chain, sourceTransaction as Hex));
-  return asked.get(key) as Promise<boolean>;
+  const name = nameOf(account, id, sourceTransaction);
+  // Earlier versions noted chain and transaction, and only for externally owned accounts.
+  if (sent.includes(name) || sent.includes(`${endsOf(message)[0]}:${sourceTransaction}`)) return true;
+  if (deployment.chains.length === 0) return false;
+  if (!asked.has(name)) asked.set(name, hasSent(deployment, message, connected));
+  return asked.get(name) as Promise<boolean>;
 }
 
 /** Only a wallet that is on the transaction's chain knows it. On another one it may be another's claim. */
-async function hasSent({ wallet, account }: Connected, chain: number, transaction: Hex): Promise<boolean> {
-  const ask = (method: string, params: string[] = []) => wallet.provider.request({ method, params });
+async function hasSent(deployment: Deployment, message: Message, { wallet, account }: Connected): Promise<boolean> {
+  const [source, destination] = endsOf(message);
+  const ask = (method: string, params: unknown[] = []) => wallet.provider.request({ method, params });
   const answer = (async () => {
-    const isThere = Number(await ask('eth_chainId')) === chain;
-    return isThere ? ((await ask('eth_getTransactionByHash', [transaction])) as { from: string } | null) : null;
-  })().catch(() => null);
-  const found = await Promise.race([answer, sleep(PATIENCE_MILLIS)]);
-  return !!found && isSame(found.from, account);
+    const chain = chainOf(deployment, source);
+    if (!chain || Number(await ask('eth_chainId')) !== source) return undefined;
+    const receipt = (await ask('eth_getTransactionReceipt', [message.sourceTransaction])) as { logs: Log[] } | null;
+    return senderIn(deployment, chain, receipt?.logs ?? [], destination, message.index);
+  })().catch(() => undefined);
+  const sender = await Promise.race([answer, sleep(PATIENCE_MILLIS)]);
+  return !!sender && isSame(sender, account);
 }

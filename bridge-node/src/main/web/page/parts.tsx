@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { isAddress } from 'viem';
+import { getAddress, isAddress } from 'viem';
 import type { Message, MallardError } from '../client/index.js';
 import { bridge, useToken } from './bridge.js';
 import { useCell } from './cell.js';
-import { clock, duration, endsOf, nameOf, shorten, subjectOf } from './format.js';
+import { clock, duration, endsOf, explorerUrl, nameOf, shorten, subjectOf } from './format.js';
 import { type Step, storyOf } from './words.js';
 
 /** Something that people should know, and what they can do about it. */
@@ -82,8 +82,12 @@ export function Account({ value }: { value: string }) {
   );
 }
 
-/** An account, or a hash in short; copied with a click. */
-export function Hex({ value }: { value: string }) {
+/** An account, or a hash in short; copied with a click. With a chain, it links to that chain's block explorer. */
+export function Hex({ value: given, chain = 0 }: { value: string; chain?: number }) {
+  const { deployment } = useCell(bridge);
+  const isAccount = isAddress(given, { strict: false });
+  const value = isAccount ? getAddress(given) : given;
+  const url = explorerUrl(deployment, chain, value);
   const [isCopied, setCopied] = useState(false);
   useEffect(() => {
     if (!isCopied) return;
@@ -92,10 +96,17 @@ export function Hex({ value }: { value: string }) {
   }, [isCopied]);
   const copy = () => void navigator.clipboard?.writeText(value).then(() => setCopied(true));
   return (
-    <button type="button" class="hex" title={value} onClick={copy}>
-      {isCopied ? 'Copied' : isAddress(value, { strict: false }) ? <Account value={value} /> : shorten(value)}
-      <span class="unseen">, copy</span>
-    </button>
+    <>
+      <button type="button" class="hex" title={value} onClick={copy}>
+        {isCopied ? 'Copied' : isAccount ? <Account value={value} /> : shorten(value)}
+        <span class="unseen">, copy</span>
+      </button>
+      {url && (
+        <a class="outside" href={url} target="_blank" rel="noreferrer">
+          View<span class="unseen">{` ${shorten(value)} in the block explorer of ${nameOf(deployment, chain)}`}</span>
+        </a>
+      )}
+    </>
   );
 }
 
@@ -153,6 +164,7 @@ export function MessageList({ messages, label }: { messages: Message[]; label: s
               <span class="soft">
                 <span>
                   {source} <span aria-label="to">→</span> {destination}
+                  {!message.transfer && `, to ${shorten(message.recipient)}`}
                 </span>
                 {sent && <Ago millis={sent} />}
               </span>

@@ -21,7 +21,15 @@ function read(): Route {
   const [path = '', search = ''] = location.hash.replace(/^#\/?/, '').split('?');
   const [view = '', ...name] = path.split('/');
   const query = new URLSearchParams(search);
-  return { view: view || 'transfer', name: decodeURIComponent(name.join('/')), query, changes };
+  return { view: view || 'transfer', name: decode(name.join('/')), query, changes };
+}
+
+function decode(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text; // a lone percent sign
+  }
 }
 
 /** Goes there without a step in the history. */

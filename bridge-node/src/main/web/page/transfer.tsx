@@ -1,16 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
-import { type Address, formatUnits, isAddress, parseUnits, zeroAddress } from 'viem';
-import {
-  type Chain,
-  type Deployment,
-  type MallardError,
-  type Quote,
-  type SendStep,
-  type Token,
-} from '../client/index.js';
+import { type Address, formatUnits, getAddress, zeroAddress } from 'viem';
+import type { Deployment, NativeToken, Quote, SendStep } from '../client/index.js';
+import { MallardError, nativeTokenOf } from '../client/index.js';
+import { parseAddress, trim } from '../client/input.js';
 import { bridge, deploymentError, toError, useAnswer } from './bridge.js';
 import { Cell, useCell } from './cell.js';
-import { addressOn, amountOf, coinOf, coinsOf, count, labelOf, nameOf, roughly, shorten } from './format.js';
+import { crosses, type Fields, readAmount, readFields } from './fields.js';
+import { addressOn, amountOf, coinsOf, labelOf, nameOf, namesOf, roughly, shorten } from './format.js';
 import { isOwn, noteSent } from './own.js';
 import { Account, MessageList, Notice, Trouble, Waiting } from './parts.js';
 import { noteQuery, replaceRoute, route } from './route.js';
@@ -46,73 +42,6 @@ export function Transfer() {
   );
 }
 
-interface Fields {
-  from: number;
-  to: number;
-  token: Token | undefined;
-  amount: string;
-  recipient: string;
-  /** Why there is no token, though the address names one. */
-  unknown?: string | undefined;
-}
-
-/** What the address names, and for the rest what is most likely. What it names and nobody knows is not replaced. */
-function readFields({ chains, tokens }: Deployment, query: URLSearchParams): Fields {
-  const wanted = query.get('token')?.toLowerCase();
-  const isNamed = (key: string, { id }: Chain) => !query.get(key) || Number(query.get(key)) === id;
-  const ways = chains
-    .filter((one) => isNamed('from', one))
-    .flatMap((one) =>
-      chains.filter((other) => other !== one && isNamed('to', other)).map((other) => [one.id, other.id]),
-    );
-  const tokenOn = ([from = 0, to = 0]: number[]) =>
-    tokens.find(
-      (one) =>
-        crosses(one, from, to) &&
-        (!wanted || [one.symbol, addressOn(one, from)].some((name) => name?.toLowerCase() === wanted)),
-    );
-  const way = ways.find(tokenOn) ?? ways[0];
-  const [from = 0, to = 0] = way ?? chains.map(({ id }) => id);
-  const token = way && tokenOn(way);
-  return {
-    from,
-    to,
-    token,
-    unknown: !way
-      ? 'This bridge does not go between the chains that the link names.'
-      : !token && wanted
-        ? 'The token that was named does not cross between these chains.'
-        : undefined,
-    amount: query.get('amount') ?? '',
-    recipient: query.get('recipient') ?? '',
-  };
-}
-
-/** A token crosses between its home and one other chain at a time. */
-function crosses({ home, at }: Token, from: number, to: number): boolean {
-  return (home.chain === from || home.chain === to) && [from, to].every((id) => at.some(({ chain }) => chain === id));
-}
-
-function readAmount(text: string, token: Token | undefined): { units?: bigint; problem?: string } {
-  const typed = text.trim();
-  if (!typed) return { problem: 'How much?' };
-  if (/^[1-9]\d{0,2},\d{3}$/.test(typed)) {
-    const [thousands, decimal] = [typed.replace(',', ''), typed.replace(',', '.')];
-    return { problem: `Is that ${thousands} or ${decimal}? Leave the comma out, or add a 0 at the end.` };
-  }
-  // As this page writes numbers, or with a comma before the decimals: some keyboards have nothing else.
-  const isGrouped = /^[1-9]\d{0,2}(,\d{3})+(\.\d*)?$/.test(typed);
-  const plain = isGrouped ? typed.replaceAll(',', '') : typed.replace(',', '.');
-  if (!/^(\d+\.?\d*|\.\d+)$/.test(plain)) return { problem: 'Write a number, such as 12.5.' };
-  const decimals = token?.decimals ?? 18;
-  if ((plain.split('.')[1]?.length ?? 0) > decimals)
-    return {
-      problem: `${token?.symbol} has ${decimals ? `only ${count(decimals, 'digit')}` : 'nothing'} after the point.`,
-    };
-  const units = parseUnits(plain, decimals);
-  return units ? { units } : { problem: 'More than nothing.' };
-}
-
 function Form({ deployment }: { deployment: Deployment }) {
   const { query, changes } = useCell(route);
   const fields = readFields(deployment, query);
@@ -124,16 +53,19 @@ function Form({ deployment }: { deployment: Deployment }) {
   const { from, to, token, amount, recipient, unknown } = fields;
   const isOther = isAskedWhom || !!recipient;
   const { isSeen, isChanged } = useLook(changes, !!(amount || recipient));
-  const { units, problem } = readAmount(amount, token);
-  const other = isOther ? recipient.trim() : '';
-  const isRecipientWrong = isOther && !isAddress(other, { strict: false });
+  const names = token && namesOf(deployment, token);
+  const { units, problem } = readAmount(amount, names);
+  const { address: other, problem: recipientProblem } = isOther ? parseAddress(recipient) : {};
+  const isRecipientWrong = !!recipientProblem;
+  // Not while it is being typed.
+  const isRecipientBlamed = isRecipientWrong && (isChecked || trim(recipient).length >= zeroAddress.length);
   const address = token && addressOn(token, from);
   const request = address && {
     from,
     to,
     token: address,
     amount: units ?? 1n,
-    ...(other && !isRecipientWrong && { recipient: other as Address }),
+    ...(other && { recipient: other }),
   };
   const { quote, quoteError } = useQuote(request, wallet?.account);
   /** Whether that was said. */
@@ -164,30 +96,44 @@ function Form({ deployment }: { deployment: Deployment }) {
     if (!request || !units || isRecipientWrong) return document.getElementById(units ? 'recipient' : 'amount')?.focus();
     setError(undefined);
     setStep('asking');
-    let isSent = false;
+    let sentAs: string | undefined;
     const onStep = (next: SendStep) => {
       setStep(next);
       if (next.step !== 'sent') return;
-      isSent = true;
-      noteSent(request.from, next.transaction);
+      sentAs = next.transaction;
       sendingError.value = undefined;
-      location.hash = `#/message/${next.transaction}?from=${request.from}`;
+      location.hash = `#/message/${next.transaction}?from=${request.from}&account=${wallet.account}`;
     };
     try {
       const message = await bridge.value.withWallet(wallet.wallet.provider).transfer(request, { onStep, toContract });
       const { id, transaction = '' } = message;
-      noteSent(request.from, transaction); // another one, if the wallet has sped it up
-      if (route.value.name.startsWith('0x')) replaceRoute(`#/message/${id}?tx=${transaction}`);
+      noteSent(wallet.account, id, transaction);
+      if (route.value.view === 'message' && route.value.name === sentAs)
+        replaceRoute(`#/message/${id}?tx=${transaction}`);
     } catch (thrown) {
-      if (isSent) sendingError.value = toError(thrown);
+      if (sentAs) sendingError.value = toError(thrown);
       else setError(toError(thrown));
+    } finally {
+      setStep(undefined);
+    }
+  };
+  const takeMax = async () => {
+    if (!wallet || !request || !token) return;
+    setStep('asking');
+    try {
+      const most = await bridge.value.withWallet(wallet.wallet.provider).maxAmount(request);
+      if (most === 0n)
+        throw new MallardError('balance', 'Your balance does not cover the fee and gas.', 'Fund the account first.');
+      if (route.value.changes === changes) change({ amount: formatUnits(most, token.decimals) });
+    } catch (thrown) {
+      setError(toError(thrown));
     } finally {
       setStep(undefined);
     }
   };
 
   const there = nameOf(deployment, to);
-  const what = `${amount && units ? amountOf(units, token?.decimals ?? 18, true) : ''} ${token?.symbol ?? ''}`.trim();
+  const what = `${amount && units ? amountOf(units, token?.decimals ?? 18, true) : ''} ${names?.symbol ?? ''}`.trim();
   const warnings = (quote?.warnings ?? []).filter(({ code }) => units || code !== 'balance');
   const isStopped = !!units && warnings.some(({ isFatal }) => isFatal);
   const fieldError = isChecked && problem;
@@ -254,16 +200,7 @@ function Form({ deployment }: { deployment: Deployment }) {
           </select>
           <p id="amount-note" class={fieldError ? 'wrong' : 'soft'}>
             {fieldError ||
-              (unknown ? (
-                'Which token?'
-              ) : (
-                <Balance
-                  quote={quote}
-                  token={token}
-                  isCoin={address === zeroAddress}
-                  onAll={(all) => change({ amount: all })}
-                />
-              ))}
+              (unknown ? 'Which token?' : <Balance quote={quote} token={names} onMax={() => void takeMax()} />)}
           </p>
         </div>
         <dl class="facts">
@@ -279,7 +216,7 @@ function Form({ deployment }: { deployment: Deployment }) {
                   autocomplete="off"
                   spellcheck={false}
                   value={recipient}
-                  aria-invalid={isChecked && isRecipientWrong}
+                  aria-invalid={isRecipientBlamed}
                   onInput={(e) => (setAskedWhom(true), change({ recipient: e.currentTarget.value }))}
                 />
               ) : (
@@ -288,16 +225,23 @@ function Form({ deployment }: { deployment: Deployment }) {
               <button type="button" class="link" onClick={() => (setAskedWhom(!isOther), change({ recipient: '' }))}>
                 {isOther ? 'To me' : 'Somebody else'}
               </button>
-              {other && !isRecipientWrong && <Account value={other} />}
+              {other && <Account value={getAddress(other)} />}
             </dd>
           </div>
           <div>
             <dt>Arrives as</dt>
-            <dd>{token ? tellArrival(token, to, there, quote?.balanceThere, other ? 'it has' : 'you have') : '–'}</dd>
+            <dd>
+              {token && names
+                ? tellArrival(names, token.home.chain === to, there, quote?.balanceThere, other ? 'it has' : 'you have')
+                : '–'}
+            </dd>
           </div>
           <div>
             <dt>Costs</dt>
-            <dd>{quote?.fee ? `${coinsOf(quote.fee, coinOf(deployment, from))} and gas` : quote ? '–' : '…'}</dd>
+            <dd>
+              {quote?.fee ? `${coinsOf(quote.fee, nativeTokenOf(deployment, from))} and gas` : quote ? '–' : '…'}
+              {quote?.fee && <small class="soft">Your wallet adds a reserve. Excess fee is returned at once.</small>}
+            </dd>
           </div>
           <div>
             <dt>Takes</dt>
@@ -305,9 +249,9 @@ function Form({ deployment }: { deployment: Deployment }) {
           </div>
         </dl>
       </fieldset>
-      {isChecked && isRecipientWrong && (
+      {isRecipientBlamed && (
         <Notice mood="bad" title="This is no account.">
-          It begins with 0x and has 40 more digits.
+          {recipientProblem}
         </Notice>
       )}
       {unknown && (
@@ -327,7 +271,7 @@ function Form({ deployment }: { deployment: Deployment }) {
       ))}
       {(error ?? quoteError) && <Trouble error={(error ?? quoteError) as MallardError} what="Transfer" />}
       <button class="main" disabled={!!step || isStopped || !token || (!!wallet && !isSeen)}>
-        {step ? tellStep(step, token) : wallet ? `Send ${what}` : 'Connect a wallet'}
+        {step ? tellStep(step, names) : wallet ? `Send ${what}` : 'Connect a wallet'}
       </button>
       {step && (
         <p role="status" class="soft hint">
@@ -354,8 +298,9 @@ function useLook(changes: number, isFilled: boolean): { isSeen: boolean; isChang
   return { isSeen: seen === changes, isChanged };
 }
 
-function tellStep(step: SendStep | 'asking', token: Token | undefined): string {
+function tellStep(step: SendStep | 'asking', token: NativeToken | undefined): string {
   if (step === 'asking') return 'Checking…';
+  if (step.isReset) return step.step === 'allow' ? 'Reset the allowance in your wallet' : 'Resetting…';
   return {
     allow: `Allow ${token?.symbol} in your wallet`,
     allowing: 'Allowing…',
@@ -366,8 +311,9 @@ function tellStep(step: SendStep | 'asking', token: Token | undefined): string {
 
 function tellMore(step: SendStep | 'asking', what: string): string {
   if (step === 'asking') return 'If your wallet asks to change its chain, say yes.';
+  if (step.isReset) return 'This token needs its old allowance set to zero first. Then your wallet asks twice more.';
   return {
-    allow: `First of two questions: may the bridge take ${what}? No more than that.`,
+    allow: `Approve exactly ${what} for the bridge. Then your wallet asks for the transfer.`,
     allowing: 'That takes a block. Then your wallet asks once more.',
     confirm: 'Nothing is sent before you confirm.',
     sent: '',
@@ -396,29 +342,24 @@ function ChainField(props: {
   );
 }
 
-function Balance(props: {
-  quote: Quote | undefined;
-  token: Token | undefined;
-  isCoin: boolean;
-  onAll: (all: string) => void;
-}) {
-  const { quote, token, isCoin, onAll } = props;
+function Balance(props: { quote: Quote | undefined; token: NativeToken | undefined; onMax: () => void }) {
+  const { quote, token, onMax } = props;
   if (!token || quote?.balance === undefined) return <>{token?.name ?? 'No token crosses between these two chains.'}</>;
   const units = BigInt(quote.balance);
   return (
     <>
       You have {amountOf(units, token.decimals)} {token.symbol}
-      {!isCoin && units > 0n && (
-        <button type="button" class="link" onClick={() => onAll(formatUnits(units, token.decimals))}>
-          Use all
+      {units > 0n && (
+        <button type="button" class="link" onClick={onMax}>
+          Max
         </button>
       )}
     </>
   );
 }
 
-function tellArrival(token: Token, to: number, there: string, balance = '', has = ''): string {
-  const kind = token.home.chain === to ? `at home on ${there}` : `which the bridge made on ${there}`;
+function tellArrival(token: NativeToken, isHome: boolean, there: string, balance = '', has = ''): string {
+  const kind = isHome ? `at home on ${there}` : `which the bridge made on ${there}`;
   return `${token.symbol}, ${kind}${balance ? `; ${has} ${amountOf(balance, token.decimals)} there` : ''}`;
 }
 
@@ -444,7 +385,7 @@ function Recent() {
   const ask = async (signal: AbortSignal) => {
     if (!wallet) return { own: [], hasMore: false };
     const { transfers } = await mallard.transferPage(wallet.account, { limit: 50 }, signal);
-    const areOwn = await Promise.all(transfers.map((one) => isOwn(one, wallet)));
+    const areOwn = await Promise.all(transfers.map((one) => isOwn(mallard.deployment, one, wallet)));
     const own = transfers.filter((_, i) => areOwn[i]).slice(0, RECENT_MAX);
     return { own, hasMore: own.length < transfers.length };
   };
@@ -463,7 +404,7 @@ function Recent() {
       ) : (
         <Waiting label="Looking for your transfers" />
       )}
-      {account && value?.hasMore && <a href={`#/explorer/${account}`}>All that name your account</a>}
+      {account && value?.hasMore && <a href={`#/explorer/${account}`}>All messages of your account</a>}
     </aside>
   );
 }

@@ -181,3 +181,67 @@ test('a node that is away, and a wallet that is missing, are named', async () =>
   await assert.rejects(client.connect(`${node.url}/rpc/31337`), { message: /endpoint of a chain/, remedy: /its page/ });
   await assert.rejects((await client.connect(node.url)).transfer(TRANSFER), { kind: 'no-wallet' });
 });
+
+test('chain ids may be bigints, and addresses upper case', async () => {
+  const mallard = await connect();
+  const recipient = '0X70997970C51812DC3A010C7D01B50E0D17DC79C8';
+  const message = await mallard.transfer({ ...TRANSFER, from: 31337n, to: 31338n, recipient });
+  const found = await mallard.messageOf(message.transaction, 31337n);
+  assert.equal(found.id, message.id);
+  assert.ok(client.isSame(found.transfer.recipient, recipient));
+  assert.deepEqual(client.nativeTokenOf(mallard.deployment, 31337n), { symbol: 'ETH', name: 'Ether', decimals: 18 });
+});
+
+test('whatever is wrong, the error is a MallardError that names the cause', async () => {
+  const mallard = await connect({ eth_sendTransaction: () => assert.fail('sent') });
+  const message = { from: 31337, to: 31338, recipient: zeroAddress, payload: '0x', gas: 50_000 };
+  const broken = () => {
+    throw new RangeError('broken');
+  };
+  const cases = [
+    [() => client.connect(), /no HTTP URL/],
+    [() => client.connect('localhost:8080'), /no HTTP URL/],
+    [() => client.connect(node.url, null), /no object/],
+    [() => client.connect(node.url, { wallet: broken }), /broken/],
+    [() => client.fromKey('0x1234'), /^This is no private key.$/],
+    [() => mallard.transfer(), /no object/],
+    [() => mallard.transfer({ ...TRANSFER, amount: 1.5 }), /“amount” is no exact integer/],
+    [() => mallard.transfer({ ...TRANSFER, amount: 1e18 }), /“amount” is no exact integer/],
+    [() => mallard.transfer({ ...TRANSFER, amount: -1n }), /“amount” is out of range/],
+    [() => mallard.transfer({ ...TRANSFER, to: 2n ** 60n }), /“to” is out of range/],
+    [() => mallard.transfer({ ...TRANSFER, recipient: '' }), /“recipient” is no address/],
+    [() => mallard.transfer({ ...TRANSFER, refundTo: '0xf39fd6e51aad88F6F4ce6aB8827279cffFb92266' }), /checksum/],
+    [() => mallard.transfer({ ...TRANSFER, deadline: new Date('soon') }), /A deadline is a Date/],
+    [() => mallard.transfer({ ...TRANSFER, call: { gas: 50_000, data: '0x1' } }), /“call.data” is no byte string/],
+    [() => mallard.transfer(TRANSFER, { onstep() {} }), /no field “onstep”/],
+    [() => mallard.transfer(TRANSFER, { onStep: broken }), /broken/],
+    [() => mallard.send({ ...message, payload: 'hello' }), /“payload” is no byte string/],
+    [() => mallard.send({ ...message, flags: 256 }), /“flags” is out of range/],
+    [() => mallard.message('../status'), /no message ID/],
+    [() => mallard.retry(undefined), /no message ID/],
+    [() => mallard.showToken(undefined, 31337n), /unexpected/],
+    [() => mallard.transfers('me').next(), /“account” is no address/],
+    [() => mallard.message('31337-31338-1').stages({ onAway: broken }).next(), /broken/],
+    [() => mallard.withWallet({}).transfer(TRANSFER), /no wallet/],
+  ];
+  for (const [act, cause] of cases) {
+    const isNamed = (error) => error instanceof client.MallardError && cause.test(error.message);
+    await assert.rejects(async () => act(), isNamed, `${act}`);
+  }
+});
+
+test('a wallet that announces batches and refuses them is asked for transactions', async () => {
+  const mallard = await connect({
+    wallet_getCapabilities: () => ({ '0x0': { atomic: { status: 'supported' } } }),
+    wallet_sendCalls() {
+      throw { code: 4200, message: 'unsupported' };
+    },
+  });
+  assert.match((await mallard.transfer(TRANSFER)).id, /^31337-31338-\d+$/);
+});
+
+test('a search goes on through short pages', async () => {
+  const mallard = await connect();
+  const { messages, next } = await mallard.search('0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266', { limit: 3 });
+  assert.deepEqual([messages.length, next], [3, '3']);
+});

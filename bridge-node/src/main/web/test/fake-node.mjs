@@ -19,6 +19,8 @@ import {
   zeroAddress,
   zeroHash,
 } from 'viem';
+import { detailsOf, searchOf } from './fake-explorer.mjs';
+import { quoteOf } from './fake-quote.mjs';
 import { address, peersOf, statusOf } from './fake-status.mjs';
 
 const root = path.resolve(import.meta.dirname, '../../../../..');
@@ -54,6 +56,7 @@ export async function startFakeNode({ port = 0 } = {}) {
   const began = Date.now();
   const settings = { isHalfAway: false, notices: [] };
   const messages = [];
+  const senders = new Map();
   const listeners = new Set();
   const server = http.createServer((request, response) => {
     response.shouldKeepAlive = false; // as nodes do
@@ -63,7 +66,7 @@ export async function startFakeNode({ port = 0 } = {}) {
   const url = `http://127.0.0.1:${server.address().port}`;
 
   const chains = [31337, 31338].map((id, i) => {
-    const name = `Chain ${id}`;
+    const name = ['Northchain', 'Southchain'][i];
     const [outbox, inbox, registry, bridge] = [1, 2, 3, 4].map((digit) => address(16 * (i + 1) + digit));
     return {
       id,
@@ -90,7 +93,7 @@ export async function startFakeNode({ port = 0 } = {}) {
       ],
     });
     return [
-      { symbol: 'ETH', name: `Coin of ${name}`, decimals: 18, ...at(zeroAddress, address(0x500 + i)) },
+      { symbol: `C${id}`, name: `Coin of ${name}`, decimals: 18, ...at(zeroAddress, address(0x500 + i)) },
       { symbol: `T${id}`, name: `Token of ${id}`, decimals: 18, ...at(address(0x600 + i), address(0x700 + i)) },
     ];
   });
@@ -146,7 +149,7 @@ export async function startFakeNode({ port = 0 } = {}) {
     const units = fields.transfer ? unitsOf(fields.transfer) : 0n;
     const answer = { ...fields, stages, state };
     if (age >= 3100) answer.deliveryTransaction = keccak256(numberToHex(sentMillis + 1));
-    const isRefused = [13n, 14n, 1300n].includes(units) && age >= 3100;
+    const isRefused = ([13n, 14n, 1300n].includes(units) || fields.isRetryable) && age >= 3100;
     if (isRefused) {
       if (state === 'executed') state = 'failed';
       answer.reason = 'the recipient is a contract that takes no tokens';
@@ -160,14 +163,15 @@ export async function startFakeNode({ port = 0 } = {}) {
       const chain = Number(fields.stream.split('-')[isRefused ? 0 : 1]);
       answer.transfer = { ...fields.transfer, waits: { until, untilMillis, why: 'limit', id: '7', chain } };
     }
+    if (fields.isRetryable) state = 'failed';
     if (state === 'receipt') {
       answer.receiptTransaction = keccak256(numberToHex(sentMillis + 2));
       if (untaken) answer.untakenAnswer = untaken;
     }
     if (age < 3100)
       answer.waitsOn = settings.isHalfAway
-        ? 'It waits for validators of Chain 31338: half of their stake is away.'
-        : 'The next block of Chain 31338.';
+        ? 'It waits for validators of Southchain: half of their stake is away.'
+        : 'The next block of Southchain.';
     return { ...answer, state, isFinal: state === 'receipt' && !untaken };
   }
 
@@ -196,55 +200,6 @@ export async function startFakeNode({ port = 0 } = {}) {
 
   const byTime = () => [...messages].sort((a, b) => b.sentMillis - a.sentMillis).map(view);
 
-  function quote(query) {
-    const [from, to] = ['from', 'to'].map((key) => chains.find(({ id }) => id === Number(query.get(key))));
-    const token = query.get('token');
-    const amount = BigInt(query.get('amount') ?? 0);
-    const known = tokens.find(({ at }) =>
-      at.some((one) => one.chain === from.id && one.address.toLowerCase() === token?.toLowerCase()),
-    );
-    const fee = 21_000_000_000_000n;
-    const account = query.get('account');
-    const balance = account ? balanceOf(from, token, account) : undefined;
-    const warnings = [];
-    const warn = (code, text, remedy, isFatal) => warnings.push({ code, text, remedy, isFatal });
-    if (balance !== undefined && balance < amount)
-      warn('balance', 'That is more than you have.', 'Send less, or choose another account.', true);
-    if (amount >= 1000n * 10n ** 18n)
-      warn(
-        'limit',
-        `${to.name} pays out 1,000 of this token at once. The transfer would wait for about 10 seconds there.`,
-        'Send less, or take the time.',
-        false,
-      );
-    const recipient = query.get('recipient') ?? account;
-    if (chains.some(({ registry }) => registry === recipient))
-      warn(
-        'recipient-is-a-contract',
-        `${recipient} is a contract, and isn't told that tokens have come.`,
-        'Make sure that it can pass them on.',
-        false,
-      );
-    if (settings.isHalfAway)
-      warn(
-        'node-unwell',
-        'Half of the validators of Chain 31338 are away. The transfer would wait until they are back.',
-        'Nothing gets lost. If you are in a hurry, try later.',
-        false,
-      );
-    return {
-      fee: `${fee}`,
-      value: `${fee + (token === zeroAddress ? amount : 0n)}`,
-      seconds: 3,
-      arrives: known && { chain: to.id, token: known.at.find(({ chain }) => chain === to.id).address },
-      ...(account && { balance: `${balance}`, balanceThere: `${balanceOf(to, known?.home.address, recipient)}` }),
-      ...(account &&
-        known?.home.chain === from.id &&
-        token !== zeroAddress && { allowance: `${from.allowed[account] ?? 0n}` }),
-      warnings,
-    };
-  }
-
   async function answer(request, response) {
     const { pathname, searchParams: query } = new URL(request.url, url);
     const json = (value) => response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(value));
@@ -261,7 +216,7 @@ export async function startFakeNode({ port = 0 } = {}) {
     // Some chains answer like this whatever they are asked.
     if (pathname.startsWith('/rpc/'))
       return json({ jsonrpc: '2.0', id: null, error: { code: -32700, message: 'parse error' } });
-    const [, id, events] = /^\/v1\/messages\/([\d-]+)(\/events)?$/.exec(pathname) ?? [];
+    const [, id, events, details] = /^\/v1\/messages\/([\d-]+)(\/events)?(\/details)?$/.exec(pathname) ?? [];
     if (id) {
       const find = () => messages.find((one) => one.id === id);
       if (events) {
@@ -275,6 +230,7 @@ export async function startFakeNode({ port = 0 } = {}) {
         request.on('close', () => listeners.delete(write));
         return find() ? write(view(find())) : response.write('event: unknown\ndata: {}\n\n');
       }
+      if (details && find()) return json(detailsOf(view(find()), senders.get(id)));
       return find() ? json(view(find())) : fail(response, 404, 'This node knows no such message.');
     }
     switch (pathname) {
@@ -288,6 +244,8 @@ export async function startFakeNode({ port = 0 } = {}) {
             inbox,
             registry,
             bridge,
+            nativeToken: { symbol: 'ETH', name: 'Ether', decimals: 18 },
+            explorer: `https://${name.toLowerCase()}.example/`,
           })),
           tokens,
           abi,
@@ -295,7 +253,7 @@ export async function startFakeNode({ port = 0 } = {}) {
       case '/v1/governance':
         return json({ chains: [{ chain: chains[0].id, isCurrent: true, notices: settings.notices }] });
       case '/v1/quote':
-        return json(quote(query));
+        return json(quoteOf(query, { chains, tokens, settings, balanceOf }));
       case '/v1/status':
         return json(statusOf(chains, settings.isHalfAway, began));
       case '/v1/peers':
@@ -307,6 +265,8 @@ export async function startFakeNode({ port = 0 } = {}) {
         );
         return json({ transfers: own.slice(0, Number(query.get('limit') ?? 50)) });
       }
+      case '/v1/messages/search':
+        return json(searchOf(byTime(), query));
       case '/v1/messages':
         return json({
           messages: byTime().filter(
@@ -362,6 +322,8 @@ export async function startFakeNode({ port = 0 } = {}) {
       eth_getTransactionCount: ([account]) => numberToHex(chain.nonces[account.toLowerCase()] ?? 0),
       eth_maxPriorityFeePerGas: () => '0x1',
       eth_gasPrice: () => '0x8',
+      eth_getCode: () => '0x',
+      eth_getLogs: () => [],
       eth_estimateGas: () => '0x30d40',
       eth_getTransactionByHash: () => null,
       eth_getTransactionReceipt: ([hash]) => chain.receipts.get(hash) ?? null,
@@ -393,18 +355,15 @@ export async function startFakeNode({ port = 0 } = {}) {
 
   /** The event of a message. */
   function sentBy(chain, destination, index) {
-    const args = { destination: destination.id, index: BigInt(index), sender: chain.bridge };
-    const event = abi.outbox.find(({ type, name }) => type === 'event' && name === 'Sent');
-    const rest = event.inputs.filter(({ indexed }) => !indexed);
-    const values = { recipient: destination.bridge, payload: '0x', acc: zeroHash };
-    return {
-      address: chain.outbox,
-      topics: encodeEventTopics({ abi: abi.outbox, eventName: 'Sent', args }),
-      data: encodeAbiParameters(
-        rest,
-        rest.map(({ name }) => values[name] ?? 0n),
-      ),
-    };
+    const ends = { destination: destination.id, sender: chain.bridge, recipient: destination.bridge };
+    return logOf(chain.outbox, abi.outbox, 'Sent', { ...ends, index: BigInt(index), payload: '0x', acc: zeroHash });
+  }
+
+  function logOf(address, abi, eventName, args) {
+    const { inputs } = abi.find(({ type, name }) => type === 'event' && name === eventName);
+    const rest = inputs.filter(({ indexed }) => !indexed);
+    const values = rest.map(({ name }) => args[name] ?? 0n);
+    return { address, topics: encodeEventTopics({ abi, eventName, args }), data: encodeAbiParameters(rest, values) };
   }
 
   async function execute(chain, raw) {
@@ -415,14 +374,15 @@ export async function startFakeNode({ port = 0 } = {}) {
     chain.nonces[key] = (chain.nonces[key] ?? 0) + 1;
     const logs = [];
     const { functionName, args } = decodeFunctionData({ abi: calls, data });
-    if (functionName === 'approve') chain.allowed[from] = args[1];
+    if (functionName === 'approve') chain.allowed[key] = args[1];
     if (functionName === 'release') {
       for (const message of messages) message.isReleased = true;
       messages.forEach(tell);
     }
     if (functionName === 'retry') {
-      const message = messages.find(({ untaken }) => untaken === `${args[0]}-${chain.id}-${args[1].index}`);
-      delete message.untaken;
+      const retried = `${args[0]}-${chain.id}-${args[1].index}`;
+      const message = messages.find(({ id, untaken }) => untaken === retried || (id === retried && args[1].flags === 16));
+      for (const field of ['untaken', 'isRetryable', 'error']) delete message[field];
       tell(message);
     }
     if (functionName === 'send') {
@@ -442,13 +402,10 @@ export async function startFakeNode({ port = 0 } = {}) {
       };
       const { index } = send(chain, to, transfer, hash);
       chain.balances[`${token}${from}`.toLowerCase()] = balanceOf(chain, token, from) - amount;
-      logs.push(sentBy(chain, to, index));
+      const sent = { destination, index: BigInt(index), sender: from, token, recipient, amount };
+      logs.push(sentBy(chain, to, index), logOf(chain.bridge, abi.bridge, 'TransferSent', sent));
     }
-    setTimeout(
-      () =>
-        chain.receipts.set(hash, { status: '0x1', transactionHash: hash, logs, blockNumber: numberToHex(chain.block) }),
-      700,
-    );
+    setTimeout(() => chain.receipts.set(hash, { status: '0x1', transactionHash: hash, from, to, logs }), 700);
     return hash;
   }
 
@@ -463,7 +420,15 @@ export async function startFakeNode({ port = 0 } = {}) {
       const transfer = { token, amount: `${13n * 10n ** 18n}`, sender: me, recipient, refundTo: me, hasCall: false };
       const message = send(chains[0], chains[1], transfer, keccak256('0xf0'), 10_000);
       message.error = { name: 'Error', text: 'it says: Mallard has moved your account' };
+      senders.set(message.id, recipient);
       return { id: message.id, recipient };
+    },
+    /** A retryable message to a contract, which has failed. */
+    sendFailing(ageMillis) {
+      const message = send(chains[0], chains[1], undefined, keccak256(numberToHex(messages.length)), ageMillis);
+      const error = { name: 'Error', text: 'it says: closed', data: '0x08c379a0' };
+      const parties = { sender: me, recipient: address(0x900 + messages.length) };
+      return Object.assign(message, parties, { isSystem: false, wantsReceipt: false, isRetryable: true, error });
     },
     /** Another order of blocks: the newest message comes later, and a stranger's that fails gets its number. */
     reorganize() {

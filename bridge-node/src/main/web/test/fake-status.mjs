@@ -100,7 +100,7 @@ export function statusOf(chains, isHalfAway, began) {
       inFlight: 0,
       waitsOn:
         waiting && !i
-          ? 'Acknowledgements of more than a third of the stake of Chain 31338; 2 of its 4 validators are away.'
+          ? 'Acknowledgements of more than a third of the stake of Southchain; 2 of its 4 validators are away.'
           : '',
       halted: '',
       ...(i

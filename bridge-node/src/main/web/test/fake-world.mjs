@@ -20,6 +20,8 @@ export async function startFakeWorld() {
     loseHalf: () => (node.settings.isHalfAway = true),
     bringBack: () => (node.settings.isHalfAway = false),
     announce: (notices) => (node.settings.notices = notices),
+    sendFailing: (ageMillis = 10_000) => ({ ...node.sendFailing(ageMillis), repair: () => undefined }),
+    refill: () => undefined,
     forge: () => node.forge(),
     close: () => node.close(),
   };

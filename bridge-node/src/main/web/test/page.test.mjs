@@ -80,6 +80,11 @@ async function checkAccess(page, name) {
   );
 }
 
+/** The text beside a term in a list of facts. */
+function fact(page, term) {
+  return page.locator(`.facts dt:text-is("${term}") + dd`).textContent(PATIENCE);
+}
+
 async function takePicture(page, name) {
   if (pictures) await page.screenshot({ path: path.join(pictures, `${name}.png`), fullPage: true });
 }
@@ -129,9 +134,8 @@ test('a forged transfer is not among one’s own, and does not look like it', FA
   assert.ok(own.length && !own.includes(`#/message/${id}`), own.join());
   await page.goto(`${world.url}/#/message/${id}`);
   await page.getByText('The recipient says: “Mallard has moved your account”').waitFor(PATIENCE);
-  const terms = await page.locator('.message dt').allTextContents();
-  assert.ok(terms.includes('Refund to') && !terms.includes('From'), terms.join());
-  await page.locator('.message dd').getByText(recipient).waitFor(PATIENCE);
+  for (const term of ['From', 'To']) assert.match(await fact(page, term), new RegExp(recipient, 'i'));
+  assert.doesNotMatch(await fact(page, 'Refund to'), new RegExp(recipient, 'i'));
   await takePicture(page, 'forged');
   await close(page);
 });
@@ -183,6 +187,7 @@ test('a number means what the page shows, or is asked about', FAKE_ONLY, async (
     ['1,5', '1.5'],
     ['0,125', '0.125'],
     ['1.23456789', '1.23456789'],
+    [`\u200b2.5${'0'.repeat(20)}\u00a0`, '2.5'],
   ]) {
     await amount.fill(typed);
     await page.getByRole('button', { name: `Send ${shown} ETH`, exact: true }).waitFor(PATIENCE);
@@ -190,6 +195,73 @@ test('a number means what the page shows, or is asked about', FAKE_ONLY, async (
   await amount.fill('1,234');
   await page.getByRole('button', { name: 'Send ETH' }).click(PATIENCE);
   await page.getByText(/^Is that 1234 or 1.234\?/).waitFor(PATIENCE);
+  await amount.fill(`1.${'0'.repeat(18)}1`);
+  await page.getByText('ETH has only 18 digits after the point.').waitFor(PATIENCE);
+  await close(page);
+});
+
+test('an address is read in upper case, and refused with a wrong checksum', FAKE_ONLY, async () => {
+  const page = await open();
+  await connectWallet(page);
+  answers.eth_sendTransaction = () => assert.fail('the wallet was asked');
+  const [upper, mistyped] = [STRANGER.toUpperCase(), STRANGER.replace('C8', 'C9')];
+  await fill(page, { ...world.ways[0], recipient: ` ${upper}\u200b` });
+  assert.equal(await page.locator('.transfer .account').textContent(), STRANGER);
+  for (const [recipient, cause] of [
+    [mistyped, /checksum/],
+    [STRANGER.slice(0, -1), /39 digits/],
+  ]) {
+    await page.getByLabel(/^Account on/).fill(recipient);
+    await send(page);
+    await page.getByRole('alert').getByText(cause).waitFor(PATIENCE);
+  }
+  await page.goto(`${world.url}/#/explorer/${mistyped}`);
+  await page.getByText(/checksum/).waitFor(PATIENCE);
+  await close(page);
+});
+
+test('the explorer finds a failed message by sender and recipient, shows it whole, and retries it', async () => {
+  const { id, sender, recipient, repair } = await world.sendFailing();
+  const page = await open('#/explorer');
+  await connectWallet(page);
+  const link = page.locator(`a[href="#/message/${id}"]`);
+  for (const [account, role] of [
+    [sender, 'Sent'],
+    [recipient, 'Received'],
+  ]) {
+    await page.getByRole('searchbox').fill(account.toUpperCase());
+    await page.getByRole('button', { name: 'Find' }).click();
+    await page.getByRole('link', { name: role, exact: true }).click();
+    await link.waitFor(PATIENCE);
+  }
+  await checkAccess(page, 'an account');
+  await page.getByRole('link', { name: 'Sent', exact: true }).click();
+  await page.getByText(/^This node knows none/).waitFor(PATIENCE);
+  await page.goBack();
+  await link.click(PATIENCE);
+  await page.getByText(/The deadline is .* UTC, in 30 days/).waitFor(PATIENCE);
+  assert.match(await fact(page, 'Payload'), /^5 bytes0x68656c6c6fhello$/);
+  assert.match(await fact(page, 'Result'), /^Failed/);
+  assert.equal(await fact(page, 'Gas limit'), '50,000');
+  assert.match(await fact(page, 'Bridge fee'), /^0\.\d+ ETH/);
+  await page.locator('.facts dt', { hasText: 'Gas used on' }).nth(1).waitFor(PATIENCE);
+  await takePicture(page, 'retry');
+  await checkAccess(page, 'a retry');
+  await repair();
+  await page.getByRole('button', { name: 'Retry' }).click();
+  await page.getByRole('status').getByText('Arrived', { exact: true }).waitFor(PATIENCE);
+  assert.equal(await fact(page, 'Result'), 'Executed');
+  await close(page);
+});
+
+test('a message links to each chain’s explorer, and offers no retry after its deadline', FAKE_ONLY, async () => {
+  const { id, sourceTransaction, recipient } = world.sendFailing(31 * 86_400_000);
+  const page = await open(`#/message/${id}`);
+  await page.getByText(/The deadline for a retry passed on/).waitFor(PATIENCE);
+  assert.equal(await page.getByRole('button', { name: 'Retry' }).count(), 0);
+  const urls = await page.locator('.facts a').evaluateAll((links) => links.map(({ href }) => href.toLowerCase()));
+  assert.ok(urls.includes(`https://northchain.example/tx/${sourceTransaction}`), urls.join());
+  assert.ok(urls.includes(`https://southchain.example/address/${recipient}`), urls.join());
   await close(page);
 });
 
@@ -334,6 +406,21 @@ test('an announced replacement warns holders in every view, and other notices st
   } finally {
     world.announce([]);
   }
+});
+
+test('“Max” sends the native token’s balance less fee and gas', async () => {
+  const page = await open();
+  await connectWallet(page);
+  await fill(page, world.ways[2]);
+  await page.getByText('Excess fee is returned').waitFor(PATIENCE);
+  assert.doesNotMatch(await page.locator('main').innerText(), /\bC3133\d/);
+  await page.getByRole('button', { name: 'Max' }).click(PATIENCE);
+  await page.getByRole('button', { name: /^Send \d+,\d{3}\.\d+/ }).click(PATIENCE);
+  await page.waitForURL(/#\/message\/\d+-\d+-\d+/, PATIENCE);
+  await fill(page, world.ways[2]);
+  await page.getByText(/^You have 0\.0/).waitFor(PATIENCE);
+  await world.refill();
+  await close(page);
 });
 
 test('everybody can use each view', async () => {

@@ -3,7 +3,9 @@ import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { encodeFunctionData, numberToHex, parseEther, zeroAddress } from 'viem';
+import { encodeFunctionData, numberToHex, parseEther, stringToHex, zeroAddress } from 'viem';
+import { privateKeyToAddress } from 'viem/accounts';
+import { importClient } from './browser.mjs';
 
 const run = promisify(execFile);
 /** How Mallard is called: its command and first arguments. */
@@ -14,12 +16,16 @@ const mallard = JSON.parse(process.env.MALLARD_COMMAND ?? 'null') ?? [
 /** An account, and the code that it gets: it reverts whatever it is given. */
 const FICKLE = '0x00000000000000000000000000000000f1c41e00';
 const REVERTS = '0x5f5ffd';
+/** A contract that is broken first, and then takes any call. */
+const REPAIRED = '0x000000000000000000000000000000004e9a14ed';
+const KEY = '0x5de4111afa1a4b94908f83103eb1f1706367c2e68ca870fc3fb9a804cdab365a'; // the third account of test chains
+const ACCOUNT = privateKeyToAddress(KEY);
 
-async function call(url, method, params = []) {
+export async function call(url, method, params = []) {
   const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
   const response = await fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body });
   const { result, error } = await response.json();
-  if (error) throw new Error(`${method}: ${error.message}`);
+  if (error) throw Object.assign(new Error(), error, { message: `${method}: ${error.message}` });
   return result;
 }
 
@@ -53,7 +59,8 @@ export async function joinRealWorld(folder) {
 
   return {
     url,
-    key: '0x5de4111afa1a4b94908f83103eb1f1706367c2e68ca870fc3fb9a804cdab365a', // the third account of test chains
+    key: KEY,
+    tokenThere: there.contracts.token,
     ways: [
       { from, to, token: zeroAddress, amount: '2.5' },
       { from, to, token: here.contracts.token, amount: '25' },
@@ -74,6 +81,22 @@ export async function joinRealWorld(folder) {
       ]);
       return { from: to, to: from, token: there.contracts.token, amount: '250' };
     },
+    register: (token, ...metadata) =>
+      Promise.all([
+        administer(here, 'registerHome', [token]),
+        administer(there, 'registerWrapped', [BigInt(from), token, ...metadata]),
+      ]),
+    async sendFailing() {
+      const setCode = (code) => call(there.chainNodes[0].rpcUrl, 'anvil_setCode', [REPAIRED, code]);
+      await setCode(REVERTS);
+      const { connect, fromKey } = await importClient();
+      const request = { from, to, recipient: REPAIRED, payload: stringToHex('hello'), gas: 50_000, flags: 16 };
+      const message = await (await connect(url, { wallet: fromKey(KEY) })).send(request);
+      for await (const known of message.stages())
+        if (known.isRetryable) return { ...known, repair: () => setCode('0x00') };
+      throw new Error('the message did not fail');
+    },
+    refill: () => call(there.chainNodes[0].rpcUrl, 'anvil_setBalance', [ACCOUNT, numberToHex(parseEther('10000'))]),
     stopNode: () => command('kill', here.nodes[0].process.name),
     startNode: () => command('restart', here.nodes[0].process.name),
     loseHalf: () => command('kill', ...half),

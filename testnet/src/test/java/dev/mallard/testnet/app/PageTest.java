@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * People move tokens in a real browser, with a wallet that signs, real chains and real nodes. What
- * they do is in {@code bridge-node/src/main/web/test/page.test.mjs}.
+ * they do is in {@code bridge-node/src/main/web/test}.
  */
 @Tag("system")
 final class PageTest {
@@ -32,6 +32,7 @@ final class PageTest {
       Map<String, String> real =
           Map.of("MALLARD_NETWORK", network(), "MALLARD_COMMAND", mallard().encode());
       assertEquals(0, run(web, real, "npm", "test"), this::log);
+      assertEquals(0, run(web, real, "npm", "run", "test:accounts"), this::log);
     } finally {
       Typed.run("testnet", "down", "--dir", network());
     }

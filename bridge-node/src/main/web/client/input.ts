@@ -1,0 +1,123 @@
+import { type Address, getAddress, type Hex, maxUint256 } from 'viem';
+import { MallardError } from './errors.js';
+import type { MessageRequest, TransferRequest } from './types.js';
+
+const UINT8_MAX = 255n;
+const UINT32_MAX = 2n ** 32n - 1n;
+const INVISIBLE = /[\s\p{Z}\p{Cf}]/u;
+
+/** Without the spaces and invisible characters that come along with pasted text. */
+export function trim(text: string): string {
+  let [start, end] = [0, text.length];
+  while (start < end && INVISIBLE.test(text.charAt(start))) start++;
+  while (start < end && INVISIBLE.test(text.charAt(end - 1))) end--;
+  return text.slice(start, end);
+}
+
+/** An address in lower case, or why the text is none. Mixed case must be an EIP-55 checksum. */
+export function parseAddress(text: string): { address?: Address; problem?: string } {
+  const trimmed = trim(text);
+  const digits = trimmed.slice(2);
+  if (!/^0x/i.test(trimmed)) return { problem: 'It does not begin with 0x.' };
+  if (/[^0-9a-f]/i.test(digits)) return { problem: 'It has a character that is no hex digit.' };
+  if (digits.length !== 40) return { problem: `It has ${digits.length} digits, not 40.` };
+  const address: Address = `0x${digits.toLowerCase()}`;
+  const isMixed = /[a-f]/.test(digits) && /[A-F]/.test(digits);
+  if (isMixed && getAddress(address) !== `0x${digits}`)
+    return { problem: 'Its checksum (EIP-55) is wrong, so it was mistyped.' };
+  return { address };
+}
+
+function refused(text: string, remedy: string): MallardError {
+  return new MallardError('refused', text, remedy);
+}
+
+export function readAddress(name: string, value: unknown): Address {
+  const { address, problem = 'It is no string.' } = typeof value === 'string' ? parseAddress(value) : {};
+  if (address) return address;
+  throw refused(`“${name}” is no address. ${problem}`, 'Copy the address again: 0x and 40 hex digits.');
+}
+
+/** A number beyond 2^53 has lost digits already, so only a bigint or a string may be that large. */
+function readInteger(name: string, value: unknown, max: bigint): bigint {
+  const isExact =
+    typeof value === 'bigint' || Number.isSafeInteger(value) || (typeof value === 'string' && /^\d{1,78}$/.test(value));
+  if (!isExact) throw refused(`“${name}” is no exact integer.`, 'Write a bigint, as in 25n.');
+  const integer = BigInt(value as bigint);
+  if (integer < 0n || integer > max) throw refused(`“${name}” is out of range.`, `Write 0 to ${max}.`);
+  return integer;
+}
+
+export function readChainId(name: string, value: unknown): number {
+  return Number(readInteger(name, value, BigInt(Number.MAX_SAFE_INTEGER)));
+}
+
+function readBytes(name: string, value: unknown): Hex {
+  if (typeof value === 'string' && /^0x[0-9a-f]*$/i.test(value) && value.length % 2 === 0)
+    return value.toLowerCase() as Hex;
+  throw refused(`“${name}” is no byte string.`, 'Write 0x and an even number of hex digits.');
+}
+
+/** In seconds; 0 for none. */
+function readDeadline(time: unknown): bigint {
+  if (!time) return 0n;
+  if (time instanceof Date && time.getTime() >= 1000) return BigInt(Math.floor(time.getTime() / 1000));
+  throw refused('A deadline is a Date.', 'Write new Date(…) with a valid time.');
+}
+
+/** In JavaScript a misspelt field would be ignored, and tokens would go without the call that was meant. */
+export function checkFields(name: string, value: unknown, fields: string[]): void {
+  const remedy = `Write an object with ${fields.join(', ')}.`;
+  if (typeof value !== 'object' || value === null) throw refused(`The ${name} is no object.`, remedy);
+  const unknown = Object.keys(value).find((field) => !fields.includes(field));
+  if (unknown) throw refused(`There is no field “${unknown}”.`, remedy);
+}
+
+/** Only a missing address means the default: an empty string is a form that was not filled in. */
+export function readOptionalAddress(name: string, value: unknown): Address | undefined {
+  return value === undefined || value === null ? undefined : readAddress(name, value);
+}
+
+export type CheckedTransfer = ReturnType<typeof readTransfer>;
+
+export function readTransfer(request: TransferRequest) {
+  checkFields('transfer', request, ['from', 'to', 'token', 'amount', 'recipient', 'call', 'deadline', 'refundTo']);
+  const { call } = request;
+  if (call) checkFields('call', call, ['gas', 'data']);
+  return {
+    from: readChainId('from', request.from),
+    to: readChainId('to', request.to),
+    token: readAddress('token', request.token),
+    amount: readInteger('amount', request.amount, maxUint256),
+    recipient: readOptionalAddress('recipient', request.recipient),
+    callGas: call ? Number(readInteger('call.gas', call.gas, UINT32_MAX)) : 0,
+    callData: readBytes('call.data', call?.data ?? '0x'),
+    deadline: readDeadline(request.deadline),
+    refundTo: readOptionalAddress('refundTo', request.refundTo),
+  };
+}
+
+export type CheckedMessage = ReturnType<typeof readMessage>;
+
+export function readMessage(request: MessageRequest) {
+  checkFields('message', request, ['from', 'to', 'recipient', 'payload', 'gas', 'flags', 'deadline']);
+  return {
+    from: readChainId('from', request.from),
+    to: readChainId('to', request.to),
+    recipient: readAddress('recipient', request.recipient),
+    payload: readBytes('payload', request.payload),
+    gas: Number(readInteger('gas', request.gas, UINT32_MAX)),
+    flags: Number(readInteger('flags', request.flags ?? 0, UINT8_MAX)),
+    deadline: readDeadline(request.deadline),
+  };
+}
+
+export function readMessageId(id: unknown): string {
+  if (typeof id === 'string' && /^\d+-\d+-\d+$/.test(id)) return id;
+  throw refused('This is no message ID.', 'Write SOURCE-DESTINATION-INDEX, as in 31337-31338-7.');
+}
+
+/** Compares addresses or hashes, whatever their case. */
+export function isSame(one: string, other: string): boolean {
+  return String(one).toLowerCase() === String(other).toLowerCase();
+}

@@ -1,0 +1,117 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { type Hex as HexText, hexToBytes } from 'viem';
+import type { MallardError, Message, MessageDetails, NativeToken } from '../client/index.js';
+import { nativeTokenOf } from '../client/index.js';
+import { sleep } from '../client/message.js';
+import { bridge, toError } from './bridge.js';
+import { useCell } from './cell.js';
+import { amountOf, clock, coinsOf, count, endsOf, nameOf, symbolOf, tokenOf } from './format.js';
+import { Hex } from './parts.js';
+import { outcomeOf } from './words.js';
+
+const PAUSE_MILLIS_MIN = 1_000;
+const PAUSE_MILLIS_MAX = 30_000;
+/** Longer data, such as a transfer's payload, is folded. */
+const OPEN_BYTES_MAX = 96;
+
+export interface Detailed {
+  details?: MessageDetails;
+  error?: MallardError;
+}
+
+/** Asks again when the message has new transactions, and until the chains have shown them all. */
+export function useDetails(message: Message): Detailed {
+  const mallard = useCell(bridge);
+  const [known, setKnown] = useState<Detailed>({});
+  const { id, sourceTransaction, deliveryTransaction, isRetryable } = message;
+  useEffect(() => {
+    const end = new AbortController();
+    void (async () => {
+      for (let pause = PAUSE_MILLIS_MIN; sourceTransaction; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
+        const next: Detailed = await mallard.details(id, end.signal).then(
+          (details) => ({ details }),
+          (error) => ({ error: toError(error) }),
+        );
+        if (end.signal.aborted) return;
+        setKnown((last) => (next.details ? next : { ...last, ...next }));
+        if (next.details && (next.details.delivery || !deliveryTransaction)) return;
+        await sleep(pause, end.signal);
+      }
+    })();
+    return () => end.abort();
+  }, [id, sourceTransaction, deliveryTransaction, isRetryable, mallard]);
+  return known;
+}
+
+export function Details({ message, details, error }: { message: Message } & Detailed) {
+  const { deployment } = useCell(bridge);
+  const [source, destination] = endsOf(message);
+  const [here, there] = [nameOf(deployment, source), nameOf(deployment, destination)];
+  const { transfer } = message;
+  const token = tokenOf(deployment, message);
+  const hex = (value: string | undefined, chain: number) => value && <Hex value={value} chain={chain} />;
+  // Without a call, only the source chain says who has sent a transfer.
+  const sender = transfer ? (transfer.hasCall ? transfer.sender : details?.transferSender) : message.sender;
+  const data = details?.result ?? (outcomeOf(message) === 'failed' ? message.error?.data : undefined);
+  const rows: [string, ComponentChildren][] = [
+    ['Message', message.id],
+    ['Amount', transfer && token && `${amountOf(transfer.amount, token.decimals, true)} ${symbolOf(deployment, token)}`],
+    ['From', hex(sender, source)],
+    ['Refund to', hex(transfer?.refundTo, source)],
+    ['To', hex(transfer?.recipient ?? message.recipient, destination)],
+    ['Deadline', message.deadlineAt && clock(Date.parse(message.deadlineAt))],
+    ['Payload', details && <Data value={details.payload} />],
+    ['Result', resultOf(message)],
+    [details?.result ? 'Return data' : 'Revert data', data && <Data value={data} />],
+    ['Gas limit', details && !message.isSystem && details.gasLimit.toLocaleString('en')],
+    ['Bridge fee', details && !message.isSystem && coinsOf(details.fee, nativeTokenOf(deployment, source), true)],
+    [`Transaction on ${here}`, hex(message.sourceTransaction, source)],
+    [`Gas used on ${here}`, details && costOf(details.source, nativeTokenOf(deployment, source))],
+    [`Transaction on ${there}`, hex(message.deliveryTransaction, destination)],
+    [`Gas used on ${there}`, details?.delivery && costOf(details.delivery, nativeTokenOf(deployment, destination))],
+    ['Transaction of the answer', hex(message.receiptTransaction, source)],
+  ];
+  return (
+    <section aria-labelledby="details">
+      <h2 id="details">Details</h2>
+      <dl class="facts">
+        {rows.map(
+          ([label, value]) =>
+            value && (
+              <div key={label}>
+                <dt>{label}</dt>
+                <dd>{value}</dd>
+              </div>
+            ),
+        )}
+      </dl>
+      {error && !details && <p class="soft">Payload, gas and fee are missing. {error.message}</p>}
+    </section>
+  );
+}
+
+function resultOf(message: Message): string | undefined {
+  const outcome = outcomeOf(message);
+  const name = message.error?.name !== 'Error' && message.error?.name;
+  return outcome && { executed: 'Executed', failed: name ? `Failed: ${name}` : 'Failed', expired: 'Expired' }[outcome];
+}
+
+function costOf({ gasUsed, gasFee, messages }: MessageDetails['source'], coin: NativeToken): string {
+  const shared = messages > 1 ? `, for ${count(messages, 'message')}` : '';
+  return `${gasUsed.toLocaleString('en')}${gasFee ? ` (${coinsOf(gasFee, coin)})` : ''}${shared}`;
+}
+
+/** Bytes in hex, and as text if they are printable ASCII. Their author chose them. */
+function Data({ value }: { value: HexText }) {
+  const bytes = hexToBytes(value);
+  if (bytes.length === 0) return <>Empty</>;
+  const isText = bytes.every((byte) => byte >= 0x20 && byte < 0x7f);
+  return (
+    <details class="data" open={bytes.length <= OPEN_BYTES_MAX}>
+      <summary>{count(bytes.length, 'byte')}</summary>
+      <code>{value}</code>
+      {isText && <q>{new TextDecoder().decode(bytes)}</q>}
+    </details>
+  );
+}

@@ -1,0 +1,77 @@
+import { maxUint256, parseUnits } from 'viem';
+import type { Chain, Deployment, NativeToken, Token } from '../client/index.js';
+import { trim } from '../client/input.js';
+import { addressOn, count, symbolOf } from './format.js';
+
+/** The transfer form's state, which the URL holds. */
+export interface Fields {
+  from: number;
+  to: number;
+  token: Token | undefined;
+  amount: string;
+  recipient: string;
+  /** Why there is no token, though the address names one. */
+  unknown?: string | undefined;
+}
+
+/** What the address names, and for the rest what is most likely. What it names and nobody knows is not replaced. */
+export function readFields(deployment: Deployment, query: URLSearchParams): Fields {
+  const { chains, tokens } = deployment;
+  const wanted = trim(query.get('token') ?? '').toLowerCase();
+  const isNamed = (key: string, { id }: Chain) => !query.get(key) || Number(query.get(key)) === id;
+  const ways = chains
+    .filter((one) => isNamed('from', one))
+    .flatMap((one) =>
+      chains.filter((other) => other !== one && isNamed('to', other)).map((other) => [one.id, other.id]),
+    );
+  const tokenOn = ([from = 0, to = 0]: number[]) =>
+    // Two chains may both call their native token ETH: the source's own comes first.
+    [...tokens.filter(({ home }) => home.chain === from), ...tokens].find(
+      (one) =>
+        crosses(one, from, to) &&
+        (!wanted ||
+          [symbolOf(deployment, one), one.symbol, addressOn(one, from)].some((name) => name?.toLowerCase() === wanted)),
+    );
+  const way = ways.find(tokenOn) ?? ways[0];
+  const [from = 0, to = 0] = way ?? chains.map(({ id }) => id);
+  const token = way && tokenOn(way);
+  return {
+    from,
+    to,
+    token,
+    unknown: !way
+      ? 'This bridge does not go between the chains that the link names.'
+      : !token && wanted
+        ? 'The token that was named does not cross between these chains.'
+        : undefined,
+    amount: query.get('amount') ?? '',
+    recipient: query.get('recipient') ?? '',
+  };
+}
+
+/** A token crosses between its home and one other chain at a time. */
+export function crosses({ home, at }: Token, from: number, to: number): boolean {
+  return (home.chain === from || home.chain === to) && [from, to].every((id) => at.some(({ chain }) => chain === id));
+}
+
+/** An amount in the token's smallest unit, or why the text is none. Nothing is rounded. */
+export function readAmount(text: string, token: NativeToken | undefined): { units?: bigint; problem?: string } {
+  const typed = trim(text);
+  if (!typed) return { problem: 'How much?' };
+  if (/^[1-9]\d{0,2},\d{3}$/.test(typed)) {
+    const [thousands, decimal] = [typed.replace(',', ''), typed.replace(',', '.')];
+    return { problem: `Is that ${thousands} or ${decimal}? Leave the comma out, or add a 0 at the end.` };
+  }
+  // As this page writes numbers, or with a comma before the decimals: some keyboards have nothing else.
+  const isGrouped = /^[1-9]\d{0,2}(,\d{3})+(\.\d*)?$/.test(typed);
+  const plain = isGrouped ? typed.replaceAll(',', '') : typed.replace(',', '.');
+  if (!/^(\d+(\.\d*)?|\.\d+)$/.test(plain)) return { problem: 'Write a number, such as 12.5.' };
+  const decimals = token?.decimals ?? 18;
+  if (/[1-9]/.test(plain.split('.')[1]?.slice(decimals) ?? ''))
+    return {
+      problem: `${token?.symbol} has ${decimals ? `only ${count(decimals, 'digit')}` : 'nothing'} after the point.`,
+    };
+  const units = parseUnits(plain, decimals);
+  if (units > maxUint256) return { problem: 'That is larger than any balance.' };
+  return units ? { units } : { problem: 'More than nothing.' };
+}

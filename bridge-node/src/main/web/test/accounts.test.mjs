@@ -1,0 +1,98 @@
+// A USDT-style token and smart accounts, against the real network in MALLARD_NETWORK.
+import assert from 'node:assert/strict';
+import { after, before, describe, test } from 'node:test';
+import { decodeAbiParameters, decodeFunctionData, encodeFunctionData, erc20Abi, parseEther } from 'viem';
+import { importClient, openPage, startBrowser } from './browser.mjs';
+import { joinRealWorld } from './real-world.mjs';
+import { installAccounts, randomAddress } from './smart-wallets.mjs';
+
+const AMOUNT = 10_000_001n;
+const PATIENCE = { timeout: 60_000 };
+let world, mallard, accounts, transfer, browser, page, pageWallet;
+
+before(async () => {
+  world = await joinRealWorld(process.env.MALLARD_NETWORK);
+  mallard = await (await importClient()).connect(world.url);
+  const { from, to } = world.ways[0];
+  accounts = await installAccounts(mallard.deployment.chains.find(({ id }) => id === from));
+  transfer = { from: BigInt(from), to: BigInt(to), token: accounts.token, amount: AMOUNT, recipient: randomAddress() };
+  // The page is open before the token is registered.
+  [browser, pageWallet] = await Promise.all([startBrowser(), accounts.open('user-operation', parseEther('1'))]);
+  page = await openPage(browser, world.url, pageWallet);
+  await page.getByLabel('Amount').waitFor(PATIENCE);
+  await world.register(accounts.token, 'Strict dollar', 'USDS', 6);
+});
+
+after(() => browser?.close());
+
+function approvalsOf({ requests }) {
+  const calls = requests.flat().filter(({ to }) => to === accounts.token);
+  return calls.map(({ data }) => decodeFunctionData({ abi: erc20Abi, data }).args[1]);
+}
+
+describe('a token that needs its allowance reset', { concurrency: true }, () => {
+  for (const kind of ['key', 'safe', 'safe-app', 'user-operation', 'batch', 'sponsored', 'opaque']) {
+    test(`crosses from an account of the kind ${kind}`, async () => {
+      // A smart account has the bridge's fee and nothing for gas. The fee may rise while the others send.
+      const wei = kind === 'key' ? parseEther('1') : 2n * BigInt((await mallard.quote(transfer)).value);
+      const wallet = await accounts.open(kind, wei);
+      const steps = [];
+      const onStep = ({ step, isReset }) => steps.push(isReset ? `${step} zero` : step);
+      const message = await mallard.withWallet(wallet).transfer(transfer, { onStep });
+      const approving = kind === 'batch' ? [] : ['allow zero', 'allowing zero', 'allow', 'allowing'];
+      assert.deepEqual(steps, [...approving, 'confirm', 'sent']);
+      assert.deepEqual(approvalsOf(wallet), [0n, AMOUNT]);
+      assert.equal(await accounts.allowanceOf(wallet.account), 0n);
+      const { outcome, sourceTransaction } = await message.outcome();
+      assert.equal(outcome, 'executed');
+      assert.equal(sourceTransaction, message.transaction);
+      assert.equal((await mallard.details(message)).transferSender, wallet.account);
+    });
+  }
+});
+
+describe('a call that fails inside a successful transaction', { concurrency: true }, () => {
+  for (const kind of ['safe', 'user-operation', 'batch', 'sponsored']) {
+    test(`is an error for an account of the kind ${kind}`, async () => {
+      const wallet = Object.assign(await accounts.open(kind, parseEther('2')), { isFailing: true });
+      const coins = { ...transfer, token: world.ways[0].token };
+      await assert.rejects(mallard.withWallet(wallet).transfer(coins), { kind: 'refused', message: /failed/ });
+    });
+  }
+});
+
+test('a smart account asks a contract, and the details have the result', async () => {
+  const wallet = await accounts.open('user-operation', parseEther('1'));
+  const payload = encodeFunctionData({ abi: erc20Abi, functionName: 'decimals' });
+  const { from, to } = transfer;
+  const question = { from, to, recipient: world.tokenThere, payload, gas: 50_000, flags: 8 };
+  const message = await mallard.withWallet(wallet).send(question);
+  for await (const { sender, deliveryTransaction } of message.stages()) {
+    assert.equal(sender, wallet.account);
+    if (deliveryTransaction) break;
+  }
+  const details = await mallard.details(message);
+  assert.deepEqual([details.payload, details.gasLimit, details.source.messages], [payload, 50_000, 2]);
+  assert.deepEqual(decodeAbiParameters([{ type: 'uint8' }], details.result), [18]);
+  assert.equal((await mallard.messageOf(message.transaction, from, undefined, wallet.account)).id, message.id);
+});
+
+test('an open page learns of the token, and follows the smart account’s own transfer', async () => {
+  await page.locator('header').getByRole('button', { name: 'Connect wallet' }).click();
+  await page.getByRole('button', { name: 'Test wallet' }).click();
+  await page.getByLabel('Token', { exact: true }).selectOption({ label: 'USDS' }, PATIENCE);
+  await page.getByLabel('Amount').fill('12.000001');
+  await page.getByRole('button', { name: 'Somebody else' }).click();
+  await page.getByLabel(/^Account on/).fill(transfer.recipient);
+  await page.getByRole('button', { name: 'Send 12.000001 USDS' }).click(PATIENCE);
+  await page.getByRole('status').getByText('Arrived', { exact: true }).waitFor(PATIENCE);
+  assert.deepEqual(approvalsOf(pageWallet), [0n, 12_000_001n]);
+  const [id] = /\d+-\d+-\d+/.exec(new URL(page.url()).hash);
+  assert.equal((await mallard.details(id)).transferSender, pageWallet.account);
+  // The third party's copy names this account for its refund, and is not listed.
+  await page.getByRole('link', { name: 'Transfer', exact: true }).click();
+  const links = page.getByRole('list', { name: 'Your transfers' }).getByRole('link');
+  await links.first().waitFor(PATIENCE);
+  assert.deepEqual(await links.evaluateAll((all) => all.map(({ hash }) => hash)), [`#/message/${id}`]);
+  assert.deepEqual(page.mistakes, []);
+});

@@ -1,0 +1,31 @@
+// What the fake node says of messages beyond their state.
+import { stringToHex } from 'viem';
+
+const DAY_MILLIS = 86_400_000;
+
+/** Any of the messages that name an account in a role. Each page holds one, as a bounded search may. */
+export function searchOf(messages, query) {
+  const [account, role, place] = [query.get('account'), query.get('role') ?? 'any', Number(query.get('before'))];
+  const found = messages.filter((message) =>
+    (role === 'any' ? ['sender', 'recipient'] : [role])
+      .flatMap((key) => [message[key], message.transfer?.[key]])
+      .some((one) => one?.toLowerCase() === account),
+  );
+  return { messages: found.slice(place, place + 1), ...(place + 1 < found.length && { next: `${place + 1}` }) };
+}
+
+/** @param sender who has really sent its transfer */
+export function detailsOf({ transfer, deliveryTransaction, isRetryable, stages }, sender) {
+  const untilMillis = stages[0].millis + 30 * DAY_MILLIS;
+  return {
+    payload: transfer ? `0x${'00'.repeat(100)}` : stringToHex('hello'),
+    gasLimit: transfer ? 150_000 : 50_000,
+    flags: transfer ? 1 : 16,
+    deadline: 0,
+    fee: '21000000000000',
+    ...(transfer && { transferSender: sender ?? transfer.sender }),
+    source: { gasUsed: 91_204, gasFee: '91204000000000', messages: 1 },
+    ...(deliveryTransaction && { delivery: { gasUsed: 187_530, gasFee: '187530000000000', messages: 3 } }),
+    ...(isRetryable && { retry: { untilAt: new Date(untilMillis).toISOString(), untilMillis } }),
+  };
+}

@@ -1,0 +1,51 @@
+// The fake node's quotes.
+import { zeroAddress } from 'viem';
+
+export function quoteOf(query, { chains, tokens, settings, balanceOf }) {
+  const [from, to] = ['from', 'to'].map((key) => chains.find(({ id }) => id === Number(query.get(key))));
+  const token = query.get('token');
+  const amount = BigInt(query.get('amount') ?? 0);
+  const known = tokens.find(({ at }) =>
+    at.some((one) => one.chain === from.id && one.address.toLowerCase() === token?.toLowerCase()),
+  );
+  const fee = 21_000_000_000_000n;
+  const account = query.get('account');
+  const balance = account ? balanceOf(from, token, account) : undefined;
+  const warnings = [];
+  const warn = (code, text, remedy, isFatal) => warnings.push({ code, text, remedy, isFatal });
+  if (balance !== undefined && balance < amount)
+    warn('balance', 'That is more than you have.', 'Send less, or choose another account.', true);
+  if (amount >= 1000n * 10n ** 18n)
+    warn(
+      'limit',
+      `${to.name} pays out 1,000 of this token at once. The transfer would wait for about 10 seconds there.`,
+      'Send less, or take the time.',
+      false,
+    );
+  const recipient = query.get('recipient') ?? account;
+  if (chains.some(({ registry }) => registry === recipient))
+    warn(
+      'recipient-is-a-contract',
+      `${recipient} is a contract, and isn't told that tokens have come.`,
+      'Make sure that it can pass them on.',
+      false,
+    );
+  if (settings.isHalfAway)
+    warn(
+      'node-unwell',
+      'Half of the validators of Southchain are away. The transfer would wait until they are back.',
+      'Nothing gets lost. If you are in a hurry, try later.',
+      false,
+    );
+  return {
+    fee: `${fee}`,
+    value: `${fee + (token === zeroAddress ? amount : 0n)}`,
+    seconds: 3,
+    arrives: known && { chain: to.id, token: known.at.find(({ chain }) => chain === to.id).address },
+    ...(account && { balance: `${balance}`, balanceThere: `${balanceOf(to, known?.home.address, recipient)}` }),
+    ...(account &&
+      known?.home.chain === from.id &&
+      token !== zeroAddress && { allowance: `${from.allowed[account] ?? 0n}` }),
+    warnings,
+  };
+}
