@@ -267,6 +267,7 @@ public final class CouncilCommand implements Runnable {
             throw new IOException(proposal.text() + " is done already");
           }
           if (proposal.isReady() && !isRefused) {
+            desk.checkToken(id, at::other);
             return desk.making(wallet, id);
           }
           if (!isRefused) {

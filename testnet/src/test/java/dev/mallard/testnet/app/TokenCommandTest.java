@@ -1,0 +1,355 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.Typed.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.contracts.Council;
+import dev.mallard.contracts.TestToken;
+import dev.mallard.setup.CouncilDesk;
+import dev.mallard.setup.FirstEpoch;
+import dev.mallard.setup.Registration;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.registry.Endpoint;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.tx.gas.DefaultGasProvider;
+import org.web3j.utils.Numeric;
+
+/**
+ * Registering tokens of chain 61, which has names and version 1 contracts, on chain 62, which has
+ * no names, another administrator, and two validators whose approval its council needs.
+ */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+final class TokenCommandTest {
+  private static final String TETHER = "name \"Tether USD\", symbol \"USDT\", 6 decimals";
+  private static final List<Integer> VALIDATORS = List.of(3, 4);
+
+  private Path folder;
+  private SetupChain a;
+  private SetupChain b;
+  private String usdt;
+  private String maker;
+  private String ancient;
+  private String first;
+  private String second;
+  private String connected = "";
+  private List<String> snapshots = List.of();
+
+  @BeforeAll
+  void connect(@TempDir Path temp) throws Exception {
+    folder = temp;
+    a = new SetupChain(temp, 61, 0);
+    b = new SetupChain(temp, 62, 1);
+    first = Typed.account(temp, "first", VALIDATORS.getFirst());
+    second = Typed.account(temp, "second", VALIDATORS.getLast());
+    a.deploy(1);
+    b.deploy(2);
+    usdt = TokenFixtures.deploy(temp, a.client, "Tether");
+    maker = TokenFixtures.deploy(temp, a.client, "Maker");
+    ancient = TokenFixtures.deploy(temp, a.client, "Ancient");
+    Files.writeString(
+        a.path,
+        Files.readString(a.path).replace("tokens = []", "tokens = [\"" + maker + "\"]")
+            + "name = \"Pond\"\nnative-symbol = \"DUCK\"\nnative-name = \"Duck Coin\"\n");
+    for (int account : VALIDATORS) {
+      BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
+      b.rpc.order("anvil_setBalance", key.address().toHex(), "0xde0b6b3a7640000");
+      new Registration(b.file().registry(), b.client, b.admin(), key.address())
+          .joining(key, new Endpoint("127.0.0.1", account), HolderChains.tokens(10))
+          .carryOut(step -> {});
+    }
+    for (SetupChain chain : List.of(a, b)) {
+      FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
+    }
+    for (SetupChain turn : List.of(b, a, b, a)) {
+      connected += Typed.run(connecting(turn));
+    }
+    assertSays(connected, "The chains are connected");
+  }
+
+  private String[] connecting(SetupChain admin) {
+    return new String[] {
+      "connect", a.path.toString(), b.path.toString(), "--key", admin.key, "--yes"
+    };
+  }
+
+  @BeforeEach
+  void reset() throws IOException {
+    if (!snapshots.isEmpty()) {
+      a.rpc.order("evm_revert", snapshots.getFirst());
+      b.rpc.order("evm_revert", snapshots.getLast());
+    }
+    snapshots = List.of(a.rpc.ask("evm_snapshot"), b.rpc.ask("evm_snapshot"));
+  }
+
+  @AfterAll
+  void stop() {
+    a.close();
+    b.close();
+  }
+
+  private String line(String command) {
+    return command + " --chain " + a.path + " --chain " + b.path;
+  }
+
+  private String[] words(String command, String key) {
+    return line(command + " --yes --key " + key).split(" ", -1);
+  }
+
+  private String run(String command, String key) {
+    return Typed.run(words(command, key));
+  }
+
+  /** Nothing may be sent. */
+  private void assertRefused(int code, String command, String key, String reason)
+      throws IOException {
+    long blocks = a.client.latestBlock() + b.client.latestBlock();
+    String told = Typed.output(words(command, key));
+    assertSays(told, reason);
+    assertEquals(code, Typed.execute(words(command, key)), told);
+    assertEquals(blocks, a.client.latestBlock() + b.client.latestBlock(), told);
+  }
+
+  private String wrapped(String token) throws Exception {
+    return b.bridge().bridged(a.id, token).send();
+  }
+
+  private void assertWrapped(String token, String name, String symbol, int decimals)
+      throws Exception {
+    TestToken made = TokenFixtures.token(b.client, wrapped(token));
+    assertEquals(
+        List.of(name, symbol, BigInteger.valueOf(decimals)),
+        List.of(made.name().send(), made.symbol().send(), made.decimals().send()));
+  }
+
+  private void addUsdt() {
+    run("token add " + usdt, b.key);
+    run("token add " + usdt, a.key);
+  }
+
+  private void handOver() throws IOException {
+    CouncilDesk.handOver(b.end()).open().carryOut(step -> {});
+  }
+
+  @Test
+  void connectShowsWhatItMakesPermanentAndWarnsOfAPlaceholder() throws Exception {
+    assertWrapped(maker, "Maker", "MKR", 18);
+    assertWrapped(NATIVE, "Duck Coin", "DUCK", 18);
+    assertSays(
+        connected,
+        "of Pond (chain 61), permanently with name \"Maker\", symbol \"MKR\", 18 decimals",
+        "permanently with name \"Duck Coin\", symbol \"DUCK\", 18 decimals",
+        "bind the TokenBridge " + a.file().bridge().toHex(),
+        " DUCK for one with 100000 of gas (",
+        " wei per gas",
+        "Warning: the file of chain 62 has no native-symbol, so its native token will permanently be called C62");
+    assertFalse(connected.contains("C61"), connected);
+  }
+
+  @Test
+  void aTokenWithoutMetadataIsRegisteredOnlyWithGivenValues() throws Exception {
+    String file = Files.readString(a.path);
+    Files.writeString(a.path, file.replace(maker, ancient));
+    String told = Typed.refused(connecting(b));
+    Files.writeString(a.path, file);
+    assertSays(told, "reports no name or symbol or decimals", "mallard token add");
+    String add = "token add " + ancient;
+    assertRefused(1, add + " --symbol OLD", b.key, "give --name and --decimals");
+
+    assertSays(
+        run(add + " --name Old --symbol OLD --decimals 2", b.key),
+        "2 decimals (not from the token: name, symbol, decimals)");
+    assertRefused(1, add + " --decimals 3", a.key, "permanently has 2 decimals");
+    assertSays(run(add, a.key), "The token is registered");
+    assertWrapped(ancient, "Old", "OLD", 2);
+  }
+
+  @Test
+  void twoAdministratorsAddATokenInTurn() throws Exception {
+    String add = "token add " + usdt;
+    assertSays(run(add + " --dry-run", b.key), TETHER);
+    assertEquals(NATIVE, wrapped(usdt));
+    assertRefused(1, add, first, "neither an administrator nor a validator");
+
+    assertSays(run(add, b.key), "Next: its administrator " + a.admin().address());
+    assertWrapped(usdt, "Tether USD", "USDT", 6);
+    assertFalse(a.bridge().isHome(usdt).send());
+    assertSays(run(add, a.key), "The token is registered");
+    assertTrue(a.bridge().isHome(usdt).send());
+    assertRefused(0, add, first, "The token is registered");
+
+    JsonObject listed = listed(usdt);
+    assertEquals(6, listed.getInteger("decimals"));
+    assertEquals(
+        wrapped(usdt), listed.getJsonArray("wrapped").getJsonObject(0).getString("address"));
+    assertTrue(listed.getJsonArray("warnings").isEmpty());
+  }
+
+  private JsonObject listed(String token) {
+    return TokenFixtures.json(0, line("token list")).getJsonArray("tokens").stream()
+        .map(JsonObject.class::cast)
+        .filter(entry -> entry.getString("address").equals(token))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void aMismatchOrAWrongAddressIsRefused() throws Exception {
+    String add = "token add " + usdt;
+    assertRefused(1, add + " --decimals 18", b.key, "gives 18 decimals, but token " + usdt);
+    assertRefused(1, add + " --symbol USDC", b.key, "has \"USDT\"");
+    assertRefused(1, add + " --name Tether", b.key, "has \"Tether USD\"");
+    assertRefused(2, add + " --decimals 256", b.key, "from 0 to 255");
+    assertRefused(2, add + " --to 61", b.key, "is the token's origin chain");
+    assertRefused(2, add.substring(0, add.length() - 1), b.key, "39 digits");
+    assertRefused(2, "token add native", b.key, "--from");
+    assertRefused(1, add + " --from 62", b.key, "there is no contract");
+    assertRefused(1, "token add " + a.file().inbox().toHex(), b.key, "is no ERC-20 token");
+    assertRefused(1, "token add " + wrapped(maker), b.key, "is a wrapped token");
+  }
+
+  @Test
+  void aWrappedTokenWithWrongDecimalsIsReportedAndGetsNoDeposits() throws Exception {
+    b.send(
+        b.bridge(),
+        b.bridge().registerWrapped(a.id, usdt, "Tether USD", "USDT", BigInteger.valueOf(18)));
+    assertRefused(1, "token add " + usdt, a.key, "has 18 decimals, but the original has 6");
+
+    a.send(a.bridge(), a.bridge().registerHome(usdt));
+    assertSays(
+        Typed.run(line("token list").split(" ", -1)),
+        "USDT: " + TETHER,
+        "Warning: the wrapped token on chain 62 has 18 decimals, but the original has 6");
+  }
+
+  @Test
+  void afterTheHandOverTheValidatorsRepeatTheSameCommand() throws Exception {
+    handOver();
+    String add = "token add " + usdt;
+    assertSays(run(add, a.key), "one of its validators runs this command");
+    assertSays(run(add, first), "propose to the council: create the wrapped token", TETHER);
+    assertRefused(0, add, first, "more validators run this command");
+    assertSays(run(add, second), "approve proposal 1: ", TETHER);
+    JsonObject step =
+        TokenFixtures.json(1, String.join(" ", words(add, b.key)))
+            .getJsonArray("steps")
+            .getJsonObject(0);
+    assertEquals("approved", step.getString("state"));
+    assertEquals(1, step.getInteger("proposal"));
+
+    b.pass(Duration.ofDays(1));
+    assertSays(run(add, b.key), "carry out proposal 1", "The token is registered");
+    assertWrapped(usdt, "Tether USD", "USDT", 6);
+
+    String limit = "token limit USDT --capacity 864";
+    run(limit, first);
+    run(limit, second);
+    b.pass(Duration.ofDays(1));
+    assertSays(run(limit, first), "carry out proposal 2", "The limit is set");
+    assertLimit(b, wrapped(usdt), a, 864_000_000, 10_000);
+  }
+
+  @Test
+  void theCouncilNeitherProposesNorApprovesNorCarriesOutAMismatch() throws Exception {
+    handOver();
+    String propose = "council propose --at 62 TokenBridge.registerWrapped 61 ";
+    assertRefused(1, propose + usdt + " Tether USDT 18", first, "gives 18 decimals");
+    assertRefused(1, propose + usdt + " Tether USDC 6", first, "gives the symbol \"USDC\"");
+    assertRefused(1, propose + ancient + "  OLD 2", first, "without a name");
+
+    Council council =
+        Council.load(
+            b.bridge().admin().send(),
+            b.client.web3j(),
+            b.client.reader(),
+            new DefaultGasProvider());
+    String nameless =
+        b.bridge()
+            .registerWrapped(a.id, usdt, "", "USDT", BigInteger.valueOf(6))
+            .encodeFunctionCall();
+    asValidator(
+        VALIDATORS.getFirst(),
+        council,
+        council
+            .propose(b.file().bridge().toHex(), Numeric.hexStringToByteArray(nameless))
+            .encodeFunctionCall());
+    assertRefused(1, "council approve 1 --at 62", second, "without a name");
+    asValidator(
+        VALIDATORS.getLast(), council, council.approve(BigInteger.ONE, true).encodeFunctionCall());
+    b.pass(Duration.ofDays(1));
+    assertRefused(1, "council approve 1 --at 62", second, "without a name");
+    assertSays(run("token add " + usdt, first), "proposal 2 has");
+  }
+
+  private void asValidator(int account, Council council, String data) throws IOException {
+    b.client.transact(
+        Wallet.open(b.client, account), council.getContractAddress(), BigInteger.ZERO, data);
+  }
+
+  private static void assertLimit(
+      SetupChain at, String token, SetupChain from, long capacity, long perSecond)
+      throws Exception {
+    var limit = at.bridge().limitOf(token, from.id).send();
+    assertEquals(
+        List.of(capacity, perSecond),
+        List.of(limit.component1().longValueExact(), limit.component2().longValueExact()));
+  }
+
+  @Test
+  void aLimitIsGivenInWholeTokensForOneDirection() throws Exception {
+    addUsdt();
+    assertSays(
+        run("token limit usdt --capacity 1000.5 --per-day 100", b.key),
+        "from Pond (chain 61) to 1000.5 USDT at once, refilled by 99.9648 USDT a day");
+    run("token limit " + wrapped(usdt) + " --from 62 --capacity 8.64", a.key);
+    run("token limit native --from 61 --capacity 0.864", b.key);
+    assertLimit(b, wrapped(usdt), a, 1_000_500_000, 1_157);
+    assertLimit(a, usdt, b, 8_640_000, 100);
+    assertLimit(b, wrapped(NATIVE), a, 864_000_000_000_000_000L, 10_000_000_000_000L);
+    JsonObject there = listed(usdt).getJsonArray("wrapped").getJsonObject(0);
+    assertEquals("1000500000", there.getJsonObject("limit").getString("capacity"));
+    assertEquals("100", there.getJsonObject("returnLimit").getString("perSecond"));
+
+    assertRefused(2, "token limit USDT", b.key, "give either --capacity");
+    assertRefused(2, "token limit USDT --none --per-day 1", b.key, "give either --capacity");
+    assertRefused(2, "token limit USDT --capacity 0", b.key, "--none removes a limit");
+    assertRefused(2, "token limit USDT --capacity 1.0000001", b.key, "only 6 decimals");
+    assertRefused(2, "token limit USDT --capacity 0.05", b.key, "at least 0.0864 USDT");
+    assertRefused(2, "token limit USDT --capacity 1e40", b.key, "more than a limit can hold");
+    assertRefused(2, "token limit USDT --none --from 61 --to 61", b.key, "does not cross");
+    assertRefused(2, "token limit USDC --none", b.key, "is no token of this bridge");
+    run("token limit " + usdt + " --none", b.key);
+    assertLimit(b, wrapped(usdt), a, 0, 0);
+  }
+
+  @Test
+  void aSymbolThatTwoTokensShareNamesNeither() throws Exception {
+    addUsdt();
+    String twin = TokenFixtures.deploy(folder, a.client, "Tether");
+    run("token add " + twin, b.key);
+    run("token add " + twin, a.key);
+
+    assertRefused(2, "token limit USDT --none", b.key, " or token " + twin);
+    assertRefused(2, "transfer --token USDT", a.key, " or token " + twin);
+  }
+}

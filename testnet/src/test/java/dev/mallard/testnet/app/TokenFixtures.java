@@ -1,0 +1,93 @@
+package dev.mallard.testnet.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.app.Mallard;
+import dev.mallard.contracts.TestToken;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.Wallet;
+import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.Checkout;
+import dev.mallard.testnet.localnet.ChildProcess;
+import dev.mallard.testnet.localnet.StartFailedException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.web3j.tx.gas.DefaultGasProvider;
+import picocli.CommandLine;
+
+/** The contracts of TokenFixtures.sol, compiled once for all tests of a JVM. */
+final class TokenFixtures {
+  private static final String COMPILE =
+      """
+      const content = require('node:fs').readFileSync(process.argv[1], 'utf8');
+      const settings = { evmVersion: 'cancun', outputSelection: { '*': { '*': ['evm.bytecode.object'] } } };
+      const input = { language: 'Solidity', sources: { fixtures: { content } }, settings };
+      require('node:fs').writeFileSync(process.argv[2], require('solc').compile(JSON.stringify(input)));
+      """;
+
+  private static @Nullable JsonObject compiled;
+
+  private TokenFixtures() {}
+
+  private static synchronized JsonObject compile(Path folder)
+      throws IOException, StartFailedException {
+    if (compiled == null) {
+      Path source = Checkout.find("testnet/src/test/solidity/TokenFixtures.sol").orElseThrow();
+      Path output = folder.resolve("solc.json");
+      try (ChildProcess solc =
+          ChildProcess.start(
+              "solc",
+              List.of("node", "-e", COMPILE, source.toString(), output.toString()),
+              Checkout.find("contracts-abi").orElseThrow(),
+              folder.resolve("solc.log"))) {
+        assertTrue(Await.until(Duration.ofMinutes(3), () -> !solc.isAlive()), solc::logTail);
+        assertTrue(Files.exists(output), solc::logTail);
+      }
+      JsonObject all = new JsonObject(Files.readString(output));
+      assertTrue(all.containsKey("contracts"), all::encode);
+      compiled = all.getJsonObject("contracts").getJsonObject("fixtures");
+    }
+    return compiled;
+  }
+
+  /** Deploys one as test account 0; its address. */
+  static String deploy(Path folder, ChainClient chain, String name)
+      throws IOException, StartFailedException {
+    JsonObject code = compile(folder).getJsonObject(name).getJsonObject("evm");
+    String creation = "0x" + code.getJsonObject("bytecode").getString("object");
+    return chain
+        .transact(Wallet.open(chain, 0), "", BigInteger.ZERO, creation)
+        .getContractAddress();
+  }
+
+  /** Any of the tokens, to read it and to encode calls. */
+  static TestToken token(ChainClient chain, String address) {
+    return TestToken.load(address, chain.web3j(), chain.reader(), new DefaultGasProvider());
+  }
+
+  static void mint(ChainClient chain, String token, String holder, BigInteger units)
+      throws IOException {
+    String mint = token(chain, token).mint(holder, units).encodeFunctionCall();
+    chain.transact(Wallet.open(chain, 0), token, BigInteger.ZERO, mint);
+  }
+
+  /** The whole standard output of a command line, split at spaces, with {@code --json}. */
+  static JsonObject json(int exitCode, String line) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    String[] words = (line + " --json").split(" ", -1);
+    CommandLine command = Mallard.commandLineFor(words);
+    command.setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+    assertEquals(exitCode, command.execute(words), () -> out + "\n" + err);
+    return new JsonObject(out.toString());
+  }
+}

@@ -1,0 +1,98 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.Typed.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.setup.ChainClient;
+import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.localnet.NetworkPlan;
+import dev.mallard.testnet.localnet.NetworkState;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A token that the councils add while the nodes run. */
+@Tag("system")
+final class TokenOnNodesTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration POLL = Duration.ofSeconds(3);
+
+  @Test
+  void nodesListQuoteAndCarryItWithoutARestart(@TempDir Path temp) throws Exception {
+    NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
+    String dir = folder.root().toString();
+    try {
+      Typed.run("testnet", "up", "--stakes", "1/1", "--dir", dir);
+      NetworkState state = LocalNetwork.view(folder).state();
+      NetworkState.Side origin = state.sides().getFirst();
+      String node = state.sides().getLast().nodes().getFirst().restUrl();
+      String usdt;
+      try (ChainClient chain = ChainClient.open(origin.chainId(), origin.rpcUrl())) {
+        usdt = TokenFixtures.deploy(temp, chain, "Tether");
+        TokenFixtures.mint(
+            chain, usdt, HolderChains.address(NetworkPlan.USER), HolderChains.tokens(1));
+      }
+      JsonObject before = get(node + "/v1/deployment");
+      assertFalse(before.encode().contains(usdt));
+      JsonObject first = before.getJsonArray("chains").getJsonObject(0);
+      assertSays(first.getString("name"), "Anvil ");
+      assertSays(first.getJsonObject("nativeToken").encode(), "\"symbol\":\"ETH", "Test Ether");
+
+      for (NetworkState.Side side : state.sides()) {
+        Path home = folder.node(side.nodes().getFirst().process().name());
+        Typed.run(adding(usdt, home.resolve("bridge-key.json"), dir));
+      }
+      String[] again = adding(usdt, folder.userKey(), dir);
+      assertTrue(
+          Await.until(TIMEOUT, POLL, () -> Typed.output(again).contains("The token is registered")),
+          () -> Typed.output(again));
+
+      assertTrue(Await.until(TIMEOUT, POLL, () -> isListed(node, usdt)));
+      JsonObject quote = get(node + "/v1/quote?from=31337&to=31338&amount=1&token=" + usdt);
+      assertEquals(31338, quote.getJsonObject("arrives").getInteger("chain"));
+      assertSays(
+          Typed.run("transfer", "--token", "USDT", "--amount", "100", "--wait", "--dir", dir),
+          " ETHA;",
+          "send 100 USDT",
+          "on Anvil B (chain 31338)");
+    } finally {
+      Typed.run("testnet", "down", "--dir", dir);
+    }
+  }
+
+  private static String[] adding(String token, Path key, String dir) {
+    return new String[] {
+      "token", "add", token, "--from=31337", "--key=" + key, "--yes", "--dir=" + dir
+    };
+  }
+
+  private static boolean isListed(String node, String address) {
+    return get(node + "/v1/deployment").getJsonArray("tokens").stream()
+        .map(JsonObject.class::cast)
+        .anyMatch(token ->
+            token.getJsonObject("home").getString("address").equals(address)
+                && token.getString("symbol").equals("USDT")
+                && token.getInteger("decimals") == 6
+                && token.getJsonArray("at").size() == 2);
+  }
+
+  private static JsonObject get(String url) {
+    try (InputStream in = URI.create(url).toURL().openStream()) {
+      return new JsonObject(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+}

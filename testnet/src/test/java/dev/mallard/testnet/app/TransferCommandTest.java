@@ -1,0 +1,263 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.HolderChains.HOLDER;
+import static dev.mallard.testnet.app.HolderChains.OTHER;
+import static dev.mallard.testnet.app.HolderChains.address;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.app.Typed.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.contracts.TestToken;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.Wallet;
+import dev.mallard.testnet.app.HolderBridge.Side;
+import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.localnet.Await;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.DynamicArray;
+import org.web3j.abi.datatypes.DynamicBytes;
+import org.web3j.abi.datatypes.Function;
+import org.web3j.abi.datatypes.generated.Uint256;
+import org.web3j.utils.Numeric;
+
+/** {@code mallard transfer} with unusual tokens, smart accounts and delayed payouts. */
+@Tag("system")
+final class TransferCommandTest extends HolderScene {
+  private static final String HASH = "(?s).*sending transaction (0x[0-9a-f]+)";
+  private static final String DELEGATED = "0x00000000000000000000000000000000000d0d0d";
+
+  /** A token of chain A, of which the holder has plenty. */
+  private String carried(HolderBridge bridge, String name, String holder, int decimals)
+      throws Exception {
+    String token = TokenFixtures.deploy(chains.folder, chains.a.client, name);
+    TokenFixtures.mint(chains.a.client, token, holder, tokens(100));
+    TokenBridge there = bridge.b.bridge();
+    chains.a.asAdmin(bridge.a.bridge(), bridge.a.bridge().registerHome(token));
+    chains.b.asAdmin(
+        there, there.registerWrapped(chains.a.id, token, name, "W", BigInteger.valueOf(decimals)));
+    return token;
+  }
+
+  private static String line(HolderBridge bridge, String options) {
+    return "transfer " + options + " " + String.join(" ", bridge.files("--chain"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Tether, 6, true", "Uni, 18, false", "Ancient, 2, true"})
+  void approvesTheExactAmountAndResetsAnAllowanceOnlyWhereNeeded(
+      String name, int decimals, boolean needsReset) throws Exception {
+    String token = carried(v2, name, address(HOLDER), decimals);
+    TestToken contract = chains.a.token(token);
+    String bridge = v2.a.bridge().getContractAddress();
+    String transfer = "transfer --amount 1.5 --token " + token;
+
+    assertFalse(v2.run(transfer).is(0, "approve exactly ").text().contains("reset"));
+    assertEquals(BigInteger.ZERO, contract.allowance(address(HOLDER), bridge).send());
+    chains.a.send(HOLDER, contract, BigInteger.ZERO, contract.approve(bridge, BigInteger.ONE));
+    assertEquals(needsReset, v2.run(transfer).is(0).text().contains("reset"));
+    assertEquals(BigInteger.ZERO, contract.allowance(address(HOLDER), bridge).send());
+
+    v2.deliver(v2.a.last(v2.b)).is(0);
+    String wrapped = v2.b.wrapped(v2.a, token);
+    BigInteger three = BigInteger.TEN.pow(decimals).multiply(BigInteger.valueOf(3));
+    assertEquals(three, chains.b.balance(wrapped, HOLDER));
+    String back = v2.transfer("--from 72 --amount 3 --token " + wrapped);
+    v2.deliver(back).is(0);
+    assertEquals(tokens(100), chains.a.balance(token, HOLDER));
+  }
+
+  /** {@code SmartAccount.execute} of the calls that the command printed. */
+  private static String execute(JsonArray printed) {
+    List<JsonObject> calls = printed.stream().map(JsonObject.class::cast).toList();
+    var to = calls.stream().map(call -> new Address(call.getString("to"))).toList();
+    var value =
+        calls.stream().map(call -> new Uint256(new BigInteger(call.getString("value")))).toList();
+    var data =
+        calls.stream()
+            .map(call -> new DynamicBytes(Numeric.hexStringToByteArray(call.getString("data"))))
+            .toList();
+    return FunctionEncoder.encode(
+        new Function(
+            "execute",
+            List.of(
+                new DynamicArray<>(Address.class, to),
+                new DynamicArray<>(Uint256.class, value),
+                new DynamicArray<>(DynamicBytes.class, data)),
+            List.of()));
+  }
+
+  /** A bundler's transaction carries the calls of a contract account and of a delegated one. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void smartAccountsMakeThePrintedCallsAndAreFollowedFromTheOuterTransaction(int major)
+      throws Exception {
+    HolderBridge bridge = version(major);
+    ChainClient chain = chains.a.client;
+    String account = TokenFixtures.deploy(chains.folder, chain, "SmartAccount");
+    String entryPoint = TokenFixtures.deploy(chains.folder, chain, "SmartAccount");
+    chains.a.rpc.order("anvil_setCode", DELEGATED, "0xef0100" + account.substring(2));
+    String token = carried(bridge, "Tether", account, 6);
+    TokenFixtures.mint(chain, token, DELEGATED, tokens(1));
+    JsonArray bundle = new JsonArray();
+    for (String sender : List.of(account, DELEGATED)) {
+      String asked =
+          line(
+              bridge,
+              "--token USDT --amount 2 --recipient " + address(OTHER) + " --sender " + sender);
+      JsonObject poor = TokenFixtures.json(1, asked);
+      assertSays(poor.getJsonArray("warnings").encode(), "\"balance\"");
+      assertTrue(poor.getJsonArray("calls").isEmpty());
+      BigInteger reserve = new BigInteger(poor.getString("fee")).shiftLeft(1); // and no gas
+      chains.a.rpc.order("anvil_setBalance", sender, Numeric.encodeQuantity(reserve));
+      JsonArray calls = TokenFixtures.json(0, asked).getJsonArray("calls");
+      assertSays(Typed.run(asked.split(" ", -1)), calls.getJsonObject(1).getString("data"));
+      bundle.add(new JsonObject().put("to", sender).put("value", "0").put("data", execute(calls)));
+    }
+    String hash =
+        chain
+            .transact(Wallet.open(chain, OTHER), entryPoint, BigInteger.ZERO, execute(bundle))
+            .getTransactionHash();
+
+    String follow = line(bridge, "--follow " + hash);
+    assertEquals(2, TokenFixtures.json(0, follow).getJsonArray("transfers").size());
+    bridge.deliver(bridge.a.last(bridge.b)).is(0);
+    JsonArray own =
+        TokenFixtures.json(0, follow + " --wait --sender " + DELEGATED).getJsonArray("transfers");
+    assertEquals(1, own.size());
+    assertEquals(bridge.a.last(bridge.b), own.getJsonObject(0).getString("id"));
+    assertEquals("arrived", own.getJsonObject(0).getString("state"));
+    assertEquals(
+        BigInteger.valueOf(4_000_000), chains.b.balance(bridge.b.wrapped(bridge.a, token), OTHER));
+    assertSays(
+        Typed.refused(line(version(3 - major), "--follow " + hash).split(" ", -1)),
+        "sent nothing over this bridge");
+  }
+
+  @Test
+  void aDelegatedAccountCanBeCalledAndIsNoContractOtherwise() throws Exception {
+    chains.b.rpc.order("anvil_setCode", DELEGATED, "0xef0100" + address(OTHER).substring(2));
+    String plain = v2.run("transfer --dry-run --recipient " + DELEGATED).is(0).text();
+    assertFalse(plain.contains("is a contract"), plain);
+    v2.run("transfer --dry-run --data 0x01 --recipient " + DELEGATED).is(0);
+    v2.run("transfer --dry-run --data 0x01").is(1, "There is no contract at");
+  }
+
+  @Test
+  void anOptionThatWouldHaveNoEffectIsRefused() {
+    String sender = "--sender " + DELEGATED;
+    String unknown = "--follow 0x" + "12".repeat(32);
+    for (List<String> wrong :
+        List.of(
+            List.of(sender, "needs --recipient"),
+            List.of(sender + " --wait", "--follow HASH --wait"),
+            List.of(sender + " --key k.json", "--key has no meaning"),
+            List.of(unknown + " --amount 1", "--amount has no meaning"),
+            List.of("--follow 0x12", "no transaction hash"))) {
+      String[] words = line(v2, wrong.getFirst()).split(" ", -1);
+      assertEquals(2, Typed.execute(words), wrong::toString);
+      assertSays(Typed.output(words), wrong.getLast());
+    }
+    assertSays(Typed.refused(line(v2, unknown).split(" ", -1)), "no chain here has mined");
+  }
+
+  private static void pause(Side side, Side other, boolean isPaused) throws IOException {
+    side.chain().asAdmin(side.bridge(), side.bridge().setPaused(other.chain().id, isPaused));
+  }
+
+  private static boolean isLocked(HolderBridge bridge) {
+    try {
+      return bridge.a.chain().client.balance(bridge.a.bridge().getContractAddress()).signum() > 0;
+    } catch (IOException unreachable) {
+      throw new UncheckedIOException(unreachable);
+    }
+  }
+
+  private static String state(HolderBridge bridge, int exitCode, String hash) {
+    return TokenFixtures.json(exitCode, line(bridge, "--wait --follow " + hash))
+        .getJsonArray("transfers")
+        .getJsonObject(0)
+        .getString("state");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void waitingSucceedsOnlyOnceAPausedPayoutIsReleased(int major) throws Exception {
+    HolderBridge bridge = version(major);
+    pause(bridge.b, bridge.a, true);
+    Result waited;
+    try (ExecutorService holder = Executors.newSingleThreadExecutor()) {
+      Future<Result> running =
+          holder.submit(() -> bridge.run("transfer --amount 1 --wait --timeout 120"));
+      assertTrue(Await.until(Duration.ofMinutes(2), () -> running.isDone() || isLocked(bridge)));
+      bridge.deliver(bridge.a.last(bridge.b)).is(0);
+      waited = running.get();
+    }
+    String hash = waited.is(1, "until the pause ends", "mallard release 71-72-").find(HASH);
+    assertEquals(BigInteger.ZERO, wrapped(bridge));
+
+    pause(bridge.b, bridge.a, false);
+    assertEquals("delayed", state(bridge, 1, hash));
+    bridge.run(waited.find("mallard (release \\S+)")).is(0);
+    assertEquals("arrived", state(bridge, 0, hash));
+    assertEquals(tokens(1), wrapped(bridge));
+  }
+
+  @Test
+  void waitingFailsBehindARateLimitAndAfterACancellation() throws Exception {
+    TokenBridge there = v2.b.bridge();
+    chains.b.asAdmin(
+        there, there.setLimit(v2.b.wrapped(v2.a, NATIVE), chains.a.id, tokens(1), BigInteger.ONE));
+    String within = v2.run("transfer --amount 1").is(0).find(HASH);
+    String beyond = v2.run("transfer --amount 1").is(0).find(HASH);
+    v2.deliver(v2.a.last(v2.b)).is(0);
+
+    assertEquals("arrived", state(v2, 0, within));
+    assertSays(
+        Typed.refused(line(v2, "--wait --follow " + beyond).split(" ", -1)),
+        "for the rate limit, until 20");
+    chains.b.asAdmin(there, there.cancel(BigInteger.ONE));
+    assertEquals("cancelled", state(v2, 1, beyond));
+  }
+
+  @Test
+  void showsTheChainsNamesAndLinksItsExplorer() throws Exception {
+    Path a =
+        Files.writeString(
+            chains.folder.resolve("listed-a.toml"),
+            Files.readString(v2.a.file())
+                + "native-symbol = \"DUCK\"\nexplorer = \"https://scan.example/\"\n");
+    Path b =
+        Files.writeString(
+            chains.folder.resolve("listed-b.toml"),
+            Files.readString(v2.b.file()) + "name = \"Lake\"\n");
+    Result sent =
+        chains.run(
+            "transfer --amount 1.5", List.of("--chain", a.toString(), "--chain", b.toString()));
+    sent.is(
+        0,
+        "send 1.5 DUCK to " + address(HOLDER) + " on Lake (chain 72)",
+        "https://scan.example/tx/" + sent.find(HASH));
+  }
+}
