@@ -123,6 +123,17 @@ public final class MessageRetry {
                     : "its sender must send it again"));
       }
     }
+    if (destination
+        .gateway()
+        .filter(gateway -> Bytes.wrap(gateway.toBytes()).equals(sent.entry().recipient()))
+        .isPresent()) {
+      throw new IOException(
+          "message "
+              + id
+              + " has reached the ERC-7786 gateway, which stores its own failures: use `mallard gateway retry "
+              + id
+              + "`");
+    }
   }
 
   /** Zero if it is not kept. The Inbox's key is the hash of {@code retry}'s arguments. */

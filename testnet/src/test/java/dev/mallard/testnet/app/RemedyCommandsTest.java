@@ -252,6 +252,20 @@ final class RemedyCommandsTest extends HolderScene {
   }
 
   @Test
+  void aMessageToTheGatewayIsLeftToItsOwnRetry() throws Exception {
+    chains.b.rpc.order("anvil_setCode", APP, COUNTS);
+    String id = send(v2, 0);
+    v2.deliver(id).is(0, "executed");
+    Path file =
+        Files.writeString(
+            chains.folder.resolve("gateway.toml"),
+            Files.readString(v2.b.file()) + "gateway = \"" + APP + "\"\n");
+    chains
+        .run("retry " + id, List.of("--chain", v2.a.file().toString(), "--chain", file.toString()))
+        .is(1, "mallard gateway retry " + id);
+  }
+
+  @Test
   void badInputGetsASentence() throws Exception {
     as(ADMIN, v2, "pause --at 73").is(1, "--at 73 is none of the chains here: 71, 72");
     as(ADMIN, v2, "pause --at 72 --with 73").is(1, "not connected to chain 73");
