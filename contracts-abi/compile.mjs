@@ -31,7 +31,9 @@ const settings = {
 const deployedBytesMax = 24_576;
 
 function readSources(evmVersion) {
-  const files = fs.readdirSync(sourceDirectory, { recursive: true }).filter((name) => name.endsWith('.sol'));
+  // The mock is shipped as source alone.
+  const isBuilt = (name) => name.endsWith('.sol') && !name.startsWith(path.join('app', 'testing'));
+  const files = fs.readdirSync(sourceDirectory, { recursive: true }).filter(isBuilt);
   const read = (name) => sourceFor(evmVersion, fs.readFileSync(path.join(sourceDirectory, name), 'utf8'));
   return Object.fromEntries(files.sort().map((name) => [name, { content: read(name) }]));
 }

@@ -61,8 +61,10 @@ function compileAsStranger(tarball) {
   fs.mkdirSync(installed, { recursive: true });
   execFileSync('tar', ['-xzf', tarball, '-C', installed, '--strip-components=1']);
   const solc = createRequire(import.meta.url)('solc');
-  const files = fs.readdirSync(path.join(installed, 'example')).filter((file) => file.endsWith('.sol'));
   const read = (file) => ({ content: fs.readFileSync(path.join(installed, 'example', file), 'utf8') });
+  // The examples that need OpenZeppelin are compiled by the tests that run them.
+  const needsOnlyUs = (file) => file.endsWith('.sol') && !read(file).content.includes('@openzeppelin/');
+  const files = fs.readdirSync(path.join(installed, 'example')).filter(needsOnlyUs);
   const sources = Object.fromEntries(files.map((file) => [file, read(file)]));
   const settings = { outputSelection: { '*': { '*': ['evm.bytecode.object'] } } };
   const input = { language: 'Solidity', sources, settings };

@@ -45,6 +45,8 @@
           <include>BridgedToken.bin</include>
           <include>CosmosStaking.bin</include>
           <include>Council.bin</include>
+          <include>Gateway.bin</include>
+          <include>GatewayInstaller.bin</include>
           <include>Inbox.bin</include>
           <include>Migrator.bin</include>
           <include>Outbox.bin</include>
@@ -305,6 +307,28 @@
             <configuration>
               <skip>${wrappers.areDone}</skip>
               <commandlineArgs>-a ${solidity.target}/Migrator.abi -b ${solidity.target}/Migrator.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>generate-wrapper-gateway</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${wrappers.areDone}</skip>
+              <commandlineArgs>-a ${solidity.target}/Gateway.abi -b ${solidity.target}/Gateway.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>generate-wrapper-gateway-installer</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${wrappers.areDone}</skip>
+              <commandlineArgs>-a ${solidity.target}/GatewayInstaller.abi -b ${solidity.target}/GatewayInstaller.bin -p dev.mallard.contracts -o ${wrappers}</commandlineArgs>
             </configuration>
           </execution>
           <execution>

@@ -15,7 +15,7 @@ const read = (file) => fs.readFileSync(path.join(home, file), 'utf8');
 
 const files = fs
   .readdirSync(path.join(home, 'src/main/solidity'), { recursive: true, encoding: 'utf8' })
-  .filter((name) => name.endsWith('.sol') && !name.startsWith('testing/'))
+  .filter((name) => name.endsWith('.sol') && !name.includes('testing/'))
   .map((name) => `src/main/solidity/${name}`)
   .sort();
 const input = {
