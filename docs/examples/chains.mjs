@@ -1,9 +1,10 @@
 // What the examples share: two chains of a bridge, an account that pays there, and contracts that are deployed and heard.
+// @ts-nocheck: ethers is installed in the dapp's folder, not beside this file.
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Contract, ContractFactory, HDNodeWallet, JsonRpcProvider, NonceManager } from 'ethers';
+import { concat, Contract, ContractFactory, HDNodeWallet, JsonRpcProvider, NonceManager, toBeArray } from 'ethers';
 
 const PHRASE = process.env.PHRASE ?? 'test test test test test test test test test test test junk';
 const ACCOUNT = "m/44'/60'/0'/0/2";
@@ -14,7 +15,10 @@ const began = Date.now();
 /** Says something, and how long the example has run. */
 export const log = (text) => console.log(`${text} (${((Date.now() - began) / 1000).toFixed(1)} s)`);
 
-/** The two chains whose files were named. */
+/**
+ * The two chains whose files were named.
+ * @returns {Promise<any[]>}
+ */
 export function openChains() {
   const files = process.argv.slice(2);
   if (files.length !== 2) throw new Error('name the files of two chains, as in .mallard/testnet/chain-*');
@@ -22,18 +26,23 @@ export function openChains() {
   return Promise.all(files.map((file) => Chain.open(file)));
 }
 
-/** A contract of this folder; it may import those of `mallard-contracts`. */
-export function compile(name) {
-  const file = `${name}.sol`;
-  const content = fs.readFileSync(path.join(import.meta.dirname, file), 'utf8');
-  const settings = { outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object'] } } };
-  const input = { language: 'Solidity', sources: { [file]: { content } }, settings };
-  const readImport = (imported) => ({ contents: fs.readFileSync(require.resolve(imported), 'utf8') });
-  const output = JSON.parse(require('solc').compile(JSON.stringify(input), { import: readImport }));
+/** A contract of this folder; it may import those of installed packages. */
+export const compile = (name) => compileAll(`${name}.sol`)[name];
+
+/**
+ * The contracts in files of this folder or of installed packages, by name.
+ * @returns {Record<string, any>}
+ */
+export function compileAll(...files) {
+  const read = (file) => fs.readFileSync(file.includes('/') ? require.resolve(file) : path.join(import.meta.dirname, file), 'utf8');
+  const sources = Object.fromEntries(files.map((file) => [file, { content: read(file) }]));
+  const outputSelection = Object.fromEntries(files.map((file) => [file, { '*': ['abi', 'evm.bytecode.object'] }]));
+  const input = { language: 'Solidity', sources, settings: { outputSelection } };
+  const output = JSON.parse(require('solc').compile(JSON.stringify(input), { import: (file) => ({ contents: read(file) }) }));
   const errors = (output.errors ?? []).filter((found) => found.severity === 'error');
   if (errors.length > 0) throw new Error(errors.map((error) => error.formattedMessage).join('\n'));
-  const { abi, evm } = output.contracts[file][name];
-  return { abi, bytecode: evm.bytecode.object };
+  const contracts = files.flatMap((file) => Object.entries(output.contracts[file]));
+  return Object.fromEntries(contracts.map(([name, { abi, evm }]) => [name, { abi, bytecode: evm.bytecode.object }]));
 }
 
 /** Numbers its transactions. One that was refused never gets a number: without a new start the next one would wait for it. */
@@ -51,7 +60,7 @@ class Account extends NonceManager {
 class Chain {
   static async open(file) {
     const fields = fs.readFileSync(file, 'utf8').matchAll(/^([a-z-]+) = "?([^"\n]*)"?$/gm);
-    const { id, rpc, outbox, inbox, bridge } = Object.fromEntries([...fields].map(([, key, value]) => [key, value]));
+    const { id, rpc, outbox, inbox, bridge, gateway } = Object.fromEntries([...fields].map(([, key, value]) => [key, value]));
     const chain = new Chain();
     chain.id = BigInt(id);
     chain.provider = new JsonRpcProvider(rpc, Number(id), { staticNetwork: true, pollingInterval: 200 });
@@ -63,7 +72,14 @@ class Chain {
     chain.outbox = at(outbox, 'Outbox');
     chain.inbox = at(inbox, 'Inbox');
     chain.bridge = at(bridge, 'TokenBridge');
+    chain.gateway = gateway && at(gateway, 'Gateway');
     return chain;
+  }
+
+  /** An account of this chain as an ERC-7930 address. */
+  erc7930(address) {
+    const id = toBeArray(this.id);
+    return concat(['0x00010000', Uint8Array.of(id.length), id, '0x14', address]);
   }
 
   async deploy({ abi, bytecode }, ...args) {

@@ -4,6 +4,8 @@ import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.Council;
+import dev.mallard.contracts.Gateway;
+import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.contracts.Outbox;
@@ -27,6 +29,8 @@ public final class ContractBuild {
           Map.entry(BridgedToken.BINARY, "BridgedToken"),
           Map.entry(CosmosStaking.BINARY, "CosmosStaking"),
           Map.entry(Council.BINARY, "Council"),
+          Map.entry(Gateway.BINARY, "Gateway"),
+          Map.entry(GatewayInstaller.BINARY, "GatewayInstaller"),
           Map.entry(Inbox.BINARY, "Inbox"),
           Map.entry(Migrator.BINARY, "Migrator"),
           Map.entry(Outbox.BINARY, "Outbox"),

@@ -11,6 +11,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +56,18 @@ final class SavedChainFileTest {
       })
   void aTypoIsNamed(String key, String value, String cause) throws IOException {
     assertTrue(refusal(with(key, value)).contains(cause));
+  }
+
+  @Test
+  void aGatewayIsKeptThroughEveryChangeAndMustBeAnAddress() throws IOException {
+    ChainFile with = CHAIN.withGateway(CHAIN.inbox());
+    with.at(with.rpc())
+        .with(with.profile())
+        .with(with.listing())
+        .withTokens(List.of())
+        .write(file());
+    assertEquals(with, ChainFile.read(file()));
+    assertTrue(refusal(CHAIN.toToml() + "gateway = \"0x12\"").contains("gateway"));
   }
 
   @Test

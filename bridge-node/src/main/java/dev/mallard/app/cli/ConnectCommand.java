@@ -313,6 +313,9 @@ public final class ConnectCommand implements Callable<Integer> {
       throw new IOException(
           "the chains are not connected: resolve the warnings above, then repeat this command");
     }
+    if (isDone && !new GatewayLinking(mine, other, options, terminal, out).afterConnect()) {
+      return WorkOptions.End.REFUSED;
+    }
     if (isDone && isHandedOver) {
       List<Work> handOvers = new ArrayList<>();
       for (Turn turn : turns) {

@@ -4,13 +4,17 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.config.Urls;
 import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainEnd;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.ContractDeployment;
 import dev.mallard.setup.DeployedSettings;
+import dev.mallard.setup.GatewayContract;
 import dev.mallard.setup.PrivateRpcFile;
 import dev.mallard.setup.RegistryRules;
 import dev.mallard.setup.Safeguards;
+import dev.mallard.setup.Step;
 import dev.mallard.setup.Wallet;
+import dev.mallard.setup.Work;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -20,6 +24,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,7 +41,8 @@ import picocli.CommandLine.Spec;
 /** {@code mallard deploy}: brings the contracts onto a chain. */
 @Command(
     name = "deploy",
-    description = "Deploy Mallard's contracts on a chain, and record their addresses.",
+    description =
+        "Deploy Mallard's contracts and an ERC-7786 gateway on a chain, and record their addresses.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -205,8 +211,11 @@ public final class DeployCommand implements Callable<Integer> {
       requireKept(new DeployedSettings(plan, chain), rules);
       deployment.describePermanent().forEach(line -> out.println("Permanent: " + line + "."));
       deployment.describeSafeguards().forEach(line -> out.println("Safeguard: " + line + "."));
+      List<Step> steps = new ArrayList<>(deployment.work().steps());
+      steps.addAll(gateway(new ChainEnd(plan, chain, admin), out));
       save(plan, begun, out);
-      WorkOptions.End end = options.carryOut(List.of(deployment.work()), terminal, out);
+      Work work = new Work(chain, admin, BigInteger.ZERO, steps);
+      WorkOptions.End end = options.carryOut(List.of(work), terminal, out);
       if (end == WorkOptions.End.DONE) {
         out.println("The contracts are on chain " + plan.id() + "; " + file + " says where.");
         out.println("Next: give " + file + " to the chain's validators, for `mallard init`.");
@@ -214,6 +223,25 @@ public final class DeployCommand implements Callable<Integer> {
       out.flush();
       return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
     }
+  }
+
+  /**
+   * Last, because it reads the finished Outbox. The file of a running bridge gets none unasked:
+   * earlier releases refuse its key.
+   */
+  private List<Step> gateway(ChainEnd end, PrintWriter out) throws IOException {
+    ChainClient chain = end.chain();
+    Optional<BridgeAddress> named = end.file().gateway();
+    if (named.isPresent() && chain.hasCode(named.get().toHex())) {
+      return List.of();
+    }
+    if (chain.hasCode(end.file().registry().toHex()) && end.hasEpoch()) {
+      out.println(
+          "This bridge has no ERC-7786 gateway; `mallard gateway deploy " + file + "` adds one.");
+      return List.of();
+    }
+    out.println("Permanent: " + GatewayContract.describePermanent(end) + ".");
+    return List.of(GatewayContract.installation(end, installed -> installed.write(file)));
   }
 
   private Safeguards safeguards() {

@@ -1,15 +1,334 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.chain.MessageId;
+import dev.mallard.config.Eip55;
+import dev.mallard.setup.ChainEnd;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.ConnectionComparison;
+import dev.mallard.setup.DeploymentCheck;
+import dev.mallard.setup.GatewayContract;
+import dev.mallard.setup.GatewayLink;
+import dev.mallard.setup.GatewayMessages;
+import dev.mallard.setup.Step;
+import dev.mallard.setup.Work;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** {@code mallard gateway}. */
-@Command(name = "gateway", description = "Manage the ERC-7786 gateway.", mixinStandardHelpOptions = true)
-public final class GatewayCommand {
-  private GatewayCommand() {}
+/** {@code mallard gateway}: installs, links and serves the ERC-7786 gateway. */
+@Command(
+    name = "gateway",
+    description = "Manage the ERC-7786 gateway: links, credit, unpaid and failed messages.",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    footer = {
+      "",
+      "`mallard deploy` installs a gateway and `mallard connect` links it. Begin with",
+      "`mallard gateway status`; docs/GATEWAY.md has the guide."
+    })
+public final class GatewayCommand implements Runnable {
+  private final Terminal terminal;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  private GatewayCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
 
   /** With its subcommands. */
   public static CommandLine commandLine(Terminal terminal) {
-    return new CommandLine(new GatewayCommand());
+    return new CommandLine(new GatewayCommand(terminal)).addSubcommand(new GatewayStatusCommand());
+  }
+
+  /** Whose messages a credit pays for, and where. */
+  static final class Credit {
+    @Option(
+        names = "--app",
+        paramLabel = "ADDRESS",
+        required = true,
+        converter = Converters.Address.class,
+        description = "The contract that sends the messages, such as a token.")
+    private BridgeAddress app = BridgeAddress.ZERO;
+
+    @Option(
+        names = "--at",
+        paramLabel = "CHAIN",
+        description = "Chain id of that contract (default: the first chain).")
+    private @Nullable Long at;
+
+    @Mixin private BridgeOptions bridge = new BridgeOptions();
+  }
+
+  /** A change of the paying account's credit. */
+  @FunctionalInterface
+  private interface Change {
+    Work plan(GatewayContract gateway, ChainEnd end) throws IOException;
+  }
+
+  @Override
+  public void run() {
+    spec.commandLine().usage(out());
+  }
+
+  @Command(
+      name = "deploy",
+      description = {
+        "Add a gateway to a chain's bridge contracts, and write its address into the chain file.",
+        "Any account may, before or after the hand-over; it becomes the gateway's administrator."
+      },
+      mixinStandardHelpOptions = true,
+      sortOptions = false)
+  int deploy(
+      @Parameters(paramLabel = "FILE", description = "The chain, as `mallard deploy` described it.")
+          Path path,
+      @Option(
+              names = "--replace",
+              description =
+                  "Deploy although the file names a gateway. That one keeps its applications, credit and messages.")
+          boolean isReplaced,
+      @Mixin WorkOptions options)
+      throws IOException {
+    ChainFile file = ChainFile.read(path);
+    try (ChainEnds chains = new ChainEnds(options.open(terminal))) {
+      ChainEnd end = chains.open(List.of(file)).getFirst();
+      ConnectionComparison.requireNoError(DeploymentCheck.run(end.deployed()));
+      if (file.gateway().isPresent() && !isReplaced) {
+        BridgeAddress present = GatewayContract.open(end.deployed()).address();
+        say("Chain " + file.id() + " has the gateway " + Eip55.checksummed(present) + " already.");
+        return ExitCode.OK;
+      }
+      file.gateway()
+          .ifPresent(old ->
+              say(path + " will no longer name the gateway " + Eip55.checksummed(old) + "."));
+      say("Permanent: " + GatewayContract.describePermanent(end) + ".");
+      Step step =
+          GatewayContract.installation(
+              end,
+              installed -> {
+                say("  the gateway is " + Eip55.checksummed(installed.gateway().orElseThrow()));
+                installed.write(path);
+              });
+      WorkOptions.End result =
+          carryOut(options, new Work(end.chain(), end.admin(), BigInteger.ZERO, List.of(step)));
+      if (result == WorkOptions.End.DONE) {
+        say("Next, once the other chain has one too: mallard gateway link " + path + " OTHER.toml");
+      }
+      return exitCode(result);
+    }
+  }
+
+  @Command(
+      name = "link",
+      description = {
+        "Permanently link two chains' gateways, after verifying their code and the chains' connection.",
+        "Each gateway's administrator does its part."
+      },
+      mixinStandardHelpOptions = true,
+      sortOptions = false)
+  int link(
+      @Parameters(
+              arity = "2",
+              paramLabel = "FILE",
+              description = "The two chains, with their gateways.")
+          List<Path> paths,
+      @Option(
+              names = "--seal",
+              description =
+                  "Once both are linked, irreversibly give up the administrator's role: no further chain can be linked.")
+          boolean isSealed,
+      @Mixin WorkOptions options)
+      throws IOException {
+    List<ChainFile> files =
+        List.of(ChainFile.read(paths.getFirst()), ChainFile.read(paths.getLast()));
+    try (ChainEnds chains = new ChainEnds(options.open(terminal))) {
+      List<ChainEnd> ends = chains.open(files);
+      GatewayLinking linking =
+          new GatewayLinking(ends.getFirst(), ends.getLast(), options, terminal, out());
+      GatewayLink link = linking.check();
+      if (link.state() != GatewayLink.State.LINKED && link.works(ends).isEmpty()) {
+        throw new IOException(link.detail());
+      }
+      WorkOptions.End result = linking.link(link);
+      if (result == WorkOptions.End.ONLY_SHOWN && isSealed) {
+        say("Once both are linked, --seal ends this account's role.");
+      }
+      if (result != WorkOptions.End.DONE) {
+        return exitCode(result);
+      }
+      link = linking.check();
+      linking.tell(link);
+      if (isSealed && link.state() != GatewayLink.State.LINKED) {
+        throw new IOException(
+            "nothing was sealed: repeat this command once both gateways are linked");
+      }
+      return isSealed ? seal(ends, options) : ExitCode.OK;
+    }
+  }
+
+  private int seal(List<ChainEnd> ends, WorkOptions options) throws IOException {
+    List<Work> works = new ArrayList<>();
+    for (ChainEnd end : ends) {
+      GatewayContract gateway = GatewayContract.open(end.deployed());
+      if (gateway.isAdministeredBy(end.admin())) {
+        works.add(gateway.sealing(end.admin()));
+      } else {
+        say(
+            "The gateway of chain "
+                + gateway.chain()
+                + gateway
+                    .admin()
+                    .map(admin -> " can be sealed only by " + Eip55.checksummed(admin) + ".")
+                    .orElse(" is sealed."));
+      }
+    }
+    return exitCode(options.carryOut(works, terminal, out()));
+  }
+
+  @Command(
+      name = "deposit",
+      description = {
+        "Top up the account's credit for one application.",
+        "It pays for that application's messages in the account's own transactions, one in each block."
+      },
+      mixinStandardHelpOptions = true,
+      sortOptions = false)
+  int deposit(
+      @Option(
+              names = "--amount",
+              paramLabel = "AMOUNT",
+              required = true,
+              converter = Converters.Coins.class,
+              description = "In native tokens, as in 0.05.")
+          BigDecimal amount,
+      @Mixin Credit credit,
+      @Mixin WorkOptions options)
+      throws IOException {
+    arguments("deposit").require(amount.signum() > 0, "--amount " + amount + " is not above 0");
+    return change(
+        credit,
+        options,
+        (gateway, end) -> gateway.deposit(end.admin(), credit.app, WorkOptions.wei(amount)));
+  }
+
+  @Command(
+      name = "withdraw",
+      description = "Take back the account's whole credit for one application.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false)
+  int withdraw(@Mixin Credit credit, @Mixin WorkOptions options) throws IOException {
+    return change(credit, options, (gateway, end) -> gateway.withdrawal(end.admin(), credit.app));
+  }
+
+  private int change(Credit credit, WorkOptions options, Change change) throws IOException {
+    ChainFile file = credit.bridge.at(credit.at).getFirst();
+    try (ChainEnds chains = new ChainEnds(options.open(terminal, credit.bridge.user()))) {
+      ChainEnd end = chains.open(List.of(file)).getFirst();
+      GatewayContract gateway = GatewayContract.open(end.deployed());
+      WorkOptions.End result = carryOut(options, change.plan(gateway, end));
+      if (result == WorkOptions.End.DONE) {
+        BigInteger left = gateway.credit(BridgeAddress.fromHex(end.admin().address()), credit.app);
+        say("The credit is now " + WorkOptions.coins(left) + " native tokens.");
+      }
+      return exitCode(result);
+    }
+  }
+
+  @Command(
+      name = "pay",
+      description = "Pay the fee of a message that was sent without credit. Any account may.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false)
+  int pay(
+      @Parameters(
+              paramLabel = "HASH",
+              description = "The message's send ID, or the hash of the transaction that sent it.")
+          String text,
+      @Mixin BridgeOptions bridge,
+      @Mixin WorkOptions options)
+      throws IOException {
+    String hex = text.strip();
+    arguments("pay")
+        .require(
+            hex.matches("0[xX]\\p{XDigit}{64}"),
+            "'" + text + "' is no hash: it has 0x and 64 hex digits");
+    Hash32 id = Hash32.fromHex("0x" + hex.substring(2));
+    List<ChainFile> files =
+        bridge.at(null).stream().filter(file -> file.gateway().isPresent()).toList();
+    try (ChainEnds chains = new ChainEnds(options.open(terminal, bridge.user()))) {
+      for (ChainEnd end : chains.open(files)) {
+        Work work =
+            new GatewayMessages(GatewayContract.open(end.deployed()))
+                .payment(end.admin(), id, sent -> say("sent " + sent));
+        if (!work.steps().isEmpty()) {
+          return exitCode(carryOut(options, work));
+        }
+      }
+    }
+    throw new IOException(
+        "no message of "
+            + id.toHex()
+            + " waits for its fee in these chains' gateways; see `mallard gateway status`");
+  }
+
+  @Command(
+      name = "retry",
+      description = "Run a failed message again. Any account may, at any time.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false)
+  int retry(
+      @Parameters(paramLabel = "ID", description = "The message, as in 31337-31338-7.") String text,
+      @Mixin BridgeOptions bridge,
+      @Mixin WorkOptions options)
+      throws IOException {
+    MessageId id = MessageCommand.id(text, arguments("retry").spec());
+    ChainFile file =
+        MessageCommand.chain(bridge.found(), id.stream().destination())
+            .orElseThrow(() ->
+                new IOException(
+                    "check the ID, or give the file of chain "
+                        + id.stream().destination()
+                        + " with --chain"));
+    try (ChainEnds chains = new ChainEnds(options.open(terminal, bridge.user()))) {
+      ChainEnd end = chains.open(List.of(file)).getFirst();
+      GatewayMessages messages = new GatewayMessages(GatewayContract.open(end.deployed()));
+      return exitCode(carryOut(options, messages.retry(end.admin(), id)));
+    }
+  }
+
+  private WorkOptions.End carryOut(WorkOptions options, Work work) throws IOException {
+    return options.carryOut(List.of(work), terminal, out());
+  }
+
+  private static int exitCode(WorkOptions.End end) {
+    return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+  }
+
+  private Arguments arguments(String subcommand) {
+    return new Arguments(
+        Objects.requireNonNull(spec.subcommands().get(subcommand)).getCommandSpec());
+  }
+
+  private void say(String line) {
+    out().println(line);
+    out().flush();
+  }
+
+  private PrintWriter out() {
+    return spec.commandLine().getOut();
   }
 }

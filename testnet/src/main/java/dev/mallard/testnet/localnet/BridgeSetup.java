@@ -10,6 +10,8 @@ import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.ContractDeployment;
 import dev.mallard.setup.CouncilDesk;
 import dev.mallard.setup.FirstEpoch;
+import dev.mallard.setup.GatewayContract;
+import dev.mallard.setup.GatewayLink;
 import dev.mallard.setup.Registration;
 import dev.mallard.setup.RegistryRules;
 import dev.mallard.setup.Safeguards;
@@ -141,7 +143,7 @@ final class BridgeSetup implements Deployment {
                 ? RegistryRules.StakePlace.REGISTRY
                 : RegistryRules.StakePlace.STAKING_MODULE);
     carryOut(new ContractDeployment(file, chain, admin, admin.address(), rules, safeguards).work());
-    return new ChainEnd(file, chain, admin);
+    return new ChainEnd(GatewayContract.install(new ChainEnd(file, chain, admin)), chain, admin);
   }
 
   private static void register(Place place, ChainEnd end) throws IOException, StartFailedException {
@@ -181,6 +183,9 @@ final class BridgeSetup implements Deployment {
         throw new IOException(
             "chain " + here.file().id() + " could not connect chain " + there.file().id());
       }
+      for (Work link : GatewayLink.check(here.deployed(), there.deployed()).works(List.of(here))) {
+        carryOut(link);
+      }
       wrapped.put(
           there.file().id().value(),
           new NetworkState.Wrapped(
@@ -198,7 +203,8 @@ final class BridgeSetup implements Deployment {
         file.tokens().getFirst().toHex(),
         wrapped,
         reverting,
-        file.deploymentBlock());
+        file.deploymentBlock(),
+        file.gateway().map(BridgeAddress::toHex));
   }
 
   private static String bridged(ChainEnd here, ChainEnd there, String token) throws IOException {

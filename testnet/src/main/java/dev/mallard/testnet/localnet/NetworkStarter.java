@@ -192,6 +192,16 @@ public final class NetworkStarter {
   }
 
   static ChainFile chainFile(NetworkState.Side side) {
+    ChainFile file = withoutGateway(side);
+    return side.contracts()
+        .orElseThrow()
+        .gateway()
+        .map(BridgeAddress::fromHex)
+        .map(file::withGateway)
+        .orElse(file);
+  }
+
+  private static ChainFile withoutGateway(NetworkState.Side side) {
     NetworkState.Contracts contracts = side.contracts().orElseThrow();
     return new ChainFile(
             new RsmId(side.chainId()),

@@ -148,6 +148,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
    * @param token the ERC-20 that is at home here
    * @param wrapped what stands here for that of each other chain, by its id
    * @param reverting a recipient that refuses whatever it is given
+   * @param gateway for ERC-7786; a network of an earlier release has none
    */
   public record Contracts(
       String outbox,
@@ -157,7 +158,8 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       String token,
       Map<Long, Wrapped> wrapped,
       String reverting,
-      long deploymentBlock) {
+      long deploymentBlock,
+      Optional<String> gateway) {
     public Contracts {
       wrapped = Map.copyOf(wrapped);
     }

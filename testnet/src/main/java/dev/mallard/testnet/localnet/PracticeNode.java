@@ -57,7 +57,8 @@ public final class PracticeNode {
                 nowhere(5),
                 Map.of(),
                 nowhere(6),
-                0)),
+                0,
+                Optional.empty())),
         List.of());
   }
 

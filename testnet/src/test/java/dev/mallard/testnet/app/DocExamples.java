@@ -35,6 +35,7 @@ final class DocExamples {
       tar -xzf "$1"/contracts-abi/target/mallard-contracts-*.tgz --strip-components=1 -C node_modules/mallard-contracts
       tar -xzf "$1"/bridge-node/target/mallard-client-*.tgz --strip-components=1 -C node_modules/mallard-client
       ln -s "$1"/contracts-abi/node_modules/ethers "$1"/contracts-abi/node_modules/solc node_modules
+      ln -s "$1"/contracts-abi/node_modules/@openzeppelin node_modules
       ln -s "$1"/bridge-node/src/main/web/node_modules/viem node_modules
       cp node_modules/mallard-contracts/example/* .
       """;
@@ -80,6 +81,18 @@ final class DocExamples {
     String told = run(java, "-cp", classPath, follow.toString(), node, refused);
     assertTrue(told.contains("failed"), told);
     askEverything(refused);
+    runOpenZeppelinsContracts();
+  }
+
+  /** Unmodified, over the gateways that {@code deploy} and {@code connect} have left. */
+  private void runOpenZeppelinsContracts() throws IOException, StartFailedException {
+    Typed.assertSays(
+        run("node", "standard.mjs", chains.get(0), chains.get(1))
+            .replaceAll(" on (chain )?[0-9]+", ""),
+        "ERC-20: 70 GOLD, 30 (",
+        "ERC-7802: 60 SILVER, 40 (",
+        "ERC-721: 0 ART; number 1 belongs to 0x3C44CdDdB6a900fa2b585dd299e03d12FA4293BC",
+        "remote executor: paid 4 GOLD, and keeps 6 (");
   }
 
   /** The client for Java is made of the nodes' document: it reads all that they really answer. */

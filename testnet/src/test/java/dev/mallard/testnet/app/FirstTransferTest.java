@@ -46,6 +46,7 @@ final class FirstTransferTest {
       }
       NetworkFolder folder = new NetworkFolder(Path.of(dir));
       Typed.run("audit", folder.chainFile(31337).toString(), folder.chainFile(31338).toString());
+      Typed.run("gateway", "status", "--dir", dir);
       assertTheNodeReadsBothChainsGovernance(state.sides().getFirst().nodes().getFirst());
     } finally {
       Typed.run("testnet", "down", "--dir", dir);

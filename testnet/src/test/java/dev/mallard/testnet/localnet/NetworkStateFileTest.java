@@ -29,7 +29,8 @@ final class NetworkStateFileTest {
             "0x5",
             Map.of(5L, new NetworkState.Wrapped("0x6", "0x7")),
             "0x8",
-            9);
+            9,
+            Optional.of("0xa"));
     NetworkState.Node node =
         new NetworkState.Node(0, "40", "0xab", 1001, 1002, "/n/node.toml", running);
     NetworkState.Side left =
@@ -66,6 +67,19 @@ final class NetworkStateFileTest {
       NetworkState written = state(sleeper);
       NetworkStateFile.write(folder, written);
       assertEquals(Optional.of(written), NetworkStateFile.read(folder));
+    }
+  }
+
+  @Test
+  void aNetworkWithoutGatewaysIsRead() throws IOException, StartFailedException {
+    NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
+    folder.create();
+    try (ChildProcess sleeper = Sleepers.start(temp)) {
+      NetworkStateFile.write(folder, state(sleeper));
+      String text = Files.readString(folder.stateFile());
+      Files.writeString(folder.stateFile(), text.replaceAll(",\\s*\"gateway\" : \"0xa\"", ""));
+      NetworkState.Side side = NetworkStateFile.read(folder).orElseThrow().sides().getFirst();
+      assertEquals(Optional.empty(), side.contracts().orElseThrow().gateway());
     }
   }
 

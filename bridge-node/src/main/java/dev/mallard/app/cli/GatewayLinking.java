@@ -1,0 +1,42 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.setup.ChainEnd;
+import dev.mallard.setup.GatewayLink;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+
+/** Links two chains' gateways, as far as the account administers them. */
+record GatewayLinking(
+    ChainEnd one, ChainEnd other, WorkOptions options, Terminal terminal, PrintWriter out) {
+  /**
+   * For {@code connect}, which a missing or wrong gateway does not stop.
+   *
+   * @return false if the user declined
+   */
+  boolean afterConnect() throws IOException {
+    WorkOptions.End end = link(check());
+    if (end == WorkOptions.End.DONE) {
+      tell(check());
+    }
+    return end != WorkOptions.End.REFUSED;
+  }
+
+  GatewayLink check() throws IOException {
+    return GatewayLink.check(one.deployed(), other.deployed());
+  }
+
+  WorkOptions.End link(GatewayLink link) throws IOException {
+    return options.carryOut(link.works(List.of(one, other)), terminal, out);
+  }
+
+  void tell(GatewayLink link) {
+    out.println(
+        switch (link.state()) {
+          case LINKED -> "The ERC-7786 gateways are linked and verified.";
+          case INCOMPLETE -> "For ERC-7786 applications: " + link.detail() + ".";
+          case BROKEN -> "Warning: no application may use the gateways: " + link.detail() + ".";
+        });
+    out.flush();
+  }
+}

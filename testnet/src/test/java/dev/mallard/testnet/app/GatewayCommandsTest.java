@@ -1,0 +1,262 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.Typed.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.contracts.Gateway;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.FirstEpoch;
+import dev.mallard.setup.Wallet;
+import dev.mallard.stake.BridgeAddress;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.web3j.protocol.core.DefaultBlockParameterName;
+import org.web3j.tx.gas.DefaultGasProvider;
+import org.web3j.utils.Numeric;
+
+/** {@code mallard gateway}, on two chains whose deliveries the test signs. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class GatewayCommandsTest {
+  private static final int USER = 7;
+  private static final String USER_ADDRESS = Wallet.testCredentials(USER).getAddress();
+  private static final String RECIPIENT = "0x00000000000000000000000000000000000000ee";
+  private static final String LINKED = "gateways are linked and verified";
+
+  /** Returns the selector of its call, as a recipient that accepts does. */
+  private static final String ACCEPTING_CODE = "0x6004600060003760206000f3";
+
+  private SetupChain a;
+  private SetupChain b;
+  private String user = "";
+  private List<String> snapshots = List.of();
+
+  @BeforeAll
+  void start(@TempDir Path folder) throws Exception {
+    a = new SetupChain(folder, 31451, 0);
+    b = new SetupChain(folder, 31452, 1);
+    user = Typed.account(folder, "user", USER);
+    for (SetupChain chain : List.of(a, b)) {
+      chain.rpc.order("anvil_setBalance", USER_ADDRESS, "0xde0b6b3a7640000");
+    }
+  }
+
+  @AfterAll
+  void stop() {
+    a.close();
+    b.close();
+  }
+
+  @Test
+  void connectLinksTheGatewaysOfDeployAndCreditPays() throws Exception {
+    deploy(2);
+    assertSays(Typed.refused(onBoth("status")), "incomplete", "`mallard connect`");
+    assertSays(Typed.refused(link(a.key)), "has not connected chain");
+    assertSays(connect(), LINKED);
+    assertSays(Typed.run(link(a.key, "--seal")), "done: seal", "31452 can be sealed only by");
+    assertTrue(gatewayIn(status(), 0).getBoolean("sealed"));
+    assertEquals(b.admin().address(), gatewayIn(status(), 1).getString("admin"));
+
+    String own = "--app=" + USER_ADDRESS;
+    assertSays(Typed.refused(asUser("deposit", "--app", RECIPIENT, "--amount=1")), "no contract");
+    assertSays(Typed.refused(asUser("withdraw", own)), "has no credit");
+    assertSays(Typed.run(asUser("deposit", own, "--amount=0.5")), "credit is now 0.5");
+    assertSays(Typed.refused(asUser("withdraw", own, "--at=31452")), "has no credit");
+    String paid = send();
+    assertEquals(BigInteger.ONE, a.outbox().stream(b.id).send().component1());
+    BigInteger fee = gateway(a).quote(b.id, BigInteger.valueOf(300_000), BigInteger.ONE).send();
+    assertEquals(
+        new BigInteger("500000000000000000").subtract(fee).toString(),
+        gatewayIn(status(own, "--account", USER_ADDRESS), 0).getString("credit"));
+    assertSays(Typed.refused(asUser("pay", paid)), "waits for its fee");
+    assertSays(Typed.run(asUser("withdraw", own)), "credit is now 0 ");
+    assertEquals(BigInteger.ZERO, a.client.balance(gateway(a).getContractAddress()));
+    assertSays(Typed.run(asUser("pay", send())), "sent 31451-31452-2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void anOutsiderAddsGatewaysAfterTheHandOverAndAFailureIsRetried(int version) throws Exception {
+    deploy(version);
+    for (SetupChain chain : List.of(a, b)) {
+      Files.writeString(chain.path, Files.readString(chain.path).replaceAll("(?m)^gateway.*$", ""));
+    }
+    assertSays(Typed.run(a.deployCommand()), "has no ERC-7786 gateway");
+    assertSays(connect("--hand-over"), "`mallard gateway deploy FILE`");
+    assertFalse(a.end().isAdmin() || b.end().isAdmin());
+    assertSays(Typed.run(install(a, "--dry-run")), "Permanent: the gateway's administrator is");
+    assertTrue(a.file().gateway().isEmpty());
+    Typed.run(install(a));
+    Typed.run(install(b));
+    assertSays(Typed.run(install(b)), "already");
+    assertSays(Typed.refused(link(a.key)), "is not linked yet: its administrator");
+    assertSays(Typed.run(link(user)), LINKED);
+
+    String transaction = send();
+    JsonObject unpaid = gatewayIn(status(), 0).getJsonArray("unpaid").getJsonObject(0);
+    assertEquals(transaction, unpaid.getString("transaction"));
+    assertTrue(gatewayIn(status("--app", a.admin().address()), 0).getJsonArray("unpaid").isEmpty());
+    assertSays(Typed.run(asUser("pay", unpaid.getString("sendId"))), "sent 31451-31452-1");
+    assertSays(Typed.refused(asUser("retry", "31451-31452-1")), "has not arrived");
+    a.deliverFirst(b);
+    assertSays(Typed.run(onBoth("status")), "can't be called", "gateway retry 31451-31452-1");
+    assertSays(Typed.refused(asUser("retry", "31451-31452-1")), "would fail again");
+    b.rpc.order("anvil_setCode", RECIPIENT, ACCEPTING_CODE);
+    b.send(b.inbox(), b.inbox().setPaused(a.id, true));
+    assertSays(Typed.refused(asUser("retry", "31451-31452-1")), "paused");
+    b.send(b.inbox(), b.inbox().setPaused(a.id, false));
+    assertSays(Typed.run(asUser("retry", "31451-31452-1")), "done: retry");
+    assertTrue(gatewayIn(status(), 1).getJsonArray("failed").isEmpty());
+    assertSays(Typed.refused(asUser("retry", "31451-31452-1")), "it has run");
+  }
+
+  @Test
+  void aLookAlikeOrAWrongLinkIsNeverLinkedWith() throws Exception {
+    deploy(2);
+    ChainFile genuine = b.file();
+    // The same runtime code, whose creator could have left any storage.
+    String code =
+        b.client
+            .web3j()
+            .ethGetCode(gateway(b).getContractAddress(), DefaultBlockParameterName.LATEST)
+            .send()
+            .getCode();
+    b.rpc.order("anvil_setCode", RECIPIENT, code);
+    genuine.withGateway(BridgeAddress.fromHex(RECIPIENT)).write(b.path);
+    assertSays(connect(), "The chains are connected", "Warning: no application may use");
+    for (BridgeAddress wrong :
+        List.of(
+            BridgeAddress.fromHex(RECIPIENT),
+            genuine.outbox(),
+            BridgeAddress.fromHex(USER_ADDRESS))) {
+      genuine.withGateway(wrong).write(b.path);
+      assertSays(Typed.refused(link(a.key)), "is not this release's gateway");
+    }
+    assertSays(
+        Typed.refused(asUser("deposit", "--app", RECIPIENT, "--amount=1", "--at=31452")),
+        "is not this release's gateway");
+
+    genuine.write(b.path);
+    b.send(gateway(b), gateway(b).link(a.id, USER_ADDRESS));
+    assertSays(Typed.refused(link(a.key)), "links are permanent");
+    assertSays(Typed.refused(onBoth("status", "--json")), "\"broken\"");
+    assertEquals(BridgeAddress.ZERO.toHex(), gateway(a).links(b.id).send());
+    Typed.run(install(b, "--replace"));
+    assertNotEquals(genuine.gateway(), b.file().gateway());
+    assertSays(Typed.run(link(a.key)), "the gateway of chain 31452 is not linked yet");
+    assertSays(Typed.run(link(user)), LINKED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "pay 0x12",
+        "retry 7",
+        "status --blocks=0",
+        "status --account=" + RECIPIENT,
+        "deposit --amount=0 --app=" + RECIPIENT,
+        "deposit --amount=1 --app=0xee"
+      })
+  void aBadValueIsAUsageError(String line) {
+    assertEquals(2, Typed.execute(("gateway " + line).split(" ", -1)));
+  }
+
+  /** On chains without earlier logs. */
+  private void deploy(int version) throws Exception {
+    if (!snapshots.isEmpty()) {
+      a.rpc.order("evm_revert", snapshots.getFirst());
+      b.rpc.order("evm_revert", snapshots.getLast());
+    }
+    snapshots = List.of(a.rpc.ask("evm_snapshot"), b.rpc.ask("evm_snapshot"));
+    for (SetupChain chain : List.of(a, b)) {
+      chain.reset();
+      chain.deploy(version);
+      FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
+    }
+  }
+
+  /** The administrators take turns while they have the role; what the last run says. */
+  private String connect(String... options) throws IOException {
+    String told = "";
+    for (SetupChain turn : List.of(a, b, a, b)) {
+      if (turn.end().isAdmin()) {
+        told =
+            Typed.run(
+                with(
+                    options,
+                    "connect",
+                    a.path.toString(),
+                    b.path.toString(),
+                    "--key",
+                    turn.key,
+                    "--yes"));
+      }
+    }
+    return told;
+  }
+
+  /** One byte from the user's account on A to the recipient on B; the transaction's hash. */
+  private String send() throws IOException {
+    byte[] to =
+        Numeric.hexStringToByteArray(
+            "0001000002" + b.id.toString(16) + "14" + RECIPIENT.substring(2));
+    String call =
+        gateway(a).sendMessage(to, new byte[1], List.of(), BigInteger.ZERO).encodeFunctionCall();
+    return a.client
+        .transact(
+            Wallet.open(a.client, USER), gateway(a).getContractAddress(), BigInteger.ZERO, call)
+        .getTransactionHash();
+  }
+
+  private static Gateway gateway(SetupChain chain) throws IOException {
+    String address = chain.file().gateway().orElseThrow().toHex();
+    return Gateway.load(
+        address, chain.client.web3j(), chain.client.reader(), new DefaultGasProvider());
+  }
+
+  private JsonObject status(String... options) {
+    return new JsonObject(Typed.run(with(options, onBoth("status", "--json"))));
+  }
+
+  private static JsonObject gatewayIn(JsonObject status, int index) {
+    return status.getJsonArray("gateways").getJsonObject(index);
+  }
+
+  private String[] install(SetupChain chain, String... options) {
+    return with(options, "gateway", "deploy", chain.path.toString(), "--key", user, "--yes");
+  }
+
+  private String[] link(String key, String... options) {
+    return with(
+        options, "gateway", "link", a.path.toString(), b.path.toString(), "--key", key, "--yes");
+  }
+
+  private String[] asUser(String command, String... options) {
+    return with(options, onBoth(command, "--key", user, "--yes"));
+  }
+
+  private String[] onBoth(String command, String... options) {
+    return with(options, "gateway", command, "--chain=" + a.path, "--chain=" + b.path);
+  }
+
+  private static String[] with(String[] options, String... command) {
+    return Stream.concat(Stream.of(command), Stream.of(options)).toArray(String[]::new);
+  }
+}
