@@ -5,6 +5,7 @@ import {
   encodeFunctionData,
   erc20Abi,
   type Hex,
+  parseAbi,
   parseEventLogs,
 } from 'viem';
 import { type CheckedMessage, type CheckedTransfer, isSame } from './input.js';
@@ -136,7 +137,16 @@ export function releaseCall({ abi }: Deployment, { bridge }: Chain, id: bigint):
 
 export function retryCall({ abi }: Deployment, { inbox }: Chain, source: number, entry: Entry): Call {
   const data = encodeFunctionData({ abi: abi.inbox, functionName: 'retry', args: [BigInt(source), entry] });
-  return { to: inbox, data, gas: RETRY_GAS + (BYTE_GAS * BigInt(data.length - 2)) / 2n };
+  return withRetryGas(inbox, data);
+}
+
+export function gatewayRetryCall(gateway: Address, source: number, index: number, entryHash: Hex, payload: Hex): Call {
+  const abi = parseAbi(['function retry(uint64 source, uint64 index, bytes32 entryHash, bytes envelope)']);
+  return withRetryGas(gateway, encodeFunctionData({ abi, args: [BigInt(source), BigInt(index), entryHash, payload] }));
+}
+
+function withRetryGas(to: Address, data: Hex): Call {
+  return { to, data, gas: RETRY_GAS + (BYTE_GAS * BigInt(data.length - 2)) / 2n };
 }
 
 /** An entry among the logs of the transaction that sent it. */

@@ -1,5 +1,6 @@
 import { type Address, type Hex, isHex, stringToHex, zeroAddress } from 'viem';
-import { type Call, type Entry, entryIn, messageCall, releaseCall, retryCall, transferCall } from './calls.js';
+import type { Call, Entry } from './calls.js';
+import { entryIn, gatewayRetryCall, messageCall, releaseCall, retryCall, transferCall } from './calls.js';
 import { guardMethods, MallardError, rethrow } from './errors.js';
 import {
   checkFields,
@@ -271,8 +272,8 @@ export class Mallard {
   }
 
   /**
-   * Runs a failed message again, with at least two million gas: a retryable one, or the response to this one if its
-   * callback reverted. The Inbox accepts this only from an externally owned account.
+   * Runs a failed message again, with at least two million gas: a retryable one, one that the ERC-7786 gateway stores,
+   * or the response to this one if its callback reverted. Only an externally owned account may.
    */
   async retry(message: Message | SentMessage): Promise<Hex> {
     const known = await newest(message);
@@ -285,9 +286,13 @@ export class Mallard {
     }
     const [source, destination] = retried.stream.split('-').map(Number) as [number, number];
     const { wallet, chain, account } = await this.#open(destination);
-    const entry = await this.#entryOf(retried, source, destination);
+    const details = await this.details(retried).catch(() => undefined);
+    const call =
+      details?.gatewayFailure && chain.gateway
+        ? gatewayRetryCall(chain.gateway, source, retried.index, details.gatewayFailure.entryHash, details.payload)
+        : retryCall(this.deployment, chain, source, await this.#entryOf(retried, details));
     await wallet.comeHere();
-    return (await wallet.send(account, [], retryCall(this.deployment, chain, source, entry))).transaction;
+    return (await wallet.send(account, [], call)).transaction;
   }
 
   /** Lets the wallet list a token of a chain: it does so by itself only for those that it knows. */
@@ -359,9 +364,9 @@ export class Mallard {
   }
 
   /** From the node, or else through the wallet, which has to switch to the source chain for that. */
-  async #entryOf(message: Message, source: number, destination: number): Promise<Entry> {
+  async #entryOf(message: Message, details: MessageDetails | undefined): Promise<Entry> {
     const { id, index, sourceTransaction } = message;
-    const details = await this.details(message).catch(() => undefined);
+    const [source, destination] = message.stream.split('-').map(Number) as [number, number];
     if (details) {
       const [sender, recipient] = [message.sender as Address, message.recipient as Address];
       const numbers = { index: BigInt(index), deadline: BigInt(details.deadline), fee: BigInt(details.fee) };

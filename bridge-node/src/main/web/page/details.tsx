@@ -1,17 +1,17 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { type Hex as HexText, hexToBytes } from 'viem';
+import { type Hex as HexText, hexToBytes, slice } from 'viem';
 import type { MallardError, Message, MessageDetails, NativeToken } from '../client/index.js';
-import { nativeTokenOf } from '../client/index.js';
+import { isSame, nativeTokenOf } from '../client/index.js';
 import { sleep } from '../client/message.js';
 import { bridge, toError } from './bridge.js';
 import { useCell } from './cell.js';
-import { amountOf, clock, coinsOf, count, endsOf, nameOf, symbolOf, tokenOf } from './format.js';
+import { amountOf, chainOf, clock, coinsOf, count, endsOf, nameOf, symbolOf, tokenOf } from './format.js';
 import { Hex } from './parts.js';
 import { outcomeOf } from './words.js';
 
 const PAUSE_MILLIS_MIN = 1_000;
-const PAUSE_MILLIS_MAX = 30_000;
+const PAUSE_MILLIS_MAX = 8_000;
 /** Longer data, such as a transfer's payload, is folded. */
 const OPEN_BYTES_MAX = 96;
 
@@ -20,7 +20,7 @@ export interface Detailed {
   error?: MallardError;
 }
 
-/** Asks again when the message has new transactions, and until the chains have shown them all. */
+/** Asks again when the message has new transactions, until the chains have shown them all and no gateway stores it. */
 export function useDetails(message: Message): Detailed {
   const mallard = useCell(bridge);
   const [known, setKnown] = useState<Detailed>({});
@@ -35,7 +35,7 @@ export function useDetails(message: Message): Detailed {
         );
         if (end.signal.aborted) return;
         setKnown((last) => (next.details ? next : { ...last, ...next }));
-        if (next.details && (next.details.delivery || !deliveryTransaction)) return;
+        if (next.details && (next.details.delivery || !deliveryTransaction) && !next.details.gatewayFailure) return;
         await sleep(pause, end.signal);
       }
     })();
@@ -44,15 +44,24 @@ export function useDetails(message: Message): Detailed {
   return known;
 }
 
+/** The message as its sender sees it: a gateway executes it even if the application behind it reverts. */
+export function withGatewayFailure(message: Message, details: MessageDetails | undefined): Message {
+  const error = details?.gatewayFailure;
+  return error ? { ...message, state: 'failed', outcome: 'failed', isRetryable: true, error } : message;
+}
+
 export function Details({ message, details, error }: { message: Message } & Detailed) {
   const { deployment } = useCell(bridge);
   const [source, destination] = endsOf(message);
   const [here, there] = [nameOf(deployment, source), nameOf(deployment, destination)];
   const { transfer } = message;
   const token = tokenOf(deployment, message);
-  const hex = (value: string | undefined, chain: number) => value && <Hex value={value} chain={chain} />;
+  const hex = (value: string | false | undefined, chain: number) => value && <Hex value={value} chain={chain} />;
   // Without a call, only the source chain says who has sent a transfer.
   const sender = transfer ? (transfer.hasCall ? transfer.sender : details?.transferSender) : message.sender;
+  const isOfGateway = isSame(message.sender, chainOf(deployment, source)?.gateway ?? '');
+  // A gateway's payload begins with the two applications.
+  const application = (place: number) => isOfGateway && details && slice(details.payload, 20 * place, 20 * place + 20);
   const data = details?.result ?? (outcomeOf(message) === 'failed' ? message.error?.data : undefined);
   const rows: [string, ComponentChildren][] = [
     ['Message', message.id],
@@ -60,6 +69,8 @@ export function Details({ message, details, error }: { message: Message } & Deta
     ['From', hex(sender, source)],
     ['Refund to', hex(transfer?.refundTo, source)],
     ['To', hex(transfer?.recipient ?? message.recipient, destination)],
+    ['Sending application', hex(application(0), source)],
+    ['Receiving application', hex(application(1), destination)],
     ['Deadline', message.deadlineAt && clock(Date.parse(message.deadlineAt))],
     ['Payload', details && <Data value={details.payload} />],
     ['Result', resultOf(message)],

@@ -5,7 +5,7 @@ import { parseAddress } from '../client/input.js';
 import { sleep } from '../client/message.js';
 import { bridge, isAway, toError } from './bridge.js';
 import { useCell } from './cell.js';
-import { Details, useDetails } from './details.js';
+import { Details, useDetails, withGatewayFailure } from './details.js';
 import { addressOn, clock, duration, endsOf, nameOf, roughly, sentence, subjectOf, symbolOf, tokenOf } from './format.js';
 import { noteSent } from './own.js';
 import { Hex, Notice, Track, Trouble, useNow, Waiting } from './parts.js';
@@ -105,8 +105,6 @@ function useMessage(id: string, transaction?: HexText): { message?: Message; err
 }
 
 function Numbered({ id, transaction }: { id: string; transaction: HexText | undefined }) {
-  const mallard = useCell(bridge);
-  const { deployment } = mallard;
   const { message, error } = useMessage(id, transaction);
   const began = useState(Date.now)[0];
   const now = useNow(!message?.isFinal);
@@ -129,6 +127,13 @@ function Numbered({ id, transaction }: { id: string; transaction: HexText | unde
       </article>
     );
   }
+  return <Known key={`${message.id} ${message.sourceTransaction}`} delivered={message} now={now} />;
+}
+
+function Known({ delivered, now }: { delivered: Message; now: number }) {
+  const { deployment } = useCell(bridge);
+  const detailed = useDetails(delivered);
+  const message = withGatewayFailure(delivered, detailed.details);
   const [source, destination] = endsOf(message);
   const { mood, headline, text, steps } = storyOf(deployment, message);
   return (
@@ -143,23 +148,14 @@ function Numbered({ id, transaction }: { id: string; transaction: HexText | unde
       </div>
       <Track steps={steps} />
       {mood === 'busy' && <TimeLeft message={message} now={now} />}
-      <HelpAndDetails key={`${message.id} ${message.sourceTransaction}`} message={message} now={now} />
-      <Life message={message} />
-    </article>
-  );
-}
-
-function HelpAndDetails({ message, now }: { message: Message; now: number }) {
-  const detailed = useDetails(message);
-  return (
-    <>
       {message.isRetryable ? (
         <Retry message={message} details={detailed.details} now={now} />
       ) : (
         <Help message={message} now={now} />
       )}
       <Details message={message} {...detailed} />
-    </>
+      <Life message={message} />
+    </article>
   );
 }
 
@@ -176,6 +172,7 @@ function Retry({ message, details, now }: { message: Message; details: MessageDe
     <>
       <p class="soft help">
         Any externally owned account can retry it, and pays the gas.{' '}
+        {details?.gatewayFailure && 'The ERC-7786 gateway stores it without a deadline.'}
         {until && (
           <>
             The deadline is {date}, in {duration(until - now)}.

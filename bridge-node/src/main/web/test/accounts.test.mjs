@@ -1,9 +1,9 @@
-// A USDT-style token and smart accounts, against the real network in MALLARD_NETWORK.
+// A USDT-style token, smart accounts and the ERC-7786 gateway, against the real network in MALLARD_NETWORK.
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { decodeAbiParameters, decodeFunctionData, encodeFunctionData, erc20Abi, parseEther } from 'viem';
+import { decodeAbiParameters, decodeFunctionData, encodeFunctionData, erc20Abi, parseAbi, parseEther } from 'viem';
 import { importClient, openPage, startBrowser } from './browser.mjs';
-import { joinRealWorld } from './real-world.mjs';
+import { call, joinRealWorld } from './real-world.mjs';
 import { installAccounts, randomAddress } from './smart-wallets.mjs';
 
 const AMOUNT = 10_000_001n;
@@ -95,4 +95,30 @@ test('an open page learns of the token, and follows the smart account’s own tr
   await links.first().waitFor(PATIENCE);
   assert.deepEqual(await links.evaluateAll((all) => all.map(({ hash }) => hash)), [`#/message/${id}`]);
   assert.deepEqual(page.mistakes, []);
+});
+
+test('a message that the gateway stores shows as failed, and is retried there', async () => {
+  const { from, to } = world.ways[0];
+  const [here, there] = [from, to].map((id) => mallard.deployment.chains.find((chain) => chain.id === id));
+  const wallet = (await importClient()).fromKey(world.key)([here, there]);
+  const [account] = await wallet.request({ method: 'eth_accounts' });
+  const abi = parseAbi(['function deposit(address) payable', 'function sendMessage(bytes, bytes, bytes[]) payable']);
+  const send = (functionName, args, value) => {
+    const data = encodeFunctionData({ abi, functionName, args });
+    return wallet.request({ method: 'eth_sendTransaction', params: [{ to: here.gateway, data, value, gas: '0x7a120' }] });
+  };
+  const application = randomAddress();
+  await send('deposit', [account], parseEther('0.1'));
+  const hash = await send('sendMessage', [`0x0001000002${to.toString(16)}14${application.slice(2)}`, '0x1234', []]);
+  const tab = await openPage(browser, world.url, wallet);
+  await tab.goto(`${world.url}/#/message/${hash}?from=${from}`);
+  await tab.getByText('The ERC-7786 gateway stores it without a deadline.').waitFor(PATIENCE);
+  const shown = await tab.locator('dt:text-is("Receiving application") + dd').textContent();
+  assert.ok(shown.toLowerCase().startsWith(application), shown);
+  await call(there.rpc, 'anvil_setCode', [application, '0x60045f5f3760205ff3']); // returns the selector of any call
+  await tab.locator('header').getByRole('button', { name: 'Connect wallet' }).click();
+  await tab.getByRole('button', { name: 'Test wallet' }).click();
+  await tab.getByRole('button', { name: 'Retry' }).click(PATIENCE);
+  await tab.getByRole('status').getByText('Arrived', { exact: true }).waitFor(PATIENCE);
+  assert.deepEqual(tab.mistakes, []);
 });

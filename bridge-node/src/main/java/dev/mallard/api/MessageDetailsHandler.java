@@ -91,6 +91,10 @@ final class MessageDetailsHandler implements Operation {
     details.delivery().ifPresent(cost -> json.put("delivery", json(cost)));
     details.result().ifPresent(result -> json.put("result", result.toHexString()));
     details.keptUntilSeconds().ifPresent(until -> json.put("retry", retry(until)));
+    details
+        .gatewayFailure()
+        .map(one -> MessageJson.error(one.reason()).put("entryHash", one.entryHash().toHex()))
+        .ifPresent(failure -> json.put("gatewayFailure", failure));
     return json;
   }
 

@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
 
 /** A message as the document's schema {@code Message} says. */
 final class MessageJson {
@@ -61,11 +62,13 @@ final class MessageJson {
       return Optional.of(
           error("Cancelled", "the tokens were held back, found to be forged, and not paid"));
     }
-    return fate.reason()
-        .filter(reason -> !fate.isExecuted())
-        .map(reason ->
-            error(ERRORS.nameOf(reason.toArrayUnsafe()), ERRORS.explain(reason.toArrayUnsafe()))
-                .put("data", reason.toHexString()));
+    return fate.reason().filter(reason -> !fate.isExecuted()).map(MessageJson::error);
+  }
+
+  /** Of revert data. */
+  static JsonObject error(Bytes reason) {
+    return error(ERRORS.nameOf(reason.toArrayUnsafe()), ERRORS.explain(reason.toArrayUnsafe()))
+        .put("data", reason.toHexString());
   }
 
   private static JsonObject error(String name, String text) {

@@ -19,6 +19,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param result the recipient's return data, if it was executed and asked for an answer
  * @param keptUntilSeconds until when the Inbox accepts a retry, by the destination's clock; empty
  *     if it does not keep the message, {@link Long#MAX_VALUE} for no deadline
+ * @param gatewayFailure present while the ERC-7786 gateway stores the message for a retry
  */
 public record MessageDetails(
     OutboxEntry entry,
@@ -26,7 +27,16 @@ public record MessageDetails(
     Cost source,
     Optional<Cost> delivery,
     Optional<Bytes> result,
-    OptionalLong keptUntilSeconds) {
+    OptionalLong keptUntilSeconds,
+    Optional<GatewayFailure> gatewayFailure) {
+
+  /**
+   * The application behind a gateway reverted, although the Inbox executed the message.
+   *
+   * @param entryHash as the gateway's {@code retry} takes it
+   * @param reason the revert data
+   */
+  public record GatewayFailure(Hash32 entryHash, Bytes reason) {}
 
   /**
    * The gas of a whole transaction.

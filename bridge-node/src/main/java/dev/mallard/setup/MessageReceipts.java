@@ -4,6 +4,7 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
@@ -32,7 +33,7 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.utils.Numeric;
 
 /**
- * Reads a message's details from the receipts of its transactions, with at most three RPC requests.
+ * Reads a message's details from the receipts of its transactions, with at most four RPC requests.
  * The node therefore stores no payloads.
  */
 public final class MessageReceipts implements MessageDetails.Source {
@@ -107,7 +108,8 @@ public final class MessageReceipts implements MessageDetails.Source {
             delivery.flatMap(receipt -> result(id, receipt, destination)),
             entry.has(OutboxEntry.KEEP | OutboxEntry.SYSTEM)
                 ? keptUntil(event, source, destination)
-                : OptionalLong.empty()));
+                : OptionalLong.empty(),
+            delivery.isEmpty() ? Optional.empty() : stored(id, delivery.get(), destination)));
   }
 
   private ReadChain chain(RsmId id) {
@@ -182,6 +184,28 @@ public final class MessageReceipts implements MessageDetails.Source {
         .filter(answer -> answer.get(ANSWER_OUTCOME_AT) == EXECUTED)
         .map(answer -> answer.slice(ANSWER_HEAD_BYTES, answer.slice(ANSWER_LENGTH_AT, 2).toInt()))
         .findFirst();
+  }
+
+  private static Optional<MessageDetails.GatewayFailure> stored(
+      MessageId id, TransactionReceipt delivery, ReadChain destination) throws IOException {
+    Optional<Log> failed =
+        destination.file().gateway().stream()
+            .flatMap(gateway -> logs(delivery, gateway, Gateway.MESSAGEFAILED_EVENT).stream())
+            .filter(log -> hasTopic(log, 1, id.stream().source().value()))
+            .filter(log -> hasTopic(log, 2, id.index()))
+            .findFirst();
+    if (failed.isEmpty()) {
+      return Optional.empty();
+    }
+    Gateway.MessageFailedEventResponse event = Gateway.getMessageFailedEventFromLog(failed.get());
+    ChainClient chain = destination.chain();
+    Gateway gateway =
+        Gateway.load(
+            failed.get().getAddress(), chain.web3j(), chain.reader(), ChainContracts.UNUSED);
+    return ChainContracts.ask(gateway.isFailed(event.receiveId))
+        ? Optional.of(
+            new MessageDetails.GatewayFailure(Hash32.of(event.entryHash), Bytes.wrap(event.reason)))
+        : Optional.empty();
   }
 
   /** The Inbox's own deadline, or the message's if that is earlier. */

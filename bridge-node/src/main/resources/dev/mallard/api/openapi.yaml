@@ -767,6 +767,18 @@ components:
           properties:
             untilAt: { type: string, description: "The last moment for a retry, by the destination's clock. It may have passed." }
             untilMillis: { type: integer }
+        gatewayFailure:
+          title: GatewayFailure
+          type: object
+          description: |
+            Present while the destination's ERC-7786 gateway stores the message, because its application reverted. The Message is
+            `executed` all the same. The gateway's `retry` has no deadline. `name`, `text` and `data` are as in a Message's `error`.
+          required: [entryHash, name, text, data]
+          properties:
+            entryHash: { type: string, pattern: "^0x[0-9a-f]{64}$" }
+            name: { type: string }
+            text: { type: string }
+            data: { type: string, pattern: "^0x([0-9a-f]{2})*$" }
     TransactionCost:
       type: object
       description: The gas of a whole transaction, which may carry several messages.

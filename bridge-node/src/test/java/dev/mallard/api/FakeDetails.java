@@ -44,6 +44,7 @@ final class FakeDetails implements MessageDetails.Source {
                 new MessageDetails.Cost(21_000, Optional.of(BigInteger.valueOf(3)), 1),
                 Optional.of(new MessageDetails.Cost(90_000, Optional.empty(), 4)),
                 Optional.of(Bytes.of(1)),
-                OptionalLong.of(2_000_000_000)));
+                OptionalLong.of(2_000_000_000),
+                Optional.of(new MessageDetails.GatewayFailure(Hash32.ZERO, Bytes.of(1, 2, 3, 4)))));
   }
 }
