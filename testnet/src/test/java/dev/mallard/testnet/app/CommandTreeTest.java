@@ -25,7 +25,7 @@ final class CommandTreeTest {
       Set.of(
           """
           init, run, deploy, connect, transfer, migrate, deliver, claim, retry, pause, resume,
-          help, completion, warm-up, gateway,
+          help, completion, warm-up,
           gateway deploy, gateway link, gateway deposit, gateway withdraw, gateway pay, gateway retry,
           validator join, validator leave, validator rotate-key, validator withdraw,
           council propose, council call, council approve, recover report, recover unwind,

@@ -155,7 +155,7 @@ final class DeliverCommandTest extends HolderScene {
     v2.deliver("71-73-1").is(1, "give the file of chain 73");
     v2.deliver("seven").is(2, "is no message id");
     v2.run("deliver " + id).is(1, "--node URL");
-    v2.run("deliver " + id + " --node localhost").is(2, "is no URL");
+    v2.run("deliver " + id + " --node localhost").is(2, "it takes a URL like");
 
     v2.node.serving = bundle -> Optional.of(bundle).filter(one -> one.sequence() == 1);
     v2.deliver(id).is(1, "has no certificate for message " + id + " yet");
