@@ -1,7 +1,5 @@
 package dev.mallard.app;
 
-import static org.junit.jupiter.params.provider.Arguments.arguments;
-
 import dev.mallard.app.cli.AuditCommand;
 import dev.mallard.app.cli.CheckCommand;
 import dev.mallard.app.cli.ClaimCommand;

@@ -1,7 +1,6 @@
 package dev.mallard.setup;
 
 import static dev.mallard.setup.ChainContracts.ask;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;

@@ -1,7 +1,5 @@
 package dev.mallard.app.cli;
 
-import static org.junit.jupiter.params.provider.Arguments.arguments;
-
 import dev.mallard.api.TextTable;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.setup.AdminCalls;

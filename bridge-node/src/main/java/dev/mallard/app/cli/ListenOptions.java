@@ -1,7 +1,5 @@
 package dev.mallard.app.cli;
 
-import static org.junit.jupiter.params.provider.Arguments.arguments;
-
 import dev.mallard.config.Pasted;
 import dev.mallard.stake.registry.Endpoint;
 import java.util.Optional;

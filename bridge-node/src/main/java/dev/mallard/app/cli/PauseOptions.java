@@ -1,7 +1,5 @@
 package dev.mallard.app.cli;
 
-import static org.junit.jupiter.api.Assertions.fail;
-
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.config.Pasted;
 import dev.mallard.setup.ChainEnd;

@@ -1,7 +1,5 @@
 package dev.mallard.app.cli;
 
-import static org.junit.jupiter.params.provider.Arguments.arguments;
-
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.Pasted;
