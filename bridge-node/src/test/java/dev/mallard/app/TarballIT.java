@@ -2,7 +2,6 @@ package dev.mallard.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.mallard.setup.ChainFile;
 import dev.mallard.stake.BridgeAddress;

@@ -3,7 +3,6 @@ package dev.mallard.app.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.mallard.config.ConfigFile;
 import dev.mallard.setup.ChainFile;

@@ -4,7 +4,6 @@ import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static dev.mallard.testnet.app.Typed.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

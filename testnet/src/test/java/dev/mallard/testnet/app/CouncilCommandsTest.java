@@ -3,7 +3,6 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import dev.mallard.testnet.localnet.StartFailedException;
