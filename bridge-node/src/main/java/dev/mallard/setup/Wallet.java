@@ -1,13 +1,13 @@
 package dev.mallard.setup;
 
-import org.apache.tuweni.bytes.Bytes;
-import dev.mallard.stake.BridgeAddress;
-import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.evm.TransactionSigner;
+import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.tuweni.bytes.Bytes;
 import org.web3j.crypto.Bip32ECKeyPair;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.MnemonicUtils;

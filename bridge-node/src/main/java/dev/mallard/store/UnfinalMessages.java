@@ -48,8 +48,7 @@ final class UnfinalMessages {
         .toList();
   }
 
-  private static List<MessageRecord> messagesOf(
-      UnfinalEntries sent, Bytes tokenBridge) {
+  private static List<MessageRecord> messagesOf(UnfinalEntries sent, Bytes tokenBridge) {
     MessageFate fate = MessageFate.reached(Map.of(MessageStage.SENT, sent.millis()));
     return MessageUpdate.of(sent.stream(), 0, 0, sent.entries(), sent.transactions(), tokenBridge)
         .messages()

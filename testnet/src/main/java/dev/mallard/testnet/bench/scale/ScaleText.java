@@ -58,7 +58,8 @@ public final class ScaleText {
         "control messages per second",
         phase -> format("%,.0f", phase.controlMessages() / phase.seconds()));
     rows.add(
-        "keep-alive pings per second", phase -> format("%,.0f", received(phase, "ping") / phase.seconds()));
+        "keep-alive pings per second",
+        phase -> format("%,.0f", received(phase, "ping") / phase.seconds()));
     rows.addForBundles(
         "CPU per node and bundle",
         phase -> format("%.1f ms", 1_000 * phase.cpuSecondsPerNode() / phase.bundles()));
