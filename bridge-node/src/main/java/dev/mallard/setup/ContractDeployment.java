@@ -98,7 +98,7 @@ public final class ContractDeployment {
         && !new DeployedChain(file, chain).version().protectsHolders();
   }
 
-  /** What the contracts that are not there yet will keep for good, in words. */
+  /** What the contracts that are not there yet will keep permanently, in words. */
   public List<String> describePermanent() throws IOException {
     List<String> lines = new ArrayList<>();
     if (!chain.hasCode(file.bridge().toHex())) {

@@ -28,14 +28,14 @@ final class ListingOptions {
       names = "--native-symbol",
       paramLabel = "TEXT",
       converter = Converters.Symbol.class,
-      description = "The native token's symbol, as in ETH. Its wrapped tokens keep it for good.")
+      description = "The native token's symbol, as in ETH. Its wrapped tokens keep it permanently.")
   private @Nullable String nativeSymbol;
 
   @Option(
       names = "--native-name",
       paramLabel = "TEXT",
       converter = Converters.Name.class,
-      description = "The native token's name, as in Ether. Its wrapped tokens keep it for good.")
+      description = "The native token's name, as in Ether. Its wrapped tokens keep it permanently.")
   private @Nullable String nativeName;
 
   @Option(
