@@ -71,6 +71,7 @@
     <logback.version>1.5.18</logback.version>
     <okhttp.version>4.12.0</okhttp.version>
     <picocli.version>4.7.7</picocli.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <secp256k1.version>0.23.0</secp256k1.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -173,6 +174,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-javalite</artifactId>
+        <version>${protobuf.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>
@@ -367,6 +373,11 @@
           <version>3.6.1</version>
         </plugin>
         <plugin>
+          <groupId>io.github.ascopes</groupId>
+          <artifactId>protobuf-maven-plugin</artifactId>
+          <version>3.10.3</version>
+        </plugin>
+        <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
@@ -559,6 +570,8 @@
           <excludes>
             <!-- web3j's generator wrote these. -->
             <exclude>dev/mallard/contracts/**</exclude>
+            <!-- protoc wrote these. -->
+            <exclude>dev/mallard/chain/generated/**</exclude>
             <!-- Alters records for planted faults; no validator runs it. -->
             <exclude>dev/mallard/testnet/sim/Altered.class</exclude>
           </excludes>

@@ -23,8 +23,6 @@ import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
-import okhttp3.OkHttpClient;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
@@ -76,11 +74,11 @@ final class EtcdAccess {
         : Optional.of(new ProtoWriter().text(1, parts[0]).text(2, password));
   }
 
-  /**
-   * Sets whom a client believes, and what it shows. Without {@code cacert} it believes whom Java
-   * believes.
-   */
-  void secure(OkHttpClient.Builder client) throws IOException {
+  /** Whom a client believes, and what it shows. */
+  record Tls(TrustManagerFactory trust, SSLContext context) {}
+
+  /** Without {@code cacert} a client believes whom Java believes. */
+  Tls tls() throws IOException {
     try {
       KeyStore trusted = emptyStore();
       for (Certificate authority : certificates("cacert")) {
@@ -97,8 +95,7 @@ final class EtcdAccess {
       keys.init(own, new char[0]);
       SSLContext tls = SSLContext.getInstance("TLS");
       tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-      client.sslSocketFactory(
-          tls.getSocketFactory(), (X509TrustManager) trust.getTrustManagers()[0]);
+      return new Tls(trust, tls);
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new IOException(
           "cacert, cert and key of an etcd member's address must be PEM files: " + e.getMessage(),

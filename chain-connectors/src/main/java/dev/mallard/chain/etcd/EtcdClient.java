@@ -25,6 +25,7 @@ public final class EtcdClient implements AutoCloseable {
   public static final int REPEATED_MAX = 1 << 20;
 
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(8);
+  private static final Duration MAINTENANCE_TIMEOUT = Duration.ofMinutes(10);
   private static final List<String> LOGIN_WANTED =
       List.of("user name is empty", "invalid auth token", "revision of auth store is old");
 
@@ -167,26 +168,88 @@ public final class EtcdClient implements AutoCloseable {
     return call("Lease/LeaseTimeToLive", new ProtoWriter().number(1, lease)).number(4);
   }
 
+  /** The member's size and quota, and the cluster's alarms. */
+  public EtcdStatus status() throws IOException {
+    ProtoMessage status = call("Maintenance/Status", new ProtoWriter());
+    long quota = status.number(12);
+    if (quota == 0) {
+      quota = MemberMetrics.fetch(name(), access).gauge("etcd_server_quota_backend_bytes");
+    }
+    return new EtcdStatus(
+        status.text(2),
+        status.message(1).number(2),
+        status.message(1).number(3),
+        status.number(3),
+        status.number(9),
+        quota < 0 ? Long.MAX_VALUE : quota,
+        status.messages(8, REPEATED_MAX).stream()
+            .map(ProtoMessage::toText)
+            .filter(error -> error.contains("alarm:"))
+            .map(error -> error.substring(error.indexOf("alarm:") + "alarm:".length()).strip())
+            .distinct()
+            .toList());
+  }
+
+  /**
+   * Makes the cluster forget its history before a revision, and returns when this member has freed
+   * the space. It is no error if that history is forgotten already. Recent releases of etcd allow
+   * it only to role {@code root}.
+   */
+  public void compact(long revision) throws IOException {
+    try {
+      call("KV/Compact", new ProtoWriter().number(1, revision).flag(2, true), MAINTENANCE_TIMEOUT);
+    } catch (EtcdException e) {
+      if (!e.isCompacted()) {
+        throw e;
+      }
+    }
+  }
+
+  /**
+   * Shrinks this member's database file to what is in use. The member serves nothing meanwhile.
+   * Needs role {@code root}.
+   */
+  public void defragment() throws IOException {
+    call("Maintenance/Defragment", new ProtoWriter(), MAINTENANCE_TIMEOUT);
+  }
+
+  /**
+   * Clears this member's {@code NOSPACE} alarm, if it has raised one. Recent releases of etcd allow
+   * it only to role {@code root}.
+   */
+  public void disarmNoSpace() throws IOException {
+    call(
+        "Maintenance/Alarm",
+        new ProtoWriter().number(1, 2).number(2, status().memberId()).number(3, 1));
+  }
+
   /**
    * Any method with one answer, such as {@code Auth/RoleList}. Logs in when etcd asks for it.
    *
    * @throws EtcdException if it is refused
    */
   public ProtoMessage call(String method, ProtoWriter request) throws IOException {
+    return call(method, request, ANSWER_TIMEOUT);
+  }
+
+  private ProtoMessage call(String method, ProtoWriter request, Duration timeout)
+      throws IOException {
     try {
-      return call(method, request, token);
+      return call(method, request, token, timeout);
     } catch (EtcdException refused) {
       if (LOGIN_WANTED.stream().noneMatch(refused::says)) {
         throw refused;
       }
-      token = call("Auth/Authenticate", access.login().orElseThrow(() -> refused), "").text(2);
-      return call(method, request, token);
+      token =
+          call("Auth/Authenticate", access.login().orElseThrow(() -> refused), "", ANSWER_TIMEOUT)
+              .text(2);
+      return call(method, request, token, timeout);
     }
   }
 
-  private ProtoMessage call(String method, ProtoWriter request, String withToken)
+  private ProtoMessage call(String method, ProtoWriter request, String withToken, Duration timeout)
       throws IOException {
-    try (GrpcChannel.Answers answers = channel.call(method, request, withToken, ANSWER_TIMEOUT)) {
+    try (GrpcChannel.Answers answers = channel.call(method, request, withToken, timeout)) {
       return answers.only();
     }
   }

@@ -8,6 +8,7 @@ import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,14 +20,19 @@ public final class EtcdMembers {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdMembers.class);
   private static final int MEMBERS_MAX = 100;
 
+  /** The newest version of blocks that this node reads. */
+  private static final String FORMAT = "2";
+
   private final EtcdClient member;
   private final Key prefix;
+  private final Key formatsPrefix;
   private final LedgerDesk desk;
 
   /** Asks nothing yet. */
   public EtcdMembers(EtcdLedger ledger, LedgerDesk desk) {
     this.member = ledger.member();
     this.prefix = ledger.prefix().plus("members/");
+    this.formatsPrefix = ledger.prefix().plus("formats/");
     this.desk = desk;
   }
 
@@ -36,14 +42,42 @@ public final class EtcdMembers {
    */
   public void register(BridgeAddress key, Endpoint endpoint) throws IOException {
     desk.hasEpoch(); // throws if the cluster is another chain
-    Key own = keyOf(list().message(1).number(2));
-    Transaction writes = new Transaction().put(own, key.toHex() + "@" + endpoint);
+    Key own = ownKey();
+    Transaction writes =
+        new Transaction().put(own, key.toHex() + "@" + endpoint).put(formatKeyOf(own), FORMAT);
     for (KeyValue node : nodes().found().values()) {
       if (!node.key().equals(own) && node.text().startsWith(key.toHex())) {
-        writes.delete(KeyRange.of(node.key()));
+        forget(node.key(), writes);
       }
     }
     member.commit(writes);
+  }
+
+  /**
+   * Whether any node has registered beside this node's member, under the id that the member has
+   * now. A restore from a snapshot can change the id.
+   *
+   * @param key this node's
+   */
+  public boolean isRegistered(BridgeAddress key) throws IOException {
+    Optional<KeyValue> node = member.get(ownKey());
+    node.filter(other -> !other.text().startsWith(key.toHex()))
+        .ifPresent(_ -> LOG.debug("chain {}: another node has taken this one's place", desk.rsm()));
+    return node.isPresent();
+  }
+
+  /**
+   * Whether nodes have registered, and all of them read version 2 of blocks. Such a node writes its
+   * format with its registration; an older one that takes its place writes only the registration.
+   */
+  public boolean isUpgraded() throws IOException {
+    EtcdClient.Reading nodes = nodes();
+    EtcdClient.Reading formats =
+        member.range(KeyRange.below(formatsPrefix), MEMBERS_MAX, nodes.revision());
+    return nodes.count() > 0
+        && nodes.isAll()
+        && nodes.found().values().stream()
+            .allMatch(node -> formats.revisionOf(formatKeyOf(node.key())) == node.revision());
   }
 
   /**
@@ -63,7 +97,7 @@ public final class EtcdMembers {
       }
     }
     for (Key removed : nodes.keySet()) {
-      member.commit(new Transaction().delete(KeyRange.of(removed)));
+      member.commit(forget(removed, new Transaction()));
     }
     boolean isEnough =
         validators.size() == voters || (2 * validators.size() > voters && desk.hasEpoch());
@@ -74,6 +108,18 @@ public final class EtcdMembers {
           validators.size(),
           voters);
     }
+  }
+
+  private Transaction forget(Key node, Transaction writes) {
+    return writes.delete(KeyRange.of(node)).delete(KeyRange.of(formatKeyOf(node)));
+  }
+
+  private Key formatKeyOf(Key node) {
+    return formatsPrefix.plus(node.after(prefix));
+  }
+
+  private Key ownKey() throws IOException {
+    return keyOf(list().message(1).number(2));
   }
 
   private ProtoMessage list() throws IOException {

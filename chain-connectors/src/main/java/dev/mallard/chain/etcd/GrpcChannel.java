@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.X509TrustManager;
 import okhttp3.Call;
 import okhttp3.ConnectionSpec;
 import okhttp3.Headers;
@@ -59,7 +60,9 @@ final class GrpcChannel implements AutoCloseable {
               return chain.proceed(chain.request());
             });
     if ("https".equals(member.getScheme())) {
-      access.secure(client);
+      EtcdAccess.Tls tls = access.tls();
+      client.sslSocketFactory(
+          tls.context().getSocketFactory(), (X509TrustManager) tls.trust().getTrustManagers()[0]);
     } else {
       client
           .protocols(List.of(Protocol.H2_PRIOR_KNOWLEDGE))
