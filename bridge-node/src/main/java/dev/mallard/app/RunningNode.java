@@ -167,6 +167,7 @@ final class RunningNode implements AutoCloseable {
 
   /** Sets everything going that needs no other chain. */
   void start() throws IOException {
+    router.attach(chain::attach, transport);
     Blocking.await(network.start());
     followerThread.start();
   }

@@ -1,6 +1,7 @@
 package dev.mallard.replica;
 
 import dev.mallard.c3b.PeerFault;
+import dev.mallard.chain.PeerChannel;
 import dev.mallard.net.PeerListener;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.ReplicaId;
@@ -9,9 +10,12 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.wire.PeerMessage;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +28,7 @@ public final class PeerRouter implements PeerListener {
   private final Set<RsmId> served;
   private final Map<RsmId, BridgeReplica> replicas = new ConcurrentHashMap<>();
   private @Nullable PeerTransport peers;
+  private volatile Optional<PeerChannel.Receiver> connector = Optional.empty();
 
   /**
    * For a node of one RSM; {@link #bind} follows.
@@ -39,6 +44,14 @@ public final class PeerRouter implements PeerListener {
   /** Once, before anything arrives: whom to tell of faults. */
   public void bind(PeerTransport transport) {
     peers = transport;
+  }
+
+  /** Before anything arrives: joins the local chain's connector to those of the local peers. */
+  public void attach(
+      Function<PeerChannel, Optional<PeerChannel.Receiver>> chain, PeerTransport transport) {
+    connector =
+        chain.apply((peer, message) ->
+            transport.send(new ReplicaId(local, peer), new PeerMessage.ConnectorMessage(message)));
   }
 
   /** The streams with one other RSM begin; before they are started. */
@@ -65,6 +78,9 @@ public final class PeerRouter implements PeerListener {
 
   /** Whether the message was taken; then {@code done} runs once it has been worked off. */
   private boolean onMessage(ReplicaId from, PeerMessage message, Runnable done) {
+    if (message instanceof PeerMessage.ConnectorMessage(var content)) {
+      return toConnector(from, content, done);
+    }
     StreamId stream = message.subject().orElse(null);
     if (stream == null) {
       return false; // a ping
@@ -122,6 +138,15 @@ public final class PeerRouter implements PeerListener {
       case PeerMessage.FactMessage m when !isFromLocal -> replica.facts().onAnswer(from, m);
       default -> refuse(from);
     };
+  }
+
+  private boolean toConnector(ReplicaId from, Bytes content, Runnable done) {
+    Optional<PeerChannel.Receiver> receiver = connector;
+    if (receiver.isEmpty() || !from.rsm().equals(local)) {
+      return refuse(from);
+    }
+    receiver.get().onMessage(from.key(), content, done);
+    return true;
   }
 
   private boolean refuse(ReplicaId from) {

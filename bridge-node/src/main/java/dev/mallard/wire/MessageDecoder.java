@@ -14,6 +14,7 @@ import dev.mallard.certify.SignedContact;
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.PeerChannel;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -71,9 +72,17 @@ final class MessageDecoder {
       case WireFormat.ASK -> new PeerMessage.AskMessage(in.stream(), in.atLeast("entry", 1));
       case WireFormat.FACT -> readFacts(in);
       case WireFormat.CONTACTS -> readContacts(in);
+      case WireFormat.CONNECTOR -> readConnector(in);
       case WireFormat.PING -> new PeerMessage.Ping();
       default -> throw new MalformedException("message type " + type);
     };
+  }
+
+  private static PeerMessage readConnector(WireReader in) throws MalformedException {
+    if (in.remaining() > PeerChannel.MESSAGE_BYTES_MAX) {
+      throw new MalformedException("a connector message of " + in.remaining() + " bytes");
+    }
+    return new PeerMessage.ConnectorMessage(in.payload(in.remaining()));
   }
 
   private static PeerMessage readConflict(WireReader in) throws MalformedException {

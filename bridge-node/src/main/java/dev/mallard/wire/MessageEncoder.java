@@ -68,6 +68,7 @@ final class MessageEncoder {
       case PeerMessage.ContactsMessage(var contacts) -> writeContacts(contacts, out);
       case PeerMessage.VersionOffer offer ->
           writeContacts(VersionOfferLayout.asContacts(offer).contacts(), out);
+      case PeerMessage.ConnectorMessage(var content) -> out.bytes(content);
       case PeerMessage.Ping ping -> {}
     }
   }
@@ -89,6 +90,7 @@ final class MessageEncoder {
       case PeerMessage.FactMessage fact -> WireFormat.FACT;
       case PeerMessage.ContactsMessage contacts -> WireFormat.CONTACTS;
       case PeerMessage.VersionOffer offer -> WireFormat.CONTACTS;
+      case PeerMessage.ConnectorMessage connector -> WireFormat.CONNECTOR;
       case PeerMessage.Ping ping -> WireFormat.PING;
     };
   }

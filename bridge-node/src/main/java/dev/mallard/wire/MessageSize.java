@@ -81,6 +81,8 @@ public final class MessageSize {
                       CONTACT_FIXED_BYTES + ContactsLayout.endpoint(signed.contact()).size())
                   .sum();
       case PeerMessage.VersionOffer offer -> bytes(VersionOfferLayout.asContacts(offer));
+      case PeerMessage.ConnectorMessage(var content) ->
+          WireFormat.MESSAGE_PREFIX_BYTES + content.size();
       case PeerMessage.Ping ping -> WireFormat.MESSAGE_PREFIX_BYTES;
     };
   }

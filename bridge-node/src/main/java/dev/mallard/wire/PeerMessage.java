@@ -11,6 +11,7 @@ import dev.mallard.certify.QuackCertificate;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.certify.SignedContact;
 import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.PeerChannel;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.ReplicaId;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.apache.tuweni.bytes.Bytes;
 
 /** What one bridge node says to another. Decoded means well-formed, not believed. */
 public sealed interface PeerMessage {
@@ -246,6 +248,26 @@ public sealed interface PeerMessage {
 
     public ContactsMessage {
       contacts = List.copyOf(contacts);
+    }
+  }
+
+  /** Between local peers: from one's connector to the other's, see {@link PeerChannel}. */
+  record ConnectorMessage(Bytes content) implements PeerMessage {
+    public ConnectorMessage {
+      if (content.size() > PeerChannel.MESSAGE_BYTES_MAX) {
+        throw new IllegalArgumentException("a connector message of " + content.size() + " bytes");
+      }
+    }
+
+    @Override
+    public int wireVersion() {
+      return WireFormat.VERSION_CONNECTORS;
+    }
+
+    /** Without the content, which may be confidential. */
+    @Override
+    public String toString() {
+      return "ConnectorMessage[" + content.size() + " bytes]";
     }
   }
 

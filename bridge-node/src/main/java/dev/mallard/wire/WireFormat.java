@@ -17,8 +17,11 @@ public final class WireFormat {
   /** The first version in which control traffic is linear in the number of validators. */
   public static final int VERSION_LINEAR = 11;
 
+  /** The first version with messages between the connectors of one chain's nodes. */
+  static final int VERSION_CONNECTORS = 12;
+
   /** The highest version that this program speaks. */
-  public static final int VERSION_MAX = VERSION_LINEAR;
+  public static final int VERSION_MAX = VERSION_CONNECTORS;
 
   /** {@code u32 length} before each frame. */
   public static final int FRAME_PREFIX_BYTES = Integer.BYTES;
@@ -43,6 +46,7 @@ public final class WireFormat {
   static final int FACT = 12;
   static final int CONFLICT = 13;
   static final int QUACK = 15;
+  static final int CONNECTOR = 16;
 
   private WireFormat() {}
 }

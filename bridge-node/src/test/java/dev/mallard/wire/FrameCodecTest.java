@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.Signature;
+import dev.mallard.chain.PeerChannel;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
@@ -56,6 +57,20 @@ class FrameCodecTest {
       content[countAt + Long.BYTES] ^= 1; // the first statement's source
       assertMalformed(content);
     }
+  }
+
+  @Test
+  void aConnectorMessageHasAtMostTwoMebibytes() {
+    PeerMessage largest =
+        new PeerMessage.ConnectorMessage(Bytes.wrap(new byte[PeerChannel.MESSAGE_BYTES_MAX]));
+    byte[] content = content(codec.encode(List.of(largest)));
+    assertEquals(List.of(largest), decode(content));
+
+    byte[] longer = Arrays.copyOf(content, content.length + 1);
+    ByteBuffer.wrap(longer).putInt(1, PeerChannel.MESSAGE_BYTES_MAX + 1);
+    assertMalformed(longer);
+    assertThrows(
+        IllegalArgumentException.class, () -> new PeerMessage.ConnectorMessage(Bytes.wrap(longer)));
   }
 
   @Property(tries = 300)

@@ -30,6 +30,14 @@ class GoldenFramesTest {
     assertGolden(WireFormat.VERSION_LINEAR, version -> version == WireFormat.VERSION_LINEAR);
   }
 
+  @Test
+  void aConnectorMessageIsItsTypeItsLengthAndItsContent() {
+    PeerMessage message = new PeerMessage.ConnectorMessage(Bytes.fromHexString("c0ffee"));
+
+    assertEquals("00000008" + "10" + "00000003" + "c0ffee", hex(message));
+    assertEquals(12, message.wireVersion());
+  }
+
   private void assertGolden(int fileVersion, IntPredicate isIncluded) throws IOException {
     List<PeerMessage> messages =
         new PeerMessages(2026)

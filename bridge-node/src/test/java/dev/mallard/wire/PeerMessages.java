@@ -37,7 +37,7 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** Well-formed messages drawn from a seed; the same seed draws the same messages. */
 public final class PeerMessages {
-  private static final int KINDS = 13;
+  private static final int KINDS = 14;
 
   private final Random random;
   private final int signersMax;
@@ -126,6 +126,9 @@ public final class PeerMessages {
       case 9 -> new PeerMessage.RenewMessage(stream(), epoch(), number(1));
       case 10 -> new PeerMessage.AskMessage(stream(), number(1));
       case 12 -> quack();
+      case 13 ->
+          new PeerMessage.ConnectorMessage(
+              bytes(random.nextInt(random.nextBoolean() ? 200 : 6000)));
       default ->
           new PeerMessage.FactMessage(
               stream(),

@@ -187,6 +187,24 @@ public interface ChainConnector extends AutoCloseable {
     return Optional.empty();
   }
 
+  /**
+   * Hands over the channel to the connectors of this chain's other nodes. Called whenever the
+   * node's network starts; the channel replaces any earlier one. Never blocks.
+   *
+   * @return the receiver of their messages; empty if this connector exchanges none
+   */
+  default Optional<PeerChannel.Receiver> attach(PeerChannel peers) {
+    return Optional.empty();
+  }
+
+  /**
+   * Whether payloads are confidential. The node then neither indexes nor serves them, and deletes
+   * each bundle's body as soon as it has been executed. Never blocks.
+   */
+  default boolean hasPrivatePayloads() {
+    return false;
+  }
+
   /** Endpoint states and counters. */
   ChainHealth health();
 

@@ -313,6 +313,7 @@ public final class Story {
       case PeerMessage.ForeignHello m -> Kind.NOTE;
       case PeerMessage.ContactsMessage m -> Kind.NOTE;
       case PeerMessage.VersionOffer m -> Kind.NOTE;
+      case PeerMessage.ConnectorMessage m -> Kind.NOTE;
       case PeerMessage.Ping m -> Kind.NOTE;
     };
   }
@@ -334,6 +335,7 @@ public final class Story {
       case PeerMessage.ForeignHello m -> 0;
       case PeerMessage.ContactsMessage m -> 0;
       case PeerMessage.VersionOffer m -> 0;
+      case PeerMessage.ConnectorMessage m -> 0;
       case PeerMessage.Ping m -> 0;
     };
   }

@@ -11,6 +11,7 @@ import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.PeerChannel;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
@@ -79,6 +80,16 @@ class ConnectorBeside implements ChainConnector {
   @Override
   public void onHeadHint(Runnable hint) {
     sound.onHeadHint(hint);
+  }
+
+  @Override
+  public Optional<PeerChannel.Receiver> attach(PeerChannel peers) {
+    return sound.attach(peers);
+  }
+
+  @Override
+  public boolean hasPrivatePayloads() {
+    return sound.hasPrivatePayloads();
   }
 
   @Override

@@ -1,0 +1,24 @@
+package dev.mallard.net;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.wire.MessageSize;
+import dev.mallard.wire.PeerMessage;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Test;
+
+class ConnectorRateTest {
+  @Test
+  void aPeerThatSendsConnectorMessagesAt150MegabytesASecondIsNeverThrottled() {
+    PeerMessage message = new PeerMessage.ConnectorMessage(Bytes.wrap(new byte[1_500_000]));
+    int work = InboundWork.of(List.of(message), MessageSize.bytes(message));
+    NetLimits.Inbound limits = NetLimits.defaults().inbound();
+    MessageRate rate = new MessageRate(limits.perSecond(), limits.burst(), 0);
+
+    for (int millis = 0; millis < 600_000; millis += 10) {
+      assertEquals(0, rate.takeNanos(work, TimeUnit.MILLISECONDS.toNanos(millis)));
+    }
+  }
+}
