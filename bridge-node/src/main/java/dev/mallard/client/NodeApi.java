@@ -158,6 +158,11 @@ public final class NodeApi implements BundleSource {
     return json("/v1/messages/" + id);
   }
 
+  /** {@code /v1/messages/{id}/details}; empty also if the node cannot read them. */
+  public Optional<JsonNode> details(String id) {
+    return json("/v1/messages/" + id + "/details");
+  }
+
   /** All messages of a stream that the node keeps, newest first. */
   public List<JsonNode> messages(String stream) {
     List<JsonNode> all = new ArrayList<>();

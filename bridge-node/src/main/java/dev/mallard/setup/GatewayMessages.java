@@ -171,21 +171,7 @@ public final class GatewayMessages {
    * @throws IOException if it is not stored, or would fail again
    */
   public Work retry(Wallet payer, MessageId id) throws IOException {
-    List<BigInteger> topics =
-        List.of(BigInteger.valueOf(id.stream().source().value()), BigInteger.valueOf(id.index()));
-    // After a rewind, forged entries share the genuine one's ID.
-    List<Gateway.MessageFailedEventResponse> stored =
-        newest(
-            Gateway.MESSAGEFAILED_EVENT,
-            topics,
-            deploymentBlock(),
-            1,
-            log -> {
-              var failure = Gateway.getMessageFailedEventFromLog(log);
-              return isStored(failure) && !isVoid(failure)
-                  ? Optional.of(failure)
-                  : Optional.empty();
-            });
+    List<Gateway.MessageFailedEventResponse> stored = stored(id, deploymentBlock());
     if (stored.isEmpty()) {
       throw new IOException(
           "the gateway of chain "
@@ -211,6 +197,29 @@ public final class GatewayMessages {
             () -> false,
             () -> chain.transact(payer, contract.getContractAddress(), BigInteger.ZERO, call));
     return new Work(chain, payer, BigInteger.ZERO, List.of(step));
+  }
+
+  /**
+   * Why a message failed; empty unless it is stored for a retry.
+   *
+   * @param fromBlock no later than its delivery
+   */
+  public Optional<String> failure(MessageId id, long fromBlock) throws IOException {
+    return stored(id, fromBlock).stream().findFirst().map(one -> ERRORS.explain(one.reason));
+  }
+
+  /** At most one. After a rewind, forged entries share the genuine one's ID. */
+  private List<Gateway.MessageFailedEventResponse> stored(MessageId id, long fromBlock)
+      throws IOException {
+    return newest(
+        Gateway.MESSAGEFAILED_EVENT,
+        List.of(BigInteger.valueOf(id.stream().source().value()), BigInteger.valueOf(id.index())),
+        fromBlock,
+        1,
+        log -> {
+          var failure = Gateway.getMessageFailedEventFromLog(log);
+          return isStored(failure) && !isVoid(failure) ? Optional.of(failure) : Optional.empty();
+        });
   }
 
   private List<Log> dueLogs(Hash32 id) throws IOException {

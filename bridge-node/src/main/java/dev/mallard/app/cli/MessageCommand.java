@@ -15,6 +15,8 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.http.HttpClient;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -96,11 +98,31 @@ public final class MessageCommand implements Callable<Integer> {
 
   private Optional<JsonObject> askNodes(MessageId id, PrintWriter out) throws IOException {
     try (HttpClient http = NodeApi.newHttpClient()) {
-      Optional<MessageLife> life =
-          MessageLife.read(nodes.nodes(bridge.folder(), environment, http), id.toString());
-      life.ifPresent(known -> known.lines().forEach(out::println));
-      return life.map(MessageLife::toJson).map(JsonOption::object);
+      Map<String, NodeApi> asked = nodes.nodes(bridge.folder(), environment, http);
+      Optional<MessageLife> life = MessageLife.read(asked, id.toString());
+      if (life.isEmpty()) {
+        return Optional.empty();
+      }
+      JsonObject message = JsonOption.object(life.get().toJson());
+      GatewayOutcome gateway = askGateway(id, message, asked.values());
+      gateway.addTo(id, life.get().lines()).forEach(out::println);
+      return Optional.of(gateway.addTo(id, message));
     }
+  }
+
+  /** A node without chain files serves no details: then the chain is asked. */
+  private GatewayOutcome askGateway(MessageId id, JsonObject message, Collection<NodeApi> asked)
+      throws IOException {
+    if (!"executed".equals(message.getString("outcome")) || message.containsKey("transfer")) {
+      return GatewayOutcome.NONE;
+    }
+    Optional<GatewayOutcome> told = GatewayOutcome.ofNodes(id, asked);
+    if (told.isPresent()) {
+      return told.get();
+    }
+    return chain(bridge.found(), id.stream().destination())
+        .map(file -> GatewayOutcome.ofRecipient(id, file, message.getString("recipient", "")))
+        .orElse(GatewayOutcome.NONE);
   }
 
   private Optional<JsonObject> askChains(MessageId id, PrintWriter out) throws IOException {
@@ -116,16 +138,27 @@ public final class MessageCommand implements Callable<Integer> {
         return Optional.empty();
       }
       Optional<Arrival> arrival = records.arrival(id);
-      out.println("message " + id + ": " + arrival.map(MessageCommand::word).orElse("on its way"));
-      out.println(line("sent", id.stream().source(), departure.get()));
-      arrival.ifPresent(arrived -> {
-        out.println(line(word(arrived), id.stream().destination(), arrived.mark()));
-        if (!arrived.reason().isEmpty()) {
-          out.println("  reason: " + arrived.reason());
-        }
-      });
-      return Optional.of(describe(departure.get(), arrival));
+      GatewayOutcome gateway =
+          arrival
+              .filter(arrived -> arrived.outcome() == Outcome.EXECUTED)
+              .map(arrived -> GatewayOutcome.ofChain(id, destination.get(), arrived.mark().block()))
+              .orElse(GatewayOutcome.NONE);
+      gateway.addTo(id, lines(id, departure.get(), arrival)).forEach(out::println);
+      return Optional.of(gateway.addTo(id, describe(departure.get(), arrival)));
     }
+  }
+
+  private static List<String> lines(MessageId id, Mark departure, Optional<Arrival> arrival) {
+    List<String> lines = new ArrayList<>();
+    lines.add("message " + id + ": " + arrival.map(MessageCommand::word).orElse("on its way"));
+    lines.add(line("sent", id.stream().source(), departure));
+    arrival.ifPresent(arrived -> {
+      lines.add(line(word(arrived), id.stream().destination(), arrived.mark()));
+      if (!arrived.reason().isEmpty()) {
+        lines.add("  reason: " + arrived.reason());
+      }
+    });
+    return lines;
   }
 
   private static JsonObject describe(Mark departure, Optional<Arrival> arrival) {

@@ -117,6 +117,13 @@ final class GatewayCommandsTest {
     assertSays(Typed.refused(asUser("retry", "31451-31452-1")), "has not arrived");
     a.deliverFirst(b);
     assertSays(Typed.run(onBoth("status")), "can't be called", "gateway retry 31451-31452-1");
+    assertSays(
+        message(), "failed in the gateway", "can't be called", "gateway retry 31451-31452-1");
+    JsonObject stored = new JsonObject(message("--json"));
+    assertEquals("executed", stored.getString("state"));
+    assertEquals(
+        "mallard gateway retry 31451-31452-1",
+        stored.getJsonObject("gatewayFailure").getString("retry"));
     assertSays(Typed.refused(asUser("retry", "31451-31452-1")), "would fail again");
     b.rpc.order("anvil_setCode", RECIPIENT, ACCEPTING_CODE);
     b.send(b.inbox(), b.inbox().setPaused(a.id, true));
@@ -125,6 +132,8 @@ final class GatewayCommandsTest {
     assertSays(Typed.run(asUser("retry", "31451-31452-1")), "done: retry");
     assertTrue(gatewayIn(status(), 1).getJsonArray("failed").isEmpty());
     assertSays(Typed.refused(asUser("retry", "31451-31452-1")), "it has run");
+    assertSays(message(), "31451-31452-1: executed");
+    assertFalse(message("--json").contains("gateway"));
   }
 
   @Test
@@ -229,6 +238,11 @@ final class GatewayCommandsTest {
     String address = chain.file().gateway().orElseThrow().toHex();
     return Gateway.load(
         address, chain.client.web3j(), chain.client.reader(), new DefaultGasProvider());
+  }
+
+  private String message(String... options) {
+    return Typed.run(
+        with(options, "message", "31451-31452-1", "--chain=" + a.path, "--chain=" + b.path));
   }
 
   private JsonObject status(String... options) {
