@@ -29,6 +29,8 @@ export type ErrorKind =
 export interface ErrorDetails {
   /** HTTP status of the node's answer, if it gave one. */
   status?: number;
+  /** The `type` of the node's problem, as in `urn:mallard:problem:no-such-message`. */
+  problem?: string | undefined;
   /** Name of the contract's error, as in `IsPaused`, if one refused. */
   contractError?: string;
   /** What the contract said, for `decodeErrorResult` of viem. */
@@ -41,6 +43,7 @@ export interface ErrorDetails {
 export class MallardError extends Error {
   override readonly name = 'MallardError';
   readonly status: number | undefined;
+  readonly problem: string | undefined;
   readonly contractError: string | undefined;
   readonly data: Hex | undefined;
 
@@ -48,10 +51,10 @@ export class MallardError extends Error {
     readonly kind: ErrorKind,
     message: string,
     readonly remedy: string,
-    { status, contractError, data, cause }: ErrorDetails = {},
+    { status, problem, contractError, data, cause }: ErrorDetails = {},
   ) {
     super(message, cause === undefined ? {} : { cause });
-    [this.status, this.contractError, this.data] = [status, contractError, data];
+    [this.status, this.problem, this.contractError, this.data] = [status, problem, contractError, data];
   }
 }
 

@@ -12,7 +12,7 @@ import {
   readOptionalAddress,
   readTransfer,
 } from './input.js';
-import { namesAsSender, SentMessage, sleep } from './message.js';
+import { endsOf, isToGateway, namesAsSender, SentMessage, sleep } from './message.js';
 import { NodeApi, noNode } from './node.js';
 import type {
   Chain,
@@ -48,6 +48,8 @@ const TOLD_SECONDS_MAX = 10;
 
 /** The rows of a page at most. */
 const PAGE_MAX = 200;
+
+const NO_DETAILS_YET = 'urn:mallard:problem:no-details-yet';
 
 const ETHER = { symbol: 'ETH', name: 'Ether', decimals: 18 };
 
@@ -170,6 +172,7 @@ export class Mallard {
 
   /** Sends a message to a contract. Resolves when the transaction is in a block. */
   async send(request: MessageRequest, options: SendOptions = {}): Promise<SentMessage> {
+    checkFields('second argument', options, ['onStep']);
     const message = readMessage(request);
     const sender = await this.#open(message.from);
     const { wallet, chain, account } = sender;
@@ -218,7 +221,7 @@ export class Mallard {
     signal?: AbortSignal,
   ): Promise<{ messages: Message[]; next?: string }> {
     checkFields('second argument', options, ['role', 'limit', 'before']);
-    const query = { limit: 50, ...options, account: readAddress('account', account) };
+    const query = { ...options, limit: options.limit ?? 50, account: readAddress('account', account) };
     const found: Message[] = [];
     for (let { before } = options; ;) {
       type Page = { messages: Message[]; next?: string };
@@ -284,9 +287,12 @@ export class Mallard {
       await sleep(1_000);
       retried = await this.message(retried.id).now();
     }
-    const [source, destination] = retried.stream.split('-').map(Number) as [number, number];
+    const [source, destination] = endsOf(retried);
     const { wallet, chain, account } = await this.#open(destination);
-    const details = await this.details(retried).catch(() => undefined);
+    // The source chain's log can replace the details for the Inbox, but not for the gateway.
+    const details = await this.details(retried).catch((error) =>
+      isToGateway(this.deployment, retried) ? rethrow(error) : undefined,
+    );
     const call =
       details?.gatewayFailure && chain.gateway
         ? gatewayRetryCall(chain.gateway, source, retried.index, details.gatewayFailure.entryHash, details.payload)
@@ -358,15 +364,16 @@ export class Mallard {
     try {
       return isSame((await this.details(message, signal)).transferSender ?? '', account);
     } catch (error) {
-      if ((error as MallardError).status !== 404) throw error;
-      return namesAsSender(message, account);
+      const { status, problem } = error as MallardError;
+      if (status !== 404) throw error;
+      return problem !== NO_DETAILS_YET && namesAsSender(message, account);
     }
   }
 
   /** From the node, or else through the wallet, which has to switch to the source chain for that. */
   async #entryOf(message: Message, details: MessageDetails | undefined): Promise<Entry> {
     const { id, index, sourceTransaction } = message;
-    const [source, destination] = message.stream.split('-').map(Number) as [number, number];
+    const [source, destination] = endsOf(message);
     if (details) {
       const [sender, recipient] = [message.sender as Address, message.recipient as Address];
       const numbers = { index: BigInt(index), deadline: BigInt(details.deadline), fee: BigInt(details.fee) };

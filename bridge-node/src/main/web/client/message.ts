@@ -2,7 +2,7 @@ import type { Address, Hex } from 'viem';
 import { guardMethods, MallardError } from './errors.js';
 import { isSame } from './input.js';
 import type { NodeApi } from './node.js';
-import type { Message } from './types.js';
+import type { Deployment, Message } from './types.js';
 
 const PAUSE_MILLIS_MIN = 300;
 const PAUSE_MILLIS_MAX = 5_000;
@@ -135,6 +135,16 @@ export class SentMessage {
 /** Whether a message names an account as its sender or refund address. Any third party can choose the latter. */
 export function namesAsSender({ sender, transfer }: Message, account: Address): boolean {
   return [sender, transfer?.sender, transfer?.refundTo].some((one) => one && isSame(one, account));
+}
+
+export function endsOf(message: Message): [source: number, destination: number] {
+  return message.stream.split('-').map(Number) as [number, number];
+}
+
+/** Whether the destination's ERC-7786 gateway is the recipient. The Inbox does not see its application fail. */
+export function isToGateway({ chains }: Deployment, message: Message): boolean {
+  const gateway = chains.find(({ id }) => id === endsOf(message)[1])?.gateway;
+  return !!gateway && isSame(gateway, message.recipient);
 }
 
 /** What no reorganisation changes. */

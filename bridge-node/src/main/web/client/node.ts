@@ -73,13 +73,13 @@ export class NodeApi {
       signal: signal ?? null,
     }).catch(away);
     if (response.ok) return response;
-    type Problem = { title?: string; detail?: string; remedy?: string };
+    type Problem = { type?: string; title?: string; detail?: string; remedy?: string };
     const problem: Problem = (await response.json().catch(() => null)) ?? {};
     throw new MallardError(
       'node-refused',
       problem.detail ?? problem.title ?? `The bridge node answered with status ${response.status}.`,
       problem.remedy ?? 'Try again in a moment.',
-      { status: response.status },
+      { status: response.status, problem: problem.type },
     );
   }
 }

@@ -36,6 +36,16 @@ const SENTENCES: Record<string, [text: string, remedy: string]> = {
   ERC20InsufficientAllowance: ['The bridge may not take that many tokens.', 'Allow it, then try again.'],
 };
 
+/** Control characters, line separators, and those that reorder or hide text. */
+const UNPRINTABLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
+const FOREIGN_CHARACTERS_MAX = 300;
+
+/** A contract's or an RPC's text, on one short line that is safe for terminals and cannot end its quotes. */
+function printable(text: string): string {
+  const shown = text.slice(0, FOREIGN_CHARACTERS_MAX).replace(UNPRINTABLE, '?').replace(/[“”]/g, '"');
+  return text.length > FOREIGN_CHARACTERS_MAX ? `${shown}…` : shown;
+}
+
 interface RpcError {
   code?: number;
   message?: string;
@@ -47,7 +57,12 @@ export function explain(cause: unknown, abi: Abi = []): MallardError {
   if (cause instanceof MallardError) return cause;
   const all = unfold(cause);
   const text = all.map(({ message }) => message ?? '').join(' ');
-  if (all.some(({ code }) => code === 4001 || code === 5000) || /user (rejected|denied|cancel)/i.test(text)) {
+  const data = all
+    .map((error) => error.data)
+    .find((value): value is Hex => typeof value === 'string' && /^0x[0-9a-f]{8}/i.test(value));
+  // The text of a revert has the contract's own words in it.
+  const saysNo = !data && !/revert/i.test(text) && /user (rejected|denied|cancel)/i.test(text);
+  if (saysNo || all.some(({ code }) => code === 4001 || code === 5000)) {
     return new MallardError(
       'rejected',
       'You said no in the wallet. Nothing was sent.',
@@ -57,9 +72,6 @@ export function explain(cause: unknown, abi: Abi = []): MallardError {
   if (all.some(({ code }) => code === -32002)) {
     return new MallardError('no-wallet', 'The wallet already asks you something.', 'Open it and answer there first.');
   }
-  const data = all
-    .map((error) => error.data)
-    .find((value): value is Hex => typeof value === 'string' && /^0x[0-9a-f]{8}/i.test(value));
   if (data) return explainRevert(data, abi);
   if (/insufficient funds|exceeds (the )?balance/i.test(text)) {
     return new MallardError(
@@ -77,7 +89,7 @@ export function explain(cause: unknown, abi: Abi = []): MallardError {
   }
   return new MallardError(
     'chain-away',
-    `The wallet could not do it: ${all.find(({ message }) => message)?.message ?? 'it gives no reason'}`,
+    `The wallet could not do it: ${printable(String(all.find(({ message }) => message)?.message ?? 'it gives no reason'))}`,
     'Check that the wallet reaches its network, then try again.',
     { cause },
   );
@@ -95,12 +107,9 @@ function explainRevert(data: Hex, abi: Abi): MallardError {
     new MallardError('refused', text, remedy, { data, ...(contractError && { contractError }) });
   try {
     const { errorName, args } = decodeErrorResult({ abi, data });
-    if (errorName === 'Error') {
-      const words = String(args?.[0]).replace(/[“”]/g, '"'); // a stranger's: they stay in their quotes
-      return refused(`A contract refuses this. It says: “${words}”`);
-    }
+    if (errorName === 'Error') return refused(`A contract refuses this. It says: “${printable(String(args?.[0]))}”`);
     const [text, remedy] = SENTENCES[errorName] ?? [
-      `A contract refuses this: ${errorName}(${args?.join(', ') ?? ''}).`,
+      `A contract refuses this: ${errorName}(${printable(args?.join(', ') ?? '')}).`,
     ];
     return refused(text, remedy, errorName);
   } catch {

@@ -69,6 +69,7 @@ export class WalletChain implements Rpc {
     const chainId = numberToHex(this.#chain.id);
     const go = () => this.ask('wallet_switchEthereumChain', { chainId });
     const { name, rpc, explorer } = this.#chain;
+    let cause: unknown;
     try {
       await go().catch(async (error: MallardError) => {
         if (error.kind === 'rejected') throw error;
@@ -82,14 +83,15 @@ export class WalletChain implements Rpc {
         });
         if (!(await this.isHere())) await go();
       });
-    } catch {
-      // said below
+    } catch (error) {
+      cause = error;
     }
     if (await this.isHere()) return;
     throw new MallardError(
       'wrong-chain',
       `The wallet is not on ${name}. Nothing was sent.`,
       `Choose ${name} in the wallet, then try again.`,
+      { cause },
     );
   }
 
@@ -179,13 +181,14 @@ export class WalletChain implements Rpc {
     });
   }
 
-  /** A second simulation may say why a call failed. */
+  /** A second simulation may say why a call failed. If it cannot run, the failure stands. */
   async #explained(waiting: Promise<Mined>, from: Address, call: Call, isApproved: boolean): Promise<Mined> {
     try {
       return await waiting;
     } catch (error) {
-      if (error instanceof MallardError && error.kind === 'refused') await this.#check(from, call, isApproved);
-      throw error;
+      if (!(error instanceof MallardError) || error.kind !== 'refused') throw error;
+      const reason = await this.#check(from, call, isApproved).catch((refusal: MallardError) => refusal);
+      throw reason && ['refused', 'balance'].includes(reason.kind) ? reason : error;
     }
   }
 

@@ -7,8 +7,9 @@ import { sleep } from '../client/message.js';
 import { bridge, toError } from './bridge.js';
 import { useCell } from './cell.js';
 import { amountOf, chainOf, clock, coinsOf, count, endsOf, nameOf, symbolOf, tokenOf } from './format.js';
+import { isAtGateway } from './gateway.js';
 import { Hex } from './parts.js';
-import { outcomeOf } from './words.js';
+import { outcomeOf, type Shown } from './words.js';
 
 const PAUSE_MILLIS_MIN = 1_000;
 const PAUSE_MILLIS_MAX = 8_000;
@@ -25,37 +26,34 @@ export function useDetails(message: Message): Detailed {
   const mallard = useCell(bridge);
   const [known, setKnown] = useState<Detailed>({});
   const { id, sourceTransaction, deliveryTransaction, isRetryable } = message;
+  const needsDelivery = !!deliveryTransaction || isAtGateway(mallard.deployment, message);
   useEffect(() => {
     const end = new AbortController();
     void (async () => {
-      for (let pause = PAUSE_MILLIS_MIN; sourceTransaction; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
+      if (!sourceTransaction && !needsDelivery) return;
+      for (let pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
         const next: Detailed = await mallard.details(id, end.signal).then(
           (details) => ({ details }),
           (error) => ({ error: toError(error) }),
         );
         if (end.signal.aborted) return;
         setKnown((last) => (next.details ? next : { ...last, ...next }));
-        if (next.details && (next.details.delivery || !deliveryTransaction) && !next.details.gatewayFailure) return;
+        if (next.details && (next.details.delivery || !needsDelivery) && !next.details.gatewayFailure) return;
         await sleep(pause, end.signal);
       }
     })();
     return () => end.abort();
-  }, [id, sourceTransaction, deliveryTransaction, isRetryable, mallard]);
+  }, [id, sourceTransaction, deliveryTransaction, needsDelivery, isRetryable, mallard]);
   return known;
 }
 
-/** The message as its sender sees it: a gateway executes it even if the application behind it reverts. */
-export function withGatewayFailure(message: Message, details: MessageDetails | undefined): Message {
-  const error = details?.gatewayFailure;
-  return error ? { ...message, state: 'failed', outcome: 'failed', isRetryable: true, error } : message;
-}
-
-export function Details({ message, details, error }: { message: Message } & Detailed) {
+export function Details({ message, details, error }: { message: Shown } & Detailed) {
   const { deployment } = useCell(bridge);
   const [source, destination] = endsOf(message);
   const [here, there] = [nameOf(deployment, source), nameOf(deployment, destination)];
   const { transfer } = message;
   const token = tokenOf(deployment, message);
+  const coin = nativeTokenOf(deployment, source);
   const hex = (value: string | false | undefined, chain: number) => value && <Hex value={value} chain={chain} />;
   // Without a call, only the source chain says who has sent a transfer.
   const sender = transfer ? (transfer.hasCall ? transfer.sender : details?.transferSender) : message.sender;
@@ -73,12 +71,12 @@ export function Details({ message, details, error }: { message: Message } & Deta
     ['Receiving application', hex(application(1), destination)],
     ['Deadline', message.deadlineAt && clock(Date.parse(message.deadlineAt))],
     ['Payload', details && <Data value={details.payload} />],
-    ['Result', resultOf(message)],
+    ['Result', message.gateway !== 'unknown' && resultOf(message)],
     [details?.result ? 'Return data' : 'Revert data', data && <Data value={data} />],
     ['Gas limit', details && !message.isSystem && details.gasLimit.toLocaleString('en')],
-    ['Bridge fee', details && !message.isSystem && coinsOf(details.fee, nativeTokenOf(deployment, source), true)],
+    ['Bridge fee before surcharge', details && !message.isSystem && coinsOf(details.fee, coin, true)],
     [`Transaction on ${here}`, hex(message.sourceTransaction, source)],
-    [`Gas used on ${here}`, details && costOf(details.source, nativeTokenOf(deployment, source))],
+    [`Gas used on ${here}`, details && costOf(details.source, coin)],
     [`Transaction on ${there}`, hex(message.deliveryTransaction, destination)],
     [`Gas used on ${there}`, details?.delivery && costOf(details.delivery, nativeTokenOf(deployment, destination))],
     ['Transaction of the answer', hex(message.receiptTransaction, source)],
@@ -97,6 +95,9 @@ export function Details({ message, details, error }: { message: Message } & Deta
             ),
         )}
       </dl>
+      {details && !message.isSystem && (
+        <p class="soft">If the stream was congested, the sender also paid a surcharge, which the chain does not log.</p>
+      )}
       {error && !details && <p class="soft">Payload, gas and fee are missing. {error.message}</p>}
     </section>
   );

@@ -2,6 +2,8 @@ import { type Address, formatUnits, isAddress, isHash, zeroAddress } from 'viem'
 import type { Chain, Deployment, Message, NativeToken, Token } from '../client/index.js';
 import { isSame, nativeTokenOf } from '../client/index.js';
 
+export { endsOf } from '../client/message.js';
+
 /** 1,234.5678: exact for people; to the last unit only if asked. */
 export function amountOf(units: bigint | string, decimals: number, isWhole = false): string {
   const [whole = '0', part = ''] = formatUnits(BigInt(units), decimals).split('.');
@@ -109,8 +111,4 @@ export function subjectOf(deployment: Deployment, message: Message): string {
   const token = tokenOf(deployment, message);
   if (!token) return `Tokens of ${shorten(transfer.token.homeToken)}`;
   return `${amountOf(transfer.amount, token.decimals)} ${symbolOf(deployment, token)}`;
-}
-
-export function endsOf(message: Message): [source: number, destination: number] {
-  return message.stream.split('-').map(Number) as [number, number];
 }

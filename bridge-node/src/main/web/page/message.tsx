@@ -5,8 +5,9 @@ import { parseAddress } from '../client/input.js';
 import { sleep } from '../client/message.js';
 import { bridge, isAway, toError } from './bridge.js';
 import { useCell } from './cell.js';
-import { Details, useDetails, withGatewayFailure } from './details.js';
+import { Details, useDetails } from './details.js';
 import { addressOn, clock, duration, endsOf, nameOf, roughly, sentence, subjectOf, symbolOf, tokenOf } from './format.js';
+import { withGatewayOutcome } from './gateway.js';
 import { noteSent } from './own.js';
 import { Hex, Notice, Track, Trouble, useNow, Waiting } from './parts.js';
 import { replaceRoute, route } from './route.js';
@@ -29,14 +30,20 @@ export function MessageView({ id }: { id: string }) {
 function Unnumbered(props: { transaction: HexText; from: number; account: Address | undefined }) {
   const { transaction, from, account } = props;
   const mallard = useCell(bridge);
-  const error = useCell(sendingError);
+  const failure = useCell(sendingError);
+  const error = failure?.sentAs === transaction ? failure.error : undefined;
+  const [nodeError, setNodeError] = useState<MallardError>();
   const began = useState(Date.now)[0];
   const now = useNow();
   useEffect(() => {
     const end = new AbortController();
     void (async () => {
       while (!end.signal.aborted && isHash(transaction)) {
-        const message = await mallard.messageOf(transaction, from, end.signal, account).catch(() => undefined);
+        let thrown: MallardError | undefined;
+        const message = await mallard.messageOf(transaction, from, end.signal, account).catch((cause: unknown) => {
+          thrown = toError(cause);
+        });
+        if (!end.signal.aborted) setNodeError(thrown);
         if (message && account) noteSent(account, message.id, transaction);
         if (message && !end.signal.aborted) return replaceRoute(`#/message/${message.id}?tx=${transaction}`);
         await sleep(1_000, end.signal);
@@ -71,6 +78,7 @@ function Unnumbered(props: { transaction: HexText; from: number; account: Addres
           { label: 'Arrived', state: 'ahead' },
         ]}
       />
+      {nodeError && <Trouble error={nodeError} what="This message" />}
       {now - began > 30_000 && (
         <Notice mood="waits" title="This takes long.">
           Look in your wallet whether it is still pending or needs more signatures; there you can also speed it up or
@@ -133,7 +141,7 @@ function Numbered({ id, transaction }: { id: string; transaction: HexText | unde
 function Known({ delivered, now }: { delivered: Message; now: number }) {
   const { deployment } = useCell(bridge);
   const detailed = useDetails(delivered);
-  const message = withGatewayFailure(delivered, detailed.details);
+  const message = withGatewayOutcome(deployment, delivered, detailed.details);
   const [source, destination] = endsOf(message);
   const { mood, headline, text, steps } = storyOf(deployment, message);
   return (

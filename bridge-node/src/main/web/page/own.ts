@@ -9,8 +9,16 @@ const SENT_MAX = 500;
 /** A wallet that says nothing holds up nobody. */
 const PATIENCE_MILLIS = 2_000;
 
-const sent: string[] = JSON.parse(localStorage.getItem(SENT_KEY) ?? '[]');
-const asked = new Map<string, Promise<boolean>>();
+const sent = readSent();
+const asked = new Map<string, boolean>();
+
+function readSent(): string[] {
+  try {
+    return [...JSON.parse(localStorage.getItem(SENT_KEY) ?? '[]')];
+  } catch {
+    return []; // damaged or blocked: the wallet is asked instead
+  }
+}
 
 /** A transaction alone would not do: a bundler's carries other accounts' transfers too. */
 function nameOf(account: string, id: string, transaction: string): string {
@@ -22,7 +30,11 @@ export function noteSent(account: string, id: string, transaction: string): void
   const name = nameOf(account, id, transaction);
   if (sent.includes(name)) return;
   sent.push(name);
-  localStorage.setItem(SENT_KEY, JSON.stringify(sent.slice(-SENT_MAX)));
+  try {
+    localStorage.setItem(SENT_KEY, JSON.stringify(sent.slice(-SENT_MAX)));
+  } catch {
+    // Full or blocked storage must not make a sent transfer look failed.
+  }
 }
 
 /**
@@ -39,12 +51,13 @@ export async function isOwn(deployment: Deployment, message: Message, connected:
   // Earlier versions noted chain and transaction, and only for externally owned accounts.
   if (sent.includes(name) || sent.includes(`${endsOf(message)[0]}:${sourceTransaction}`)) return true;
   if (deployment.chains.length === 0) return false;
-  if (!asked.has(name)) asked.set(name, hasSent(deployment, message, connected));
-  return asked.get(name) as Promise<boolean>;
+  const isSender = asked.get(name) ?? (await hasSent(deployment, message, connected));
+  if (isSender !== undefined) asked.set(name, isSender);
+  return !!isSender;
 }
 
-/** Only a wallet that is on the transaction's chain knows it. On another one it may be another's claim. */
-async function hasSent(deployment: Deployment, message: Message, { wallet, account }: Connected): Promise<boolean> {
+/** Undefined unless the wallet is on the transaction's chain and responds: another chain can claim any hash. */
+async function hasSent(deployment: Deployment, message: Message, { wallet, account }: Connected) {
   const [source, destination] = endsOf(message);
   const ask = (method: string, params: unknown[] = []) => wallet.provider.request({ method, params });
   const answer = (async () => {
@@ -54,5 +67,5 @@ async function hasSent(deployment: Deployment, message: Message, { wallet, accou
     return senderIn(deployment, chain, receipt?.logs ?? [], destination, message.index);
   })().catch(() => undefined);
   const sender = await Promise.race([answer, sleep(PATIENCE_MILLIS)]);
-  return !!sender && isSame(sender, account);
+  return sender ? isSame(sender, account) : undefined;
 }

@@ -5,6 +5,7 @@ import type { Message, MallardError } from '../client/index.js';
 import { bridge, useToken } from './bridge.js';
 import { useCell } from './cell.js';
 import { clock, duration, endsOf, explorerUrl, nameOf, shorten, subjectOf } from './format.js';
+import { useGatewayOutcomes } from './gateway.js';
 import { type Step, storyOf } from './words.js';
 
 /** Something that people should know, and what they can do about it. */
@@ -148,9 +149,10 @@ export function Track({ steps }: { steps: Step[] }) {
 
 export function MessageList({ messages, label }: { messages: Message[]; label: string }) {
   const { deployment } = useCell(bridge);
+  const shown = useGatewayOutcomes(messages);
   return (
     <ul class="messages" aria-label={label}>
-      {messages.map((message) => {
+      {shown.map((message) => {
         const [source, destination] = endsOf(message).map((id) => nameOf(deployment, id));
         const { mood, headline } = storyOf(deployment, message);
         const sent = message.stages[0]?.millis;
@@ -165,6 +167,7 @@ export function MessageList({ messages, label }: { messages: Message[]; label: s
                 <span>
                   {source} <span aria-label="to">→</span> {destination}
                   {!message.transfer && `, to ${shorten(message.recipient)}`}
+                  {message.gateway === 'stored' && '. Open it to retry'}
                 </span>
                 {sent && <Ago millis={sent} />}
               </span>

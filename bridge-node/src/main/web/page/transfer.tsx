@@ -20,7 +20,7 @@ const LOOK_MILLIS = 1_000;
 const RECENT_MAX = 8;
 
 /** What became of the transaction that was sent last, for the view that follows it. */
-export const sendingError = new Cell<MallardError | undefined>(undefined);
+export const sendingError = new Cell<{ sentAs: string; error: MallardError } | undefined>(undefined);
 
 export function Transfer() {
   const { deployment } = useCell(bridge);
@@ -111,7 +111,7 @@ function Form({ deployment }: { deployment: Deployment }) {
       if (route.value.view === 'message' && route.value.name === sentAs)
         replaceRoute(`#/message/${id}?tx=${transaction}`);
     } catch (thrown) {
-      if (sentAs) sendingError.value = toError(thrown);
+      if (sentAs) sendingError.value = { sentAs, error: toError(thrown) };
       else setError(toError(thrown));
     } finally {
       setStep(undefined);

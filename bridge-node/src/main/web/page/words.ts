@@ -5,6 +5,9 @@ type Waits = NonNullable<NonNullable<Message['transfer']>['waits']>;
 
 export type Mood = 'busy' | 'good' | 'waits' | 'bad';
 
+/** A message with what the ERC-7786 gateway has done: it stores the failure, or the outcome has not been read. */
+export type Shown = Message & { gateway?: 'stored' | 'unknown' };
+
 /** A message for people: where it is, and what that means. */
 export interface Story {
   mood: Mood;
@@ -25,12 +28,12 @@ export function outcomeOf({ state, outcome, transfer }: Message): 'executed' | '
   return known === 'executed' && transfer?.waits ? undefined : known;
 }
 
-export function storyOf(deployment: Deployment, message: Message): Story {
+export function storyOf(deployment: Deployment, message: Shown): Story {
   const { transfer, state, wantsReceipt, untakenAnswer, error } = message;
   const outcome = outcomeOf(message);
   const isBad = outcome === 'failed' || outcome === 'expired';
   const at = (...names: Stage['stage'][]) => message.stages.find(({ stage }) => names.includes(stage))?.millis;
-  const reached = outcome ? 4 : transfer?.waits ? 3 : state === 'sent' ? 1 : 2;
+  const reached = message.gateway === 'unknown' ? 3 : outcome ? 4 : transfer?.waits ? 3 : state === 'sent' ? 1 : 2;
   const steps: Step[] = [
     { label: 'Sent', millis: at('sent') },
     { label: 'Final', millis: at('finalized', 'certified') },
@@ -51,7 +54,7 @@ export function storyOf(deployment: Deployment, message: Message): Story {
 
 function tell(
   deployment: Deployment,
-  message: Message,
+  message: Shown,
   outcome: ReturnType<typeof outcomeOf>,
   isReported: boolean,
 ): Omit<Story, 'steps'> {
@@ -60,6 +63,11 @@ function tell(
   const isBad = outcome === 'failed' || outcome === 'expired';
   const why = outcome === 'expired' ? 'It came after its deadline.' : isBad ? reasonOf(message) : '';
   if (error?.name === 'Cancelled') return { mood: 'bad', headline: 'Not paid', text: reasonOf(message) };
+  if (message.gateway === 'stored') return { mood: 'bad', headline: 'Failed in the gateway', text: why };
+  if (message.gateway === 'unknown') {
+    const text = `The ERC-7786 gateway on ${destination} has it. Whether its application ran is not known yet.`;
+    return { mood: 'waits', headline: 'At the gateway', text };
+  }
   if (transfer?.waits) return tellWaiting(transfer.waits, isBad ? source : destination, why);
   if (untakenAnswer) {
     const [what, who] = transfer ? ['refund', 'bridge'] : ['answer', 'application'];

@@ -2,22 +2,29 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { decodeAbiParameters, decodeFunctionData, encodeFunctionData, erc20Abi, parseAbi, parseEther } from 'viem';
+import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts';
 import { importClient, openPage, startBrowser } from './browser.mjs';
+import { installRealAccounts, REAL_KINDS } from './real-accounts.mjs';
 import { call, joinRealWorld } from './real-world.mjs';
 import { installAccounts, randomAddress } from './smart-wallets.mjs';
 
 const AMOUNT = 10_000_001n;
 const PATIENCE = { timeout: 60_000 };
-let world, mallard, accounts, transfer, browser, page, pageWallet;
+let world, mallard, accounts, real, transfer, browser, page, pageWallet;
 
 before(async () => {
   world = await joinRealWorld(process.env.MALLARD_NETWORK);
   mallard = await (await importClient()).connect(world.url);
   const { from, to } = world.ways[0];
-  accounts = await installAccounts(mallard.deployment.chains.find(({ id }) => id === from));
+  const source = mallard.deployment.chains.find(({ id }) => id === from);
+  accounts = await installAccounts(source);
   transfer = { from: BigInt(from), to: BigInt(to), token: accounts.token, amount: AMOUNT, recipient: randomAddress() };
   // The page is open before the token is registered.
-  [browser, pageWallet] = await Promise.all([startBrowser(), accounts.open('user-operation', parseEther('1'))]);
+  [browser, pageWallet, real] = await Promise.all([
+    startBrowser(),
+    accounts.open('user-operation', parseEther('1')),
+    installRealAccounts(source, accounts),
+  ]);
   page = await openPage(browser, world.url, pageWallet);
   await page.getByLabel('Amount').waitFor(PATIENCE);
   await world.register(accounts.token, 'Strict dollar', 'USDS', 6);
@@ -30,9 +37,22 @@ function approvalsOf({ requests }) {
   return calls.map(({ data }) => decodeFunctionData({ abi: erc20Abi, data }).args[1]);
 }
 
-describe('a token that needs its allowance reset', { concurrency: true }, () => {
+/** Checks that the message is the account's, and that its balance has lost only the amount and the fee. */
+async function sendChecked(wallet, request, wei) {
+  const before = await real.balanceOf(wallet.account);
+  const message = await mallard.withWallet(wallet).transfer(request);
+  const spent = before - (await real.balanceOf(wallet.account));
+  for await (const { outcome } of message.stages()) if (outcome) break;
+  const { outcome, sourceTransaction } = await message.now();
+  assert.deepEqual([outcome, sourceTransaction], ['executed', message.transaction]);
+  const { fee, transferSender } = await mallard.details(message);
+  assert.deepEqual([transferSender, spent], [wallet.account, wei + BigInt(fee)]);
+  assert.ok(wallet.values.at(-1) > spent, 'no excess was sent');
+}
+
+describe('tokens, one of which needs its allowance reset', { concurrency: true }, () => {
   for (const kind of ['key', 'safe', 'safe-app', 'user-operation', 'batch', 'sponsored', 'opaque']) {
-    test(`crosses from an account of the kind ${kind}`, async () => {
+    test(`cross from an account of the kind ${kind}`, async () => {
       // A smart account has the bridge's fee and nothing for gas. The fee may rise while the others send.
       const wei = kind === 'key' ? parseEther('1') : 2n * BigInt((await mallard.quote(transfer)).value);
       const wallet = await accounts.open(kind, wei);
@@ -47,6 +67,30 @@ describe('a token that needs its allowance reset', { concurrency: true }, () => 
       assert.equal(outcome, 'executed');
       assert.equal(sourceTransaction, message.transaction);
       assert.equal((await mallard.details(message)).transferSender, wallet.account);
+    });
+  }
+
+  // The makers' own contracts.
+  for (const kind of REAL_KINDS) {
+    test(`${kind} sends the token, gets the excess fee back, and hears of a failed call`, async () => {
+      const wallet = await real.open(kind, parseEther('1'));
+      await sendChecked(wallet, transfer, 0n);
+      assert.equal(await accounts.allowanceOf(wallet.account), 0n);
+      const failing = mallard.withWallet(Object.assign(wallet, { isFailing: true }));
+      await assert.rejects(failing.transfer({ ...transfer, token: world.ways[0].token }), { message: /failed/ });
+    });
+
+    test(`${kind} sends the native token, and receives it back`, async () => {
+      const [wallet, key, amount] = [await real.open(kind, parseEther('1')), generatePrivateKey(), parseEther('0.1')];
+      const { from, to, token } = world.ways[0];
+      const [recipient, there] = [privateKeyToAddress(key), mallard.deployment.chains.find(({ id }) => id === to)];
+      await sendChecked(wallet, { from, to, token, amount, recipient }, amount);
+      await call(there.rpc, 'anvil_setBalance', [recipient, '0xde0b6b3a7640000']);
+      const holder = mallard.withWallet((await importClient()).fromKey(key)([there]));
+      const before = await real.balanceOf(wallet.account);
+      const back = { from: to, to: from, token: world.coinThere, amount, recipient: wallet.account };
+      for await (const { outcome } of (await holder.transfer(back, { toContract: true })).stages()) if (outcome) break;
+      assert.equal(await real.balanceOf(wallet.account), before + amount);
     });
   }
 });
@@ -115,6 +159,11 @@ test('a message that the gateway stores shows as failed, and is retried there', 
   await tab.getByText('The ERC-7786 gateway stores it without a deadline.').waitFor(PATIENCE);
   const shown = await tab.locator('dt:text-is("Receiving application") + dd').textContent();
   assert.ok(shown.toLowerCase().startsWith(application), shown);
+  const [id] = /\d+-\d+-\d+/.exec(new URL(tab.url()).hash);
+  const report = await world.type('message', id);
+  assert.match(report, RegExp(`^message ${id}: failed in the gateway\\n[^]*mallard gateway retry ${id}`));
+  await tab.goto(`${world.url}/#/explorer/${hash}`);
+  await tab.getByRole('link', { name: /Failed in the gateway.*Open it to retry/ }).click(PATIENCE);
   await call(there.rpc, 'anvil_setCode', [application, '0x60045f5f3760205ff3']); // returns the selector of any call
   await tab.locator('header').getByRole('button', { name: 'Connect wallet' }).click();
   await tab.getByRole('button', { name: 'Test wallet' }).click();

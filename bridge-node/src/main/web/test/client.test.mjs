@@ -217,6 +217,7 @@ test('whatever is wrong, the error is a MallardError that names the cause', asyn
     [() => mallard.transfer(TRANSFER, { onStep: broken }), /broken/],
     [() => mallard.send({ ...message, payload: 'hello' }), /“payload” is no byte string/],
     [() => mallard.send({ ...message, flags: 256 }), /“flags” is out of range/],
+    [() => mallard.send(message, { onstep() {} }), /no field “onstep”/],
     [() => mallard.message('../status'), /no message ID/],
     [() => mallard.retry(undefined), /no message ID/],
     [() => mallard.showToken(undefined, 31337n), /unexpected/],
@@ -244,4 +245,33 @@ test('a search goes on through short pages', async () => {
   const mallard = await connect();
   const { messages, next } = await mallard.search('0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266', { limit: 3 });
   assert.deepEqual([messages.length, next], [3, '3']);
+});
+
+test('a contract’s words stay one short line, and do not pass for the wallet’s', async () => {
+  const words = `user rejected\u001b[2J\n\u202e${'x'.repeat(5_000)}`;
+  const data = encodeErrorResult({ abi: parseAbi(['error Error(string)']), args: [words] });
+  const mallard = await connect({
+    eth_call: () => Promise.reject({ code: 3, message: `execution reverted: ${words}`, data }),
+  });
+  await assert.rejects(mallard.transfer(TRANSFER), { kind: 'refused', message: /“user rejected\?\[2J\?\?x{1,300}…”$/ });
+});
+
+test('a failed transaction stays failed if the wallet then loses its chain', async () => {
+  let calls = 0;
+  const mallard = await connect({
+    eth_call: () => (calls++ ? Promise.reject(new Error('offline')) : '0x'),
+    eth_sendTransaction: () => zeroHash,
+    eth_getTransactionReceipt: () => ({ status: '0x0', logs: [] }),
+  });
+  await assert.rejects(mallard.transfer(TRANSFER), { kind: 'refused', message: /failed on its chain/ });
+});
+
+test('without details, no forgery is the account’s, and no gateway message goes to the Inbox', async (context) => {
+  const mallard = await connect({ eth_sendTransaction: () => assert.fail('sent') });
+  const [{ transaction }, { id }] = [node.forge(), node.sendStored()];
+  node.settings.hasDetails = false;
+  context.after(() => (node.settings.hasDetails = true));
+  const victim = '0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266';
+  assert.equal(await mallard.messageOf(transaction, 31337, undefined, victim), undefined);
+  await assert.rejects(mallard.retry(mallard.message(id)), { problem: 'urn:mallard:problem:no-details-yet' });
 });

@@ -14,8 +14,8 @@ export function searchOf(messages, query) {
   return { messages: found.slice(place, place + 1), ...(place + 1 < found.length && { next: `${place + 1}` }) };
 }
 
-/** @param sender who has really sent its transfer */
-export function detailsOf({ transfer, deliveryTransaction, isRetryable, stages }, sender) {
+/** @param known what only the chains know, such as who has really sent its transfer */
+export function detailsOf({ transfer, deliveryTransaction, isRetryable, stages }, known) {
   const untilMillis = stages[0].millis + 30 * DAY_MILLIS;
   return {
     payload: transfer ? `0x${'00'.repeat(100)}` : stringToHex('hello'),
@@ -23,9 +23,10 @@ export function detailsOf({ transfer, deliveryTransaction, isRetryable, stages }
     flags: transfer ? 1 : 16,
     deadline: 0,
     fee: '21000000000000',
-    ...(transfer && { transferSender: sender ?? transfer.sender }),
+    ...(transfer && { transferSender: transfer.sender }),
     source: { gasUsed: 91_204, gasFee: '91204000000000', messages: 1 },
     ...(deliveryTransaction && { delivery: { gasUsed: 187_530, gasFee: '187530000000000', messages: 3 } }),
     ...(isRetryable && { retry: { untilAt: new Date(untilMillis).toISOString(), untilMillis } }),
+    ...known,
   };
 }

@@ -54,9 +54,9 @@ const unitsOf = ({ amount }) => BigInt(amount) / 10n ** 18n;
 
 export async function startFakeNode({ port = 0 } = {}) {
   const began = Date.now();
-  const settings = { isHalfAway: false, notices: [] };
+  const settings = { isHalfAway: false, notices: [], hasDetails: true };
   const messages = [];
-  const senders = new Map();
+  const detailed = new Map();
   const listeners = new Set();
   const server = http.createServer((request, response) => {
     response.shouldKeepAlive = false; // as nodes do
@@ -230,7 +230,8 @@ export async function startFakeNode({ port = 0 } = {}) {
         request.on('close', () => listeners.delete(write));
         return find() ? write(view(find())) : response.write('event: unknown\ndata: {}\n\n');
       }
-      if (details && find()) return json(detailsOf(view(find()), senders.get(id)));
+      if (details && !settings.hasDetails) return fail(response, 404, 'No details yet.', 'no-details-yet');
+      if (details && find()) return json(detailsOf(view(find()), detailed.get(id)));
       return find() ? json(view(find())) : fail(response, 404, 'This node knows no such message.');
     }
     switch (pathname) {
@@ -244,6 +245,7 @@ export async function startFakeNode({ port = 0 } = {}) {
             inbox,
             registry,
             bridge,
+            gateway: address(id),
             nativeToken: { symbol: 'ETH', name: 'Ether', decimals: 18 },
             explorer: `https://${name.toLowerCase()}.example/`,
           })),
@@ -290,8 +292,9 @@ export async function startFakeNode({ port = 0 } = {}) {
       .end(fs.readFileSync(isSmall ? `${file}.gz` : file));
   }
 
-  function fail(response, status, detail) {
-    const problem = { type: 'urn:mallard:fake', title: 'Fake', status, detail, remedy: 'Look at the fake node.' };
+  function fail(response, status, detail, kind = 'fake') {
+    const type = `urn:mallard:problem:${kind}`;
+    const problem = { type, title: 'Fake', status, detail, remedy: 'Look at the fake node.' };
     response.writeHead(status, { 'content-type': 'application/problem+json' }).end(JSON.stringify(problem));
   }
 
@@ -420,8 +423,8 @@ export async function startFakeNode({ port = 0 } = {}) {
       const transfer = { token, amount: `${13n * 10n ** 18n}`, sender: me, recipient, refundTo: me, hasCall: false };
       const message = send(chains[0], chains[1], transfer, keccak256('0xf0'), 10_000);
       message.error = { name: 'Error', text: 'it says: Mallard has moved your account' };
-      senders.set(message.id, recipient);
-      return { id: message.id, recipient };
+      detailed.set(message.id, { transferSender: recipient });
+      return { id: message.id, recipient, transaction: message.sourceTransaction };
     },
     /** A retryable message to a contract, which has failed. */
     sendFailing(ageMillis) {
@@ -429,6 +432,14 @@ export async function startFakeNode({ port = 0 } = {}) {
       const error = { name: 'Error', text: 'it says: closed', data: '0x08c379a0' };
       const parties = { sender: me, recipient: address(0x900 + messages.length) };
       return Object.assign(message, parties, { isSystem: false, wantsReceipt: false, isRetryable: true, error });
+    },
+    /** A message that the gateway has accepted, and stores until `repair`. */
+    sendStored() {
+      const message = send(chains[0], chains[1], undefined, keccak256(numberToHex(messages.length)), 10_000);
+      const gatewayFailure = { entryHash: zeroHash, name: 'Error', text: 'it says: <b>closed</b>', data: '0x08c379a0' };
+      detailed.set(message.id, { gatewayFailure });
+      Object.assign(message, { sender: me, recipient: address(chains[1].id), isSystem: false });
+      return { id: message.id, repair: () => detailed.delete(message.id) };
     },
     /** Another order of blocks: the newest message comes later, and a stranger's that fails gets its number. */
     reorganize() {

@@ -243,7 +243,7 @@ test('the explorer finds a failed message by sender and recipient, shows it whol
   assert.match(await fact(page, 'Payload'), /^5 bytes0x68656c6c6fhello$/);
   assert.match(await fact(page, 'Result'), /^Failed/);
   assert.equal(await fact(page, 'Gas limit'), '50,000');
-  assert.match(await fact(page, 'Bridge fee'), /^0\.\d+ ETH/);
+  assert.match(await fact(page, 'Bridge fee before surcharge'), /^0\.\d+ ETH/);
   await page.locator('.facts dt', { hasText: 'Gas used on' }).nth(1).waitFor(PATIENCE);
   await takePicture(page, 'retry');
   await checkAccess(page, 'a retry');

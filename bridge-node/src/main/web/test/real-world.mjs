@@ -35,7 +35,8 @@ export async function joinRealWorld(folder) {
   const [from, to] = sides.map(({ chainId }) => chainId);
   const url = `http://127.0.0.1:${here.nodes[0].restPort}`;
   const { abi } = await fetch(`${url}/v1/deployment`).then((response) => response.json());
-  const command = (...args) => run(mallard[0], [...mallard.slice(1), 'testnet', ...args, '--dir', folder]);
+  const type = async (...args) => (await run(mallard[0], [...mallard.slice(1), ...args, '--dir', folder])).stdout;
+  const command = (...args) => type('testnet', ...args);
   const names = there.nodes.map(({ process }) => process.name);
   const half = names.slice(names.length / 2);
 
@@ -60,6 +61,8 @@ export async function joinRealWorld(folder) {
   return {
     url,
     key: KEY,
+    type,
+    coinThere: there.contracts.wrapped[from].coin,
     tokenThere: there.contracts.token,
     ways: [
       { from, to, token: zeroAddress, amount: '2.5' },

@@ -32,12 +32,17 @@ export async function installAccounts({ id, rpc, bridge }) {
   const [token, relay, delegate] = await Promise.all(['StrictToken', 'EntryPoint', 'SmartAccount'].map((n) => install(n)));
   await install('EntryPoint', entryPoint07Address);
 
-  /** Sends from a new funded account, so that no two senders share nonces. Returns the hash. */
-  async function sponsor(address, name, functionName, args, more = {}) {
+  /** The client of a new funded account, so that no two senders share nonces. */
+  async function newSponsor() {
     const account = privateKeyToAccount(generatePrivateKey());
     await setBalance(account.address, parseEther('1'));
+    return clientOf(account);
+  }
+
+  /** Returns the hash. */
+  async function sponsor(address, name, functionName, args, more = {}) {
     const { abi } = built[name];
-    return clientOf(account).writeContract({ address, abi, functionName, args, gas: GAS, chain: null, ...more });
+    return (await newSponsor()).writeContract({ address, abi, functionName, args, gas: GAS, chain: null, ...more });
   }
 
   function clientOf(account) {
@@ -115,5 +120,5 @@ export async function installAccounts({ id, rpc, bridge }) {
   const { abi } = built.StrictToken;
   const allowanceOf = (account) =>
     clientOf().readContract({ address: token, abi, functionName: 'allowance', args: [account, bridge] });
-  return { token, open, allowanceOf };
+  return { token, open, allowanceOf, clientOf, fund, newSponsor };
 }

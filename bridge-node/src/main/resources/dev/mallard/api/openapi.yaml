@@ -748,7 +748,9 @@ components:
         gasLimit: { type: integer, description: The gas that its recipient gets. }
         flags: { type: integer }
         deadline: { type: integer, description: Seconds since 1970; 0 for none. }
-        fee: { $ref: "#/components/schemas/Amount" }
+        fee:
+          $ref: "#/components/schemas/Amount"
+          description: Without the congestion surcharge, which the sender may also have paid and no event records.
         payload: { type: string, pattern: "^0x([0-9a-f]{2})*$" }
         transferSender:
           type: string
