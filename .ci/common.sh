@@ -35,3 +35,23 @@ install_package() {
 
 # Installs Debian's package $2 unless the command $1 exists.
 require_command() { command -v "$1" >/dev/null || install_package "$2"; }
+
+# Unpacks Debian's package $1 into target/tools/$2, unless that has the program $3. Installing it would start a server.
+unpack_package() {
+  [ ! -x "target/tools/$2/usr/bin/$3" ] || return 0
+  mkdir -p target/tools
+  [ "$EUID" -ne 0 ] || apt-get update -qq
+  (cd target/tools && apt-get download -qq "$1" && dpkg-deb -x "$1"_*.deb "$2" && rm "$1"_*.deb)
+}
+
+# Installs version $2 of conda-forge's package $1 into target/tools/$1-$2, unless it has the program $3.
+install_conda_package() {
+  local prefix=$PWD/target/tools/$1-$2
+  [ ! -x "$prefix/bin/$3" ] || return 0
+  if ! command -v micromamba >/dev/null; then
+    echo "The system tests need conda-forge's $1 $2: put micromamba on the PATH, which installs it." >&2
+    return 1
+  fi
+  rm -rf "$prefix"
+  micromamba create -y -q -p "$prefix" --override-channels -c conda-forge "$1=$2"
+}
