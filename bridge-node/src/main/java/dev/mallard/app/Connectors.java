@@ -1,9 +1,7 @@
 package dev.mallard.app;
 
 import dev.mallard.certify.BridgeSigner;
-import dev.mallard.certify.SignerAwayException;
 import dev.mallard.chain.ChainConnector;
-import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.ValidatorList;
@@ -18,10 +16,10 @@ import dev.mallard.chain.evm.EvmConnector;
 import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.chain.evm.RpcLimits;
-import dev.mallard.chain.evm.TransactionSigner;
 import dev.mallard.chain.ledger.LedgerConnector;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.setup.KeySigner;
 import dev.mallard.setup.Ledgers;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -30,7 +28,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import org.apache.tuweni.bytes.Bytes;
 
 /** What a configuration says of chains, as the connector of their family provides it. */
 final class Connectors {
@@ -129,22 +126,5 @@ final class Connectors {
             new LightClient(
                 proofs, config.dataFolder().resolve(PROVEN_BLOCK), InstantSource.system()))
         .orElse(FinalityProof.NODE_IS_TRUSTED);
-  }
-
-  /** Transactions are paid and signed with the bridge key's account. */
-  private record KeySigner(BridgeSigner key) implements TransactionSigner, AbciAccount {
-    @Override
-    public BridgeAddress address() {
-      return key.address();
-    }
-
-    @Override
-    public Bytes sign(byte[] transaction) throws ChainUnavailableException {
-      try {
-        return key.sign(transaction).compact();
-      } catch (SignerAwayException away) {
-        throw new ChainUnavailableException(String.valueOf(away.getMessage()), away);
-      }
-    }
   }
 }

@@ -3,11 +3,9 @@ package dev.mallard.setup;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.evm.TransactionSigner;
-import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.tuweni.bytes.Bytes;
 import org.web3j.crypto.Bip32ECKeyPair;
 import org.web3j.crypto.Credentials;
 import org.web3j.crypto.MnemonicUtils;
@@ -81,19 +79,6 @@ public final class Wallet {
 
   TransactionSigner signer() {
     return signer;
-  }
-
-  /** libsecp256k1 signs many times as fast as web3j. */
-  private record KeySigner(BridgeKey key) implements TransactionSigner {
-    @Override
-    public BridgeAddress address() {
-      return key.address();
-    }
-
-    @Override
-    public Bytes sign(byte[] transaction) {
-      return key.sign(transaction).compact();
-    }
   }
 
   /** Of its next transaction. */

@@ -1,13 +1,13 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.config.Amounts;
-import dev.mallard.config.Eip55;
 import dev.mallard.stake.BridgeAddress;
 import java.io.PrintWriter;
 import java.math.BigInteger;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
 
 /** Reads the amounts and addresses that a user typed; a wrong one is a usage error. */
 record Arguments(CommandSpec spec) {
@@ -23,14 +23,12 @@ record Arguments(CommandSpec spec) {
     }
   }
 
+  /** For a value that need not be an address; other options take {@link Converters.Address}. */
   BridgeAddress address(String option, String text) {
     try {
-      return Eip55.parse(text);
-    } catch (IllegalArgumentException wrong) {
-      throw new ParameterException(
-          spec.commandLine(),
-          option + " '" + text + "' is no address: " + wrong.getMessage(),
-          wrong);
+      return new Converters.Address().convert(text);
+    } catch (TypeConversionException wrong) {
+      throw new ParameterException(spec.commandLine(), option + " " + wrong.getMessage(), wrong);
     }
   }
 

@@ -71,16 +71,18 @@ public final class MigrateCommand implements Callable<Integer> {
 
   @Option(
       names = "--recipient",
+      converter = Converters.Address.class,
       paramLabel = "ADDRESS",
       description =
           "Gets the new tokens, or the originals if the successor refunds (default: the sender).")
-  private @Nullable String recipient;
+  private @Nullable BridgeAddress recipient;
 
   @Option(
       names = "--migrator",
+      converter = Converters.Address.class,
       paramLabel = "ADDRESS",
       description = "A Migrator on the origin chain; its code is verified (default: deploy one).")
-  private @Nullable String migrator;
+  private @Nullable BridgeAddress migrator;
 
   @Option(
       names = "--withdraw",
@@ -122,7 +124,7 @@ public final class MigrateCommand implements Callable<Integer> {
           new BridgeSuccession(ends.getFirst(), ends.getLast(), next.getFirst(), next.getLast());
       bridges.verify();
       if (withdraw) {
-        return withdrawFees(migrator(bridges, typed), out);
+        return withdrawFees(migrator(bridges), out);
       }
       BridgeAddress named =
           NATIVE.equals(token) ? BridgeAddress.ZERO : typed.address("--token", token);
@@ -130,8 +132,7 @@ public final class MigrateCommand implements Callable<Integer> {
           from == null ? List.of(bridges, bridges.reversed()) : List.of(bridges)) {
         Optional<BridgeAddress> wrapped = way.wrapped(named);
         if (wrapped.isPresent() && way.balance(wrapped.get()).signum() > 0) {
-          BridgeAddress to =
-              recipient == null ? key.address() : typed.address("--recipient", recipient);
+          BridgeAddress to = recipient == null ? key.address() : recipient;
           return migrate(way, wrapped.get(), to, typed, out);
         }
       }
@@ -179,11 +180,9 @@ public final class MigrateCommand implements Callable<Integer> {
     return old;
   }
 
-  private MigratorContract migrator(BridgeSuccession bridges, Arguments typed) throws IOException {
+  private MigratorContract migrator(BridgeSuccession bridges) throws IOException {
     return new MigratorContract(
-        bridges.origin(),
-        bridges.newOrigin(),
-        Optional.ofNullable(migrator).map(text -> typed.address("--migrator", text)));
+        bridges.origin(), bridges.newOrigin(), Optional.ofNullable(migrator));
   }
 
   private int withdrawFees(MigratorContract contract, PrintWriter out) throws IOException {
@@ -208,7 +207,7 @@ public final class MigrateCommand implements Callable<Integer> {
       throw new IOException(
           "the account holds only " + tokens(balance, decimals) + " of token " + wrapped.toHex());
     }
-    MigratorContract contract = migrator(bridges, typed);
+    MigratorContract contract = migrator(bridges);
     Migration migration = new Migration(bridges, contract, wrapped, units, to);
     RsmId here = bridges.newHolder().id();
     out.println(

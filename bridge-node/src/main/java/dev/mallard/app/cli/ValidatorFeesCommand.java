@@ -57,9 +57,10 @@ final class ValidatorFeesCommand implements Callable<Integer> {
 
   @Option(
       names = "--bridge-key",
+      converter = Converters.Address.class,
       paramLabel = "ADDRESS",
       description = "Whose fees, for example a former key's (default: this node's).")
-  private Optional<String> chosenKey = Optional.empty();
+  private Optional<BridgeAddress> chosenKey = Optional.empty();
 
   @Option(
       names = "--to-epoch",
@@ -92,8 +93,7 @@ final class ValidatorFeesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Optional<BridgeAddress> key =
-        chosenKey.map(text -> new Arguments(spec).address("--bridge-key", text));
+    Optional<BridgeAddress> key = chosenKey;
     if (toEpoch.filter(epoch -> epoch < 1).isPresent()) {
       throw new ParameterException(spec.commandLine(), "--to-epoch: the first epoch is 1");
     }
