@@ -75,7 +75,7 @@ final class ConfigFields {
     return "write a number from " + min + (max == Long.MAX_VALUE ? " up" : " to " + max);
   }
 
-  private static Optional<Long> numberOf(Object raw, long min, long max) {
+  static Optional<Long> numberOf(Object raw, long min, long max) {
     Optional<Long> number =
         switch (raw) {
           case Long value -> Optional.of(value);

@@ -39,12 +39,9 @@ public final class TomlFields {
     return Optional.ofNullable(table.get(List.of(key)));
   }
 
-  /** A required number from 1 up to 2^63 − 1. */
+  /** A required number from 1 up to 2^63 − 1, also in quotes. */
   public Optional<Long> positive(String key, String remedy) {
-    return required(
-        key,
-        remedy,
-        raw -> raw instanceof Long number && number > 0 ? Optional.of(number) : Optional.empty());
+    return required(key, remedy, raw -> ConfigFields.numberOf(raw, 1, Long.MAX_VALUE));
   }
 
   /**

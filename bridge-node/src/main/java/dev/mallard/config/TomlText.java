@@ -2,9 +2,12 @@ package dev.mallard.config;
 
 import dev.mallard.chain.Mistake;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.tuweni.toml.Toml;
 import org.apache.tuweni.toml.TomlParseResult;
 
@@ -12,6 +15,10 @@ import org.apache.tuweni.toml.TomlParseResult;
 public final class TomlText {
   private static final String REMEDY = "correct the TOML syntax";
   private static final int ERRORS_SHOWN_MAX = 20;
+
+  private static final Pattern LONE_CR = Pattern.compile("\r(?!\r?\n)");
+  private static final Pattern ODD_SPACE = Pattern.compile("[\\p{Z}\\p{Cf}&&[^ ]]");
+  private static final Pattern CURLY_QUOTE = Pattern.compile("[‘’“”„«»]");
 
   private TomlText() {}
 
@@ -26,14 +33,16 @@ public final class TomlText {
   }
 
   /**
-   * Parses a document.
+   * Parses a document, whose lines may end with LF, CR LF or CR.
    *
    * @param mistakes where what is wrong is noted, all of it
    * @param shown applied to each message of the parser, which quotes what it read
    * @return empty if anything is wrong with the syntax
    */
   public static Optional<TomlParseResult> parse(
-      String toml, List<Mistake> mistakes, UnaryOperator<String> shown) {
+      String text, List<Mistake> mistakes, UnaryOperator<String> shown) {
+    // Otherwise a comment in the first line would swallow the whole file.
+    String toml = LONE_CR.matcher(text).replaceAll("\n");
     OptionalInt deep = TomlNesting.firstTooDeep(toml);
     if (deep.isPresent()) {
       mistakes.add(
@@ -52,7 +61,7 @@ public final class TomlText {
                   new Mistake(
                       "line " + error.position().line(),
                       shown.apply(String.valueOf(error.getMessage())),
-                      REMEDY)));
+                      remedy(toml, error.position().line()))));
       return parsed.hasErrors() ? Optional.empty() : Optional.of(parsed);
     } catch (AssertionError
         | StackOverflowError
@@ -64,5 +73,24 @@ public final class TomlText {
               REMEDY + ": the parser gave up, as it does on a backslash that starts no escape"));
       return Optional.empty();
     }
+  }
+
+  /** Names what pasting brings along, which the parser's message does not show. */
+  private static String remedy(String toml, int lineNumber) {
+    String line = toml.lines().skip(Math.max(0, lineNumber - 1)).findFirst().orElse("");
+    Matcher space = ODD_SPACE.matcher(line);
+    if (line.strip().startsWith("```")) {
+      return "remove this Markdown code fence";
+    }
+    if (CURLY_QUOTE.matcher(line).find()) {
+      return REMEDY + ": the line has typographic quotes, and TOML takes only straight ones";
+    }
+    return space.find()
+        ? String.format(
+            Locale.ROOT,
+            "%s: the line has U+%04X, a special space or invisible character",
+            REMEDY,
+            space.group().codePointAt(0))
+        : REMEDY;
   }
 }

@@ -59,6 +59,21 @@ final class SavedChainFileTest {
   }
 
   @Test
+  void carriageReturnsAndQuotedNumbersAreRead() throws IOException {
+    for (String text : List.of(CHAIN.toToml().replace('\n', '\r'), with("id", "\"1\""))) {
+      Files.writeString(file(), text);
+      assertEquals(CHAIN, ChainFile.read(file()));
+    }
+  }
+
+  @Test
+  void whatPastingBringsAlongIsNamed() throws IOException {
+    assertTrue(refusal("```toml\n" + CHAIN.toToml() + "```\n").contains("Markdown code fence"));
+    assertTrue(refusal(with("id", "\u00a01")).contains("U+00A0"));
+    assertTrue(refusal(with("rpc", "“http://host”")).contains("typographic quotes"));
+  }
+
+  @Test
   void aGatewayIsKeptThroughEveryChangeAndMustBeAnAddress() throws IOException {
     ChainFile with = CHAIN.withGateway(CHAIN.inbox());
     with.at(with.rpc())
