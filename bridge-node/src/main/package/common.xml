@@ -23,6 +23,14 @@
       </includes>
     </fileSet>
     <fileSet>
+      <directory>${maven.multiModuleProjectDirectory}/docs</directory>
+      <outputDirectory>docs</outputDirectory>
+      <includes>
+        <include>*.md</include>
+        <include>adr/*.md</include>
+      </includes>
+    </fileSet>
+    <fileSet>
       <directory>src/main/resources/dev/mallard/config</directory>
       <outputDirectory>/</outputDirectory>
     </fileSet>

@@ -35,9 +35,11 @@ import dev.mallard.app.cli.TransferCommand;
 import dev.mallard.app.cli.ValidatorCommand;
 import dev.mallard.certify.SignerAwayException;
 import dev.mallard.chain.Printable;
+import dev.mallard.config.LedgerUrl;
 import dev.mallard.config.PrivateKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -49,6 +51,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -67,7 +70,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "From two chains to a bridge:",
-      "  0. key new, key import   keystores for administrators, guardians and bond owners",
+      "  0. key new, key send     funded accounts for administrators and validators",
       "  1. probe, deploy         each chain's administrator deploys the contracts",
       "  2. init, validator join  each validator makes its keys and bonds its stake",
       "  3. connect               the administrators register each chain on the other",
@@ -137,7 +140,19 @@ public final class Mallard implements Runnable {
       command.setOut(PrintableWriter.over(command.getOut()));
       command.setErr(PrintableWriter.over(command.getErr()));
     }
+    warnOfFileUrls(named.getLast());
     return new CommandLine.RunLast().execute(parsed);
+  }
+
+  /** A converter cannot print, and many commands take a ledger's URL. */
+  private static void warnOfFileUrls(CommandLine command) {
+    command.getParseResult().matchedArgs().stream()
+        .flatMap(argument -> argument.typedValues().stream())
+        .flatMap(
+            value -> value instanceof URI url ? LedgerUrl.warning(url).stream() : Stream.empty())
+        .distinct()
+        .forEach(warning -> command.getErr().println("warning: " + warning));
+    command.getErr().flush();
   }
 
   private static List<Subcommand> subcommands(Terminal terminal, Map<String, String> environment) {

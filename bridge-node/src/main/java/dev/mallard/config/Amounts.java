@@ -41,4 +41,9 @@ public final class Amounts {
     }
     return units;
   }
+
+  /** Wei in whole native tokens, without rounding: "1.5". */
+  public static String ofWei(BigInteger wei) {
+    return new BigDecimal(wei, NATIVE_DECIMALS).stripTrailingZeros().toPlainString();
+  }
 }

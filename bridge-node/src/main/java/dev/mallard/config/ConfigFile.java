@@ -47,9 +47,14 @@ public final class ConfigFile {
             .map(settings -> new ConfigFields(settings, base, mistakes))
             .toList();
     Optional<NodeConfig> config = new ConfigReader(fields, remotes, mistakes).read();
-    return mistakes.isEmpty() && config.isPresent()
-        ? new ConfigReading.Sound(config.get(), layers.warnings())
-        : new ConfigReading.Unsound(mistakes);
+    if (!mistakes.isEmpty() || config.isEmpty()) {
+      return new ConfigReading.Unsound(mistakes);
+    }
+    List<String> warnings = new ArrayList<>(layers.warnings());
+    if (config.get().chain().place() instanceof NodeConfig.Ledger ledger) {
+      LedgerUrl.warning(ledger.url()).ifPresent(text -> warnings.add("chain.ledger: " + text));
+    }
+    return new ConfigReading.Sound(config.get(), warnings);
   }
 
   /**

@@ -8,7 +8,7 @@ public sealed interface ConfigReading {
   /**
    * Every check passed.
    *
-   * @param warnings about deprecated settings; no value is in any
+   * @param warnings about deprecated or ignored settings; no secret is in any
    */
   record Sound(NodeConfig config, List<String> warnings) implements ConfigReading {
     public Sound {

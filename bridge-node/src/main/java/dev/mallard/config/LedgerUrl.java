@@ -17,7 +17,8 @@ public final class LedgerUrl {
     try {
       String trimmed = Pasted.trim(text);
       if (trimmed.startsWith("file:")) {
-        return Optional.of(URI.create(trimmed)).filter(LedgerUrl::isLocalPath);
+        return Optional.of(URI.create(trimmed))
+            .filter(file -> file.getPath() != null && !file.getPath().isEmpty());
       }
       return Optional.of(Urls.parse(trimmed, Urls.HTTP))
           .filter(member -> member.getRawPath().length() > 1)
@@ -27,11 +28,16 @@ public final class LedgerUrl {
     }
   }
 
-  /** In {@code file://srv/blocks.log} the first folder would be taken for a host, and dropped. */
-  private static boolean isLocalPath(URI file) {
-    return file.getPath() != null
-        && file.getRawQuery() == null
-        && file.getRawFragment() == null
-        && (file.getRawAuthority() == null || file.getRawAuthority().equals("localhost"));
+  /** Only the path of a file URL counts: {@code file://srv/blocks.log} is {@code /blocks.log}. */
+  public static Optional<String> warning(URI url) {
+    boolean isOnlyPath =
+        url.getRawQuery() == null
+            && url.getRawFragment() == null
+            && (url.getRawAuthority() == null || url.getRawAuthority().equals("localhost"));
+    return isOnlyPath || !"file".equals(url.getScheme())
+        ? Optional.empty()
+        : Optional.of(
+            "the host, query and fragment of a file URL are ignored, so the ledger is the local file "
+                + url.getPath());
   }
 }

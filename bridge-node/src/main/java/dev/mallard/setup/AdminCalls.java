@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import org.web3j.utils.Numeric;
 
 /**
@@ -30,13 +31,16 @@ public final class AdminCalls {
 
   private final DeployedChain here;
   private final CouncilDesk.Chains chains;
+  private final Consumer<String> warnings;
 
   /**
    * For calls on one chain.
    *
    * @param chains finds the chains that calls name
+   * @param warnings hears of what is unusual, but allowed
    */
-  public AdminCalls(DeployedChain here, CouncilDesk.Chains chains) {
+  public AdminCalls(DeployedChain here, CouncilDesk.Chains chains, Consumer<String> warnings) {
+    this.warnings = warnings;
     this.here = here;
     this.chains = chains;
   }
@@ -154,16 +158,17 @@ public final class AdminCalls {
     }
   }
 
-  private static void requireOriginal(Given given, DeployedChain there, String subject)
+  private void requireOriginal(Given given, DeployedChain there, String subject)
       throws IOException {
     List<String> arguments = given.arguments();
     OriginToken.read(there, BridgeAddress.fromHex(arguments.get(1)))
-        .verify(
+        .verifyAllowingRename(
             new TokenMetadata(
                 arguments.get(2),
                 arguments.get(3),
                 OptionalInt.of(Integer.parseInt(arguments.getLast()))),
-            subject);
+            subject)
+        .ifPresent(warnings);
   }
 
   private static void requireSame(Given given, List<String> computed, String subject)

@@ -405,7 +405,7 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /** Whether nothing but a contract is there: no key opens it. */
-  boolean isContract(String address) throws IOException {
+  public boolean isContract(String address) throws IOException {
     String code = code(address);
     return code.length() > 2 && !code.startsWith(DELEGATION);
   }

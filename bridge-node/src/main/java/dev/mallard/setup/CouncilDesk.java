@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.crypto.ContractUtils;
 import org.web3j.protocol.core.RemoteFunctionCall;
@@ -282,6 +283,11 @@ public final class CouncilDesk {
    * @throws IOException if it names others, or fails another check of {@link AdminCalls}
    */
   public void checkTable(long id, Chains chains) throws IOException {
+    checkTable(id, chains, warning -> {});
+  }
+
+  /** The same, with warnings of what is unusual but allowed. */
+  public void checkTable(long id, Chains chains, Consumer<String> warnings) throws IOException {
     Council.Proposal said = ChainContracts.ask(council.proposal(BigInteger.valueOf(id)));
     Optional<CouncilCall> call = CouncilCall.selected(nameOf(said.target), said.data);
     if (call.isEmpty()) {
@@ -296,19 +302,20 @@ public final class CouncilDesk {
                         + " calls "
                         + call.get().name()
                         + " with arguments that cannot be checked. Don't agree"));
-    new AdminCalls(new DeployedChain(file, chain), chains).verify(given, "proposal " + id);
+    new AdminCalls(new DeployedChain(file, chain), chains, warnings)
+        .verify(given, "proposal " + id);
   }
 
   /**
    * Checks a proposal that creates a wrapped token once more before it is carried out: its
    * approvals may not have come through {@link #checkTable}.
    */
-  public void checkToken(long id, Chains chains) throws IOException {
+  public void checkToken(long id, Chains chains, Consumer<String> warnings) throws IOException {
     Council.Proposal said = ChainContracts.ask(council.proposal(BigInteger.valueOf(id)));
     if (CouncilCall.selected(nameOf(said.target), said.data)
         .filter(call -> call.name().equals(AdminCalls.REGISTER_WRAPPED))
         .isPresent()) {
-      checkTable(id, chains);
+      checkTable(id, chains, warnings);
     }
   }
 
@@ -320,7 +327,8 @@ public final class CouncilDesk {
    */
   public void checkBundleLimits(CouncilCall call, List<String> arguments, Chains chains)
       throws IOException {
-    new AdminCalls(new DeployedChain(file, chain), chains).checkBundleLimits(call, arguments);
+    new AdminCalls(new DeployedChain(file, chain), chains, warning -> {})
+        .checkBundleLimits(call, arguments);
   }
 
   /** Proposes something, and agrees to it; says so if it could not be carried out now. */

@@ -75,6 +75,15 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
     }
   }
 
+  /** The same, but another name or symbol only gives a warning: no amount depends on them. */
+  Optional<String> verifyAllowingRename(TokenMetadata given, String subject) throws IOException {
+    new OriginToken(file, address, new TokenMetadata("", "", reported.decimals()))
+        .verify(given, subject);
+    return reported
+        .mismatch(given, label())
+        .map(mismatch -> subject + " permanently gives " + mismatch);
+  }
+
   /** The token's own values, with the given ones for those that it does not report. */
   TokenMetadata complete(TokenMetadata given) throws IOException {
     TokenMetadata all = given.or(reported);

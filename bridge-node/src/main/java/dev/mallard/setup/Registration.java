@@ -4,6 +4,7 @@ import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.chain.evm.KeyProof;
 import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.config.Amounts;
 import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.stake.BridgeAddress;
@@ -50,7 +51,7 @@ public final class Registration {
       byte[] proof = proof(signer);
       Step register =
           new Step(
-              "register " + key.toHex() + " at " + endpoint,
+              "register " + key.toHex() + " at " + endpoint + bonding(paid),
               400_000,
               this::isRegistered,
               transaction(paid, registry.register(key.toHex(), endpoint.toString(), proof, paid)));
@@ -64,9 +65,10 @@ public final class Registration {
         isStakeElsewhere() ? BigInteger.ZERO : bond.subtract(bonded()).max(BigInteger.ZERO);
     Step add =
         new Step(
-            isListed()
-                ? "have more stake count for " + key.toHex()
-                : "let " + key.toHex() + " come back",
+            (isListed()
+                    ? "have more stake count for " + key.toHex()
+                    : "let " + key.toHex() + " come back")
+                + bonding(missing),
             200_000,
             () ->
                 isListed()
@@ -186,11 +188,19 @@ public final class Registration {
     BigInteger missing = wei.subtract(chain.balance(account)).max(BigInteger.ZERO);
     Step fund =
         new Step(
-            "send native tokens to " + account + ", which pays for deliveries",
+            "send "
+                + Amounts.ofWei(missing)
+                + " native tokens to "
+                + account
+                + ", which pays for deliveries",
             21_000,
             () -> chain.balance(account).compareTo(wei) >= 0,
             () -> chain.transact(owner, account, missing, "0x"));
     return new Work(chain, owner, missing, List.of(fund));
+  }
+
+  private static String bonding(BigInteger wei) {
+    return wei.signum() == 0 ? "" : ", and bond " + Amounts.ofWei(wei) + " native tokens";
   }
 
   private Step.Act transaction(BigInteger value, RemoteFunctionCall<?> call) {

@@ -20,6 +20,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -87,6 +89,19 @@ final class TarballIT {
   void tellsItsVersionAndCommands() throws Exception {
     assertTrue(run("--version").matches("mallard [0-9].*\n"));
     assertTrue(run("--help").contains("  run, node "));
+  }
+
+  @Test
+  void hasTheGuidesThatItsReadmeNames() throws IOException {
+    Path home = folder.resolve("with a space");
+    List<String> named =
+        Pattern.compile("docs/[A-Z]+\\.md")
+            .matcher(Files.readString(home.resolve("README.md")))
+            .results()
+            .map(MatchResult::group)
+            .toList();
+    assertTrue(named.contains("docs/OPERATORS.md"), named::toString);
+    named.forEach(page -> assertTrue(Files.isRegularFile(home.resolve(page)), page));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static dev.mallard.config.ConfigFolder.mistakes;
 import static dev.mallard.config.ConfigFolder.sound;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.c3b.C3bParameters;
@@ -186,6 +187,10 @@ final class ConfigFileTest {
     assertEquals(
         SigningDomain.ofLedger(config.remotes().getFirst().id()).inbox(),
         config.remotes().getFirst().inbox());
+
+    ConfigReading hosted = example.read(Map.of(), Map.of("chain.ledger", "file://srv/blocks.log"));
+    String warnings = assertInstanceOf(ConfigReading.Sound.class, hosted).warnings().toString();
+    assertTrue(warnings.contains("the local file /blocks.log"), warnings);
   }
 
   @Test

@@ -30,11 +30,12 @@ public final class AuditCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
-      arity = "2",
+      arity = "0..2",
       paramLabel = "FILE",
-      description = "The two chains, as `mallard deploy` described them.")
+      description = "The two chains, as `mallard deploy` described them; the same as --chain.")
   private List<Path> files = List.of();
 
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private JsonOption json = new JsonOption();
 
   @Override
@@ -42,8 +43,9 @@ public final class AuditCommand implements Callable<Integer> {
     CommandLine command = spec.commandLine();
     AuditReport report;
     try {
-      ChainFile first = ChainFile.read(files.getFirst());
-      ChainFile second = ChainFile.read(files.getLast());
+      List<ChainFile> chains = chains();
+      ChainFile first = chains.getFirst();
+      ChainFile second = chains.getLast();
       if (first.id().equals(second.id())) {
         throw new ParameterException(
             command, "both files describe chain " + first.id() + ": give the other chain's too");
@@ -57,5 +59,17 @@ public final class AuditCommand implements Callable<Integer> {
     AuditText.lines(report).forEach(json.text()::println);
     json.print(AuditJson.of(report));
     return report.mismatches().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private List<ChainFile> chains() throws IOException {
+    Arguments typed = new Arguments(spec);
+    if (files.isEmpty()) {
+      List<ChainFile> found = bridge.chains();
+      typed.require(found.size() == 2, "there are " + found.size() + " chains: name two files");
+      return found;
+    }
+    typed.require(
+        files.size() == 2 && !bridge.isChosen(), "name two files, or use only --chain or --dir");
+    return List.of(ChainFile.read(files.getFirst()), ChainFile.read(files.getLast()));
   }
 }

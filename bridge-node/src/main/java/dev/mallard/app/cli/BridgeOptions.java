@@ -9,12 +9,17 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Which bridge a command is about: its chains' files, given one by one or found in a folder. */
 final class BridgeOptions {
@@ -31,6 +36,19 @@ final class BridgeOptions {
   private static final Pattern CHAIN = Pattern.compile("(?m)^[ \\t]*bridge[ \\t]*=");
 
   private static final Pattern TABLE = Pattern.compile("(?m)^[ \\t]*\\[");
+
+  /**
+   * Release 1b2c32ae let these take the first of two deployments on a chain; scripts may rely on
+   * it.
+   */
+  private static final Pattern TAKES_FIRST =
+      Pattern.compile(
+          "mallard (status|message|transfer|validator status|council (show|propose|approve))");
+
+  private final Set<Path> ignored = new HashSet<>();
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--chain",
@@ -75,14 +93,23 @@ final class BridgeOptions {
       if (earlier.isEmpty()) {
         chains.add(chain);
       } else if (!earlier.get().outbox().equals(chain.outbox())) {
-        throw new IOException(
-            file
-                + " describes a second deployment on chain "
-                + chain.id()
-                + ": name one file for each chain with --chain");
+        ignoreOrRefuse(file, chain);
       }
     }
     return chains;
+  }
+
+  private void ignoreOrRefuse(Path file, ChainFile second) throws IOException {
+    String problem = file + " describes a second deployment on chain " + second.id();
+    String remedy = ": name one file for each chain with --chain";
+    CommandLine command = spec.commandLine();
+    if (!TAKES_FIRST.matcher(command.getCommandSpec().qualifiedName()).matches()) {
+      throw new IOException(problem + remedy);
+    }
+    if (ignored.add(file)) {
+      command.getErr().println("warning: " + problem + ", and is ignored" + remedy);
+      command.getErr().flush();
+    }
   }
 
   /** The chain that {@code --at} names, or without it all; at least one. */

@@ -130,9 +130,7 @@ public final class ConnectCommand implements Callable<Integer> {
     for (List<Path> pair : List.of(files, files.reversed())) {
       Optional<LedgerFile> ledger = LedgerFile.read(pair.getLast());
       if (ledger.isPresent()) {
-        typed.require(
-            !spec.commandLine().getParseResult().hasMatchedOption("--coin-value"),
-            "--coin-value has no meaning for a ledger, which has no native token");
+        typed.warnOfUnused("for a ledger, which has no native token", "--coin-value");
         return connect(ChainFile.read(pair.getFirst()), ledger.get(), leftOut, out);
       }
     }

@@ -181,7 +181,7 @@ public final class CouncilCommand implements Runnable {
         at,
         options,
         (chain, desk, wallet) -> {
-          AdminCalls calls = new AdminCalls(chain, at::other);
+          AdminCalls calls = new AdminCalls(chain, at::other, this::warn);
           return desk.proposing(wallet, call, calls.encode(call, arguments(what), true));
         });
   }
@@ -205,12 +205,17 @@ public final class CouncilCommand implements Runnable {
     PrintWriter out = spec.commandLine().getOut();
     ChainFile file = at.chain();
     try (ChainClient chain = ChainClient.connect(file)) {
-      AdminCalls calls = new AdminCalls(new DeployedChain(file, chain), at::other);
+      AdminCalls calls = new AdminCalls(new DeployedChain(file, chain), at::other, this::warn);
       String data = calls.encode(call, arguments(what), false);
       Work work = calls.calling(Wallet.open(chain, options.open(terminal)), call, data);
       WorkOptions.End end = options.carryOut(List.of(work), terminal, out);
       return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
     }
+  }
+
+  private void warn(String warning) {
+    spec.commandLine().getErr().println("warning: " + warning);
+    spec.commandLine().getErr().flush();
   }
 
   private CouncilCall named(String command, List<String> what) {
@@ -265,11 +270,11 @@ public final class CouncilCommand implements Runnable {
             throw new IOException(proposal.text() + " is done already");
           }
           if (proposal.isReady() && !isRefused) {
-            desk.checkToken(id, at::other);
+            desk.checkToken(id, at::other, this::warn);
             return desk.making(wallet, id);
           }
           if (!isRefused) {
-            desk.checkTable(id, at::other);
+            desk.checkTable(id, at::other, this::warn);
           }
           return desk.approving(wallet, id, !isRefused);
         });

@@ -13,7 +13,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -33,7 +32,7 @@ import picocli.CommandLine.Spec;
 /** {@code mallard key}: keystores for the accounts that commands pay with. */
 @Command(
     name = "key",
-    description = "Create, import or inspect an account's keystore, as --key takes it.",
+    description = "Create, import, inspect or fund an account, as --key takes it.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
@@ -61,7 +60,8 @@ public final class KeyCommand implements Runnable {
    * @param terminal who is asked
    */
   public static CommandLine commandLine(Terminal terminal) {
-    return new CommandLine(new KeyCommand(terminal, BridgeKeystore.WORK));
+    return new CommandLine(new KeyCommand(terminal, BridgeKeystore.WORK))
+        .addSubcommand(new KeySendCommand(terminal));
   }
 
   @Override
@@ -141,7 +141,8 @@ public final class KeyCommand implements Runnable {
       document.put("passwordFile", file.toString());
     });
     json.text()
-        .println("Back up the keystore and its password. The account needs native tokens for gas.");
+        .println(
+            "Back up the keystore and its password. For gas, fund the account with `mallard key send`.");
     json.print(document);
     return ExitCode.OK;
   }
@@ -183,8 +184,7 @@ public final class KeyCommand implements Runnable {
     for (Path file : Objects.requireNonNullElse(chains, List.<Path>of())) {
       try (ChainClient chain = ChainEnds.connect(ChainFile.read(file))) {
         BigInteger wei = chain.balance(key.address().toHex());
-        String amount =
-            new BigDecimal(wei, Amounts.NATIVE_DECIMALS).stripTrailingZeros().toPlainString();
+        String amount = Amounts.ofWei(wei);
         json.text().println("Balance   " + amount + " native tokens on chain " + chain.chainId());
         balances.add(new JsonObject().put("chain", chain.chainId()).put("balance", wei.toString()));
       }

@@ -179,7 +179,7 @@ final class WorkOptions {
               + coins(balance)
               + " native tokens and needs about "
               + coins(cost)
-              + ": send it some");
+              + ": send it some with `mallard key send`");
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,22 @@ final class KeyCommandTest {
         org.web3j.crypto.WalletUtils.loadCredentials("sesame", folder.resolve("b.json").toFile())
             .getAddress(),
         "another program opens it");
+  }
+
+  @Test
+  void sendRefusesBadInputBeforeItOpensTheKey() {
+    String chain = " --chain ./a.toml --amount ";
+    Map.of(
+            ADDRESS + " --amount 1", "--chain or --rpc",
+            ADDRESS + chain + "0", "not above 0",
+            ADDRESS + chain + "0.0000000000000000001", "decimals",
+            ADDRESS.replace('F', 'f') + chain + "1", "checksum",
+            ADDRESS + " " + ADDRESS + chain + "1", "named twice",
+            "0x" + "0".repeat(40) + chain + "1", "the zero address")
+        .forEach((line, cause) ->
+            assertRefused(
+                CommandRun.of(new KeySendCommand(Terminal.ofProcess()), line.split(" ", -1)),
+                cause));
   }
 
   @Test

@@ -70,6 +70,16 @@ final class AuditCommandTest {
   }
 
   @Test
+  void findsItsChainsAsOtherCommandsDo(@TempDir Path folder) throws IOException {
+    String first = Files.copy(a.path, folder.resolve("a.toml")).toString();
+    String second = Files.copy(b.path, folder.resolve("b.toml")).toString();
+    Typed.assertSays(Typed.run("audit", "--dir", folder.toString()), a.file().id().toString());
+    Typed.run("audit", "--chain", first, "--chain", second);
+    assertEquals(2, Typed.execute("audit", first));
+    assertEquals(2, Typed.execute("audit", first, second, "--chain", first));
+  }
+
+  @Test
   void everyKindInFlightBalancesInBothDirections() throws Exception {
     bridge.transfer(a, 100_000, HOLDER);
     bridge.transferInVain(a, 300);

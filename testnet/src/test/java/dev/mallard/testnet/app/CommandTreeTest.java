@@ -4,6 +4,7 @@ import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static dev.mallard.testnet.app.Typed.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -145,7 +146,13 @@ final class CommandTreeTest {
     String member = "--member=0x" + "11".repeat(20) + "@a:1";
     assertSays(Typed.output("ledger", "members", ledger, "--id=9", member, member + "0"), "twice");
     assertSays(
-        Typed.output("ledger", "members", "file://srv/log", "--id=9", member), "the absolute path");
+        Typed.output("ledger", "members", "file:log", "--id=9", member), "the absolute path");
+    Path other = folder.resolve("other");
+    assertSays(
+        Typed.run("ledger", "members", "file://localhost.localdomain" + other, "--id=9", member),
+        "warning: the host",
+        "the local file " + other);
+    assertTrue(Files.exists(other));
     assertSays(
         Typed.output("ledger", "status", "http://127.0.0.1:99999/a/"), "an etcd member's address");
     Typed.run("ledger", "members", ledger, "--id=9", member);

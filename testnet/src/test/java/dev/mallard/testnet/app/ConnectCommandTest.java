@@ -295,7 +295,16 @@ final class ConnectCommandTest {
         "ledger", "members", ledger, "--id=9", "--member=" + a.admin().address() + "@127.0.0.1:1");
     Path file =
         Files.writeString(folder.resolve("9.toml"), Typed.run("ledger", "describe", ledger));
-    Typed.run("connect", a.path.toString(), file.toString(), "--key", a.key, "--yes");
+    Typed.assertSays(
+        Typed.run(
+            "connect",
+            a.path.toString(),
+            file.toString(),
+            "--coin-value=2",
+            "--key",
+            a.key,
+            "--yes"),
+        "warning: --coin-value has no effect for a ledger");
     BigInteger id = BigInteger.valueOf(9);
     assertEquals(NOWHERE, a.outbox().outboxAt(id).send());
     assertEquals(new RsmId(9).asAddress().toHex(), a.outbox().inboxAt(id).send());

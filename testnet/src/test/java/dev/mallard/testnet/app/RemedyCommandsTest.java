@@ -266,6 +266,51 @@ final class RemedyCommandsTest extends HolderScene {
   }
 
   @Test
+  void releasedCommandsTakeTheFirstOfTwoDeployments() throws Exception {
+    String both = " --chain " + v2.a.file() + " --chain " + v1.a.file() + " --chain " + v2.b.file();
+    String warning = v1.a.file() + " describes a second deployment on chain 71, and is ignored";
+    typed(("transfer --amount 1 --from 71 --to 72 --yes --key " + key(ADMIN) + both).split(" ", -1))
+        .is(0, warning, "sent 71-72-1");
+    assertHas(JsonReport.of(0, words(v2, "status")), "/streams/0/sent=1");
+    for (String line : List.of("status", "validator status", "council show", "message 71-72-1")) {
+      Typed.assertSays(Typed.output((line + both).split(" ", -1)), warning);
+    }
+  }
+
+  @Test
+  void keySendPaysEachAccountOnEachChain() throws Exception {
+    String one = "0x" + "b1".repeat(20);
+    String two = "0x" + "b2".repeat(20);
+    String send = "key send " + one + " " + two + " --amount 1.000001";
+    as(ADMIN, v2, send + " --dry-run").is(0, "send 1.000001 native tokens to 0x");
+    assertEquals(BigInteger.ZERO, chains.a.client.balance(one));
+
+    JsonNode report = JsonReport.of(0, words(v2, send + " --yes --key " + key(ADMIN)));
+    assertHas(
+        report,
+        "/transfers/0/chain=71",
+        "/transfers/3/chain=72",
+        "/transfers/3/amount='1000001000000000000'");
+    assertEquals(
+        two,
+        chains.b.client.awaitReceipt(report.at("/transfers/3/transaction").asString()).getTo());
+    BigInteger amount = new BigInteger("1000001000000000000");
+    assertEquals(amount, chains.a.client.balance(two));
+    assertEquals(amount, chains.b.client.balance(one));
+
+    String rpc = " --rpc " + ChainFile.read(v2.a.file()).rpc();
+    typed((send + rpc + " --yes --key " + key(ADMIN)).split(" ", -1)).is(0);
+    assertEquals(amount.shiftLeft(1), chains.a.client.balance(one));
+    assertEquals(amount, chains.b.client.balance(one));
+
+    as(ADMIN, v2, send + rpc).is(1, "chain 71 is named twice");
+    as(ADMIN, v2, "key send " + one + " --amount 99999999999").is(1, "and needs about");
+    as(ADMIN, v2, "key send " + one + " " + v2.a.bridge().getContractAddress() + " --amount 1")
+        .is(1, "is a contract");
+    assertEquals(amount.shiftLeft(1), chains.a.client.balance(one));
+  }
+
+  @Test
   void badInputGetsASentence() throws Exception {
     as(ADMIN, v2, "pause --at 73").is(1, "--at 73 is none of the chains here: 71, 72");
     as(ADMIN, v2, "pause --at 72 --with 73").is(1, "not connected to chain 73");

@@ -95,11 +95,11 @@ final class SetupCommandsTest {
       String told =
           Typed.run("validator", "join", "--config", join, "--bond", "40", "--key", owner, "--yes");
       assertTrue(told.contains(address + " validates from the first epoch on"), told);
-      assertTrue(told.contains("send it some"), told);
+      Typed.assertSays(told, ", and bond 40 native tokens", "send it some");
       String funded =
           Typed.run(
               "validator", "join", "--config", join, "--fund", "2.5", "--key", owner, "--yes");
-      assertTrue(funded.contains("which has 2.5 native tokens"), funded);
+      Typed.assertSays(funded, "send 2.5 native tokens to", "which has 2.5 native tokens");
       configs.add(config);
     }
     String connected =

@@ -274,7 +274,6 @@ final class TokenCommandTest {
     handOver();
     String propose = "council propose --at 62 TokenBridge.registerWrapped 61 ";
     assertRefused(1, propose + usdt + " Tether USDT 18", first, "gives 18 decimals");
-    assertRefused(1, propose + usdt + " Tether USDC 6", first, "gives the symbol \"USDC\"");
     assertRefused(1, propose + ancient + "  OLD 2", first, "without a name");
 
     Council council =
@@ -299,6 +298,21 @@ final class TokenCommandTest {
     b.pass(Duration.ofDays(1));
     assertRefused(1, "council approve 1 --at 62", second, "without a name");
     assertSays(run("token add " + usdt, first), "proposal 2 has");
+  }
+
+  @Test
+  void theCouncilMayRenameAWrappedTokenAndIsWarnedAtEachStep() throws Exception {
+    handOver();
+    String renamed = " permanently gives the symbol \"USDT.e\"";
+    assertSays(
+        run(
+            "council propose --at 62 TokenBridge.registerWrapped 61 " + usdt + " Bridged USDT.e 6",
+            first),
+        "warning: this call" + renamed);
+    assertSays(run("council approve 1 --at 62", second), "warning: proposal 1" + renamed);
+    b.pass(Duration.ofDays(1));
+    assertSays(run("council approve 1 --at 62", second), "warning: proposal 1" + renamed);
+    assertWrapped(usdt, "Bridged", "USDT.e", 6);
   }
 
   private void asValidator(int account, Council council, String data) throws IOException {

@@ -1,0 +1,150 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.config.Amounts;
+import dev.mallard.config.Eip55;
+import dev.mallard.setup.ChainClient;
+import dev.mallard.setup.ChainFile;
+import dev.mallard.setup.Step;
+import dev.mallard.setup.Wallet;
+import dev.mallard.setup.Work;
+import dev.mallard.stake.BridgeAddress;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code mallard key send}. */
+@Command(
+    name = "send",
+    description = "Send native tokens to other accounts on the same chain, for gas or a bond.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footer = {
+      "",
+      "Each ADDRESS gets the amount on each chain, and gets it again if you repeat the command.",
+      "`mallard transfer` sends across the bridge."
+    })
+final class KeySendCommand implements Callable<Integer> {
+  private static final long TRANSFER_GAS = 21_000;
+
+  private final Terminal terminal;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "ADDRESS",
+      converter = Converters.Address.class,
+      description = "An externally owned account; `mallard key show` prints a keystore's.")
+  private List<BridgeAddress> recipients = List.of();
+
+  @Option(
+      names = "--amount",
+      paramLabel = "N",
+      required = true,
+      description = "In whole native tokens, as in 1.5.")
+  private String amount = "";
+
+  @Option(
+      names = "--chain",
+      paramLabel = "FILE",
+      description = "A chain as `mallard deploy` described it; once for each.")
+  private List<Path> files = List.of();
+
+  @Option(
+      names = "--rpc",
+      paramLabel = "URL",
+      converter = Converters.Url.class,
+      description = "JSON-RPC of a chain that has no file yet; once for each.")
+  private List<URI> rpcs = List.of();
+
+  @Mixin private JsonOption json = new JsonOption();
+  @Mixin private WorkOptions options = new WorkOptions();
+
+  KeySendCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Arguments typed = new Arguments(spec);
+    BigInteger wei = typed.units(amount, Amounts.NATIVE_DECIMALS);
+    typed.require(!files.isEmpty() || !rpcs.isEmpty(), "name the chain with --chain or --rpc");
+    typed.require(Set.copyOf(recipients).size() == recipients.size(), "an address is named twice");
+    BridgeKey key = options.open(terminal);
+    List<ChainClient> chains = new ArrayList<>();
+    try {
+      for (Path file : files) {
+        chains.add(ChainEnds.connect(ChainFile.read(file)));
+      }
+      for (URI rpc : rpcs) {
+        chains.add(ChainClient.connect(rpc));
+      }
+      return send(chains, key, wei);
+    } finally {
+      chains.forEach(ChainClient::close);
+    }
+  }
+
+  private int send(List<ChainClient> chains, BridgeKey key, BigInteger wei) throws IOException {
+    JsonArray transfers = new JsonArray();
+    Set<Long> ids = new HashSet<>();
+    List<Work> works = new ArrayList<>();
+    for (ChainClient chain : chains) {
+      if (!ids.add(chain.chainId())) {
+        throw new IOException("chain " + chain.chainId() + " is named twice");
+      }
+      Wallet payer = Wallet.open(chain, key);
+      List<Step> steps = new ArrayList<>();
+      for (BridgeAddress recipient : recipients) {
+        steps.add(step(chain, payer, recipient, wei, transfers));
+      }
+      works.add(new Work(chain, payer, wei.multiply(BigInteger.valueOf(steps.size())), steps));
+    }
+    PrintWriter out = json.isChosen() ? spec.commandLine().getErr() : spec.commandLine().getOut();
+    WorkOptions.End end = options.carryOut(works, terminal, out);
+    json.print(
+        new JsonObject().put("from", Eip55.checksummed(key.address())).put("transfers", transfers));
+    return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+  }
+
+  /** Adds its entry to the report; the entry gets its transaction once that is mined. */
+  private static Step step(
+      ChainClient chain, Wallet payer, BridgeAddress recipient, BigInteger wei, JsonArray report)
+      throws IOException {
+    String to = Eip55.checksummed(recipient);
+    if (chain.isContract(recipient.toHex())) {
+      throw new IOException(
+          to
+              + " is a contract on chain "
+              + chain.chainId()
+              + ", where the tokens may be lost: use a wallet for it");
+    }
+    JsonObject entry =
+        new JsonObject().put("chain", chain.chainId()).put("to", to).put("amount", wei.toString());
+    report.add(entry);
+    return new Step(
+        "send " + Amounts.ofWei(wei) + " native tokens to " + to + " on chain " + chain.chainId(),
+        TRANSFER_GAS,
+        () -> false,
+        () ->
+            entry.put(
+                "transaction",
+                chain.transact(payer, recipient.toHex(), wei, "0x").getTransactionHash()));
+  }
+}
