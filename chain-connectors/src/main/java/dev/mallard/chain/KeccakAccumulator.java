@@ -9,7 +9,8 @@ import org.bouncycastle.crypto.digests.KeccakDigest;
 /**
  * [OUT-1] as the EVM contracts compute it: {@code entryHash = keccak256(abi.encode(source,
  * destination, index, sender, recipient, gasLimit, flags, deadline, fee, keccak256(payload)))},
- * {@code acc_i = keccak256(acc_(i-1) ‖ entryHash)}.
+ * {@code acc_i = keccak256(acc_(i-1) ‖ entryHash)}. Between ledgers a flag may select another
+ * {@link PayloadHash}.
  */
 public final class KeccakAccumulator implements Accumulator {
   private static final int WORD_BYTES = 32;
@@ -44,7 +45,7 @@ public final class KeccakAccumulator implements Accumulator {
     putLong(words, 6, entry.flags());
     putLong(words, 7, entry.deadlineSeconds());
     putUnsigned(words, 8, entry.fee());
-    keccak(entry.payload().toArrayUnsafe()).copyTo(words, 9 * WORD_BYTES);
+    PayloadHash.digestOf(entry).copyTo(words, 9 * WORD_BYTES);
     return keccak(words);
   }
 

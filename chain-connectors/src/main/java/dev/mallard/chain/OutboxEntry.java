@@ -11,7 +11,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param recipient the receiving account on the destination
  * @param gasLimit gas given to the recipient, bounded by the Outbox
  * @param flags {@link #RECEIPT}, {@link #REFUND}, {@link #ANSWER}, {@link #ASK}, {@link #KEEP},
- *     {@link #SYSTEM}
+ *     {@link #SYSTEM}; between ledgers also {@link PayloadHash#flag}
  * @param deadlineSeconds execute only while the destination's block time is not beyond it; 0 for
  *     none
  * @param fee wei credited to whoever executes it
@@ -54,5 +54,10 @@ public record OutboxEntry(
   public OutboxEntry at(long place, int moreFlags) {
     return new OutboxEntry(
         place, sender, recipient, gasLimit, flags | moreFlags, deadlineSeconds, fee, payload);
+  }
+
+  /** The same with another payload. */
+  public OutboxEntry withPayload(Bytes other) {
+    return new OutboxEntry(index, sender, recipient, gasLimit, flags, deadlineSeconds, fee, other);
   }
 }

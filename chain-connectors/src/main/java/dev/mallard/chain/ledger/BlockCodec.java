@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -38,10 +39,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class BlockCodec {
   /**
-   * A head without a version has version 1. Programs that predate the field ignore it, so a later
-   * format must also drop a field that they require.
+   * A head without a version has version 1, and so has a ledger's until a stream switches to
+   * digests. Programs that predate the field ignore it, so version 2 also renames a field that they
+   * require.
    */
-  private static final int VERSION = 1;
+  private static final int VERSION = 2;
+
+  private static final String DIGESTS_FROM = "digestsFrom";
 
   private static final byte HEAD_END = '\t';
 
@@ -50,7 +54,8 @@ final class BlockCodec {
   byte[] encode(LedgerBlock block) {
     List<Bytes> payloads = new ArrayList<>();
     ObjectNode root = json.createObjectNode();
-    root.put("version", VERSION);
+    boolean isFirstVersion = block.digestsFrom().isEmpty();
+    root.put("version", isFirstVersion ? 1 : VERSION);
     root.put("chain", block.chain().value());
     root.put("parent", block.head().parentHash().toHex());
     root.put("time", block.head().timestampSeconds());
@@ -62,7 +67,9 @@ final class BlockCodec {
     block.connected().ifPresent(table -> write(table, root.putObject("connected")));
     root.put("epoch", block.present().epoch());
     root.put("validatorsAt", block.present().namedAt());
-    root.put("validatorsUntil", block.present().endSeconds());
+    root.put(trustedUntil(isFirstVersion), block.present().endSeconds());
+    new TreeMap<>(block.digestsFrom())
+        .forEach((to, from) -> root.withObjectProperty(DIGESTS_FROM).put(to.toString(), from));
     block.validators().ifPresent(registry -> write(registry, root.putObject("validators")));
     if (!block.sent().isEmpty()) {
       ObjectNode sent = root.putObject("sent");
@@ -81,6 +88,10 @@ final class BlockCodec {
     bytes.put(head).put(HEAD_END);
     payloads.forEach(payload -> bytes.put(payload.toArrayUnsafe()));
     return bytes.array();
+  }
+
+  private static String trustedUntil(boolean isFirstVersion) {
+    return isFirstVersion ? "validatorsUntil" : "trustedUntil";
   }
 
   private static void write(LinkState link, ObjectNode out) {
@@ -160,6 +171,10 @@ final class BlockCodec {
       checkVersion(number, root.path("version"));
       ByteBuffer payloads = ByteBuffer.wrap(bytes).position(headBytes + 1);
       BlockRef ref = new BlockRef(number, KeccakAccumulator.keccak(head));
+      Map<RsmId, Long> digestsFrom = new HashMap<>();
+      root.path(DIGESTS_FROM)
+          .properties()
+          .forEach(to -> digestsFrom.put(RsmId.parse(to.getKey()), to.getValue().longValue()));
       return new LedgerBlock(
           new RsmId(root.required("chain").longValue()),
           new BlockHead(
@@ -173,7 +188,8 @@ final class BlockCodec {
           new LedgerBlock.Present(
               root.required("epoch").longValue(),
               root.required("validatorsAt").longValue(),
-              root.required("validatorsUntil").longValue()));
+              root.required(trustedUntil(digestsFrom.isEmpty())).longValue()),
+          digestsFrom);
     } catch (JacksonException | IllegalArgumentException e) {
       throw new IOException("block " + number + " can't be read: " + e.getMessage(), e);
     }

@@ -25,6 +25,8 @@ import java.util.Optional;
  * @param connected the validators of another RSM that are believed from this block on
  * @param validators of the ledger itself, if it names others than before
  * @param present who validates the ledger behind this block
+ * @param digestsFrom by destination, the block after which entries may refer to their payloads
+ *     ([OUT-4])
  */
 record LedgerBlock(
     RsmId chain,
@@ -35,7 +37,8 @@ record LedgerBlock(
     Optional<Arrival> arrival,
     Optional<StakeTable> connected,
     Optional<Registry> validators,
-    Present present) {
+    Present present,
+    Map<RsmId, Long> digestsFrom) {
 
   /** Before the first one. */
   static LedgerBlock none(RsmId chain) {
@@ -48,12 +51,14 @@ record LedgerBlock(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        new Present(0, 0, 0));
+        new Present(0, 0, 0),
+        Map.of());
   }
 
   LedgerBlock {
     links = Map.copyOf(links);
     sent = Map.copyOf(sent);
+    digestsFrom = Map.copyOf(digestsFrom);
   }
 
   /**

@@ -11,7 +11,9 @@ import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.PeerChannel;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
@@ -34,6 +36,9 @@ import java.util.Optional;
 public final class LedgerConnector implements ChainConnector {
   private static final int READ_BLOCKS_MAX = 256;
 
+  /** A reading ends with the block whose payloads reach this. */
+  private static final int READ_BYTES_MAX = 4 << 20;
+
   /** So many empty blocks are written quickly one after the other: some turns pass with them. */
   private static final int BEATS_MAX = 64;
 
@@ -45,6 +50,7 @@ public final class LedgerConnector implements ChainConnector {
   private final Duration idleBeat;
   private final InstantSource clock;
   private final LedgerBlocks blocks;
+  private final PayloadResolver payloads;
   private BlockRef seen;
   private long seenMillis;
   private int emptyInRow;
@@ -73,6 +79,7 @@ public final class LedgerConnector implements ChainConnector {
     this.idleBeat = idleBeat;
     this.clock = desk.clock();
     this.blocks = desk.blocks();
+    this.payloads = new PayloadResolver(desk);
     this.seen = LedgerBlock.none(own).ref();
     this.seenMillis = clock.millis();
   }
@@ -90,6 +97,7 @@ public final class LedgerConnector implements ChainConnector {
   @Override
   public ChainHeads heads() throws ChainUnavailableException {
     LedgerBlock newest = blocks.newest();
+    payloads.release(newest);
     if (isStill(newest)) {
       newest = beaten(newest);
     }
@@ -131,8 +139,11 @@ public final class LedgerConnector implements ChainConnector {
         to <= cursor.block().number() ? List.of() : blocks.blocks(cursor.block().number() + 1, to);
     List<BlockEntries> read = new ArrayList<>();
     OutboxCursor at = cursor;
+    long bytes = 0;
     for (LedgerBlock block : next) {
-      if (block.number() > finalized.ref().number() || read.size() == blocksMax) {
+      if (block.number() > finalized.ref().number()
+          || read.size() == blocksMax
+          || bytes >= READ_BYTES_MAX) {
         break;
       }
       BlockRef parent = new BlockRef(block.number() - 1, block.head().parentHash());
@@ -152,10 +163,12 @@ public final class LedgerConnector implements ChainConnector {
         throw tampered(block.ref());
       } // [OUT-2]
       if (!sent.entries().isEmpty()) {
+        List<OutboxEntry> entries = payloads.resolve(stream.destination(), sent.entries());
+        bytes += entries.stream().mapToLong(entry -> entry.payload().size()).sum();
         read.add(
             new BlockEntries(
                 block.head(),
-                sent.entries(),
+                entries,
                 Collections.nCopies(sent.entries().size(), block.ref().hash()),
                 accs));
       }
@@ -269,6 +282,11 @@ public final class LedgerConnector implements ChainConnector {
   @Override
   public void onHeadHint(Runnable hint) {
     desk.ledger().onAppended(hint);
+  }
+
+  @Override
+  public Optional<PeerChannel.Receiver> attach(PeerChannel peers) {
+    return desk.payloads().map(store -> store.attach(peers));
   }
 
   @Override

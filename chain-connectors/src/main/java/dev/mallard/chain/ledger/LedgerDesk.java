@@ -1,12 +1,15 @@
 package dev.mallard.chain.ledger;
 
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.PayloadHash;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
+import dev.mallard.stake.StreamId;
 import dev.mallard.stake.Validator;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.stake.registry.RegistryEntry;
@@ -19,6 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -29,13 +36,24 @@ public final class LedgerDesk implements AutoCloseable {
   /** Others believe a ledger's validators for so long, unless newer ones are named ([EPOCH-5]). */
   private static final Duration BELIEVED = Duration.ofDays(366);
 
+  private static final int RACES_MAX = 100;
+
   private final RsmId own;
   private final Ledger ledger;
   private final InstantSource clock;
   private final LedgerBlocks blocks;
+  private final Optional<PayloadStore> payloads;
+  private volatile Nodes nodes = new Nodes(0, Set.of());
 
   /** Asks nothing yet. */
   public LedgerDesk(RsmId own, Ledger ledger, InstantSource clock) {
+    this(own, ledger, clock, Optional.empty());
+  }
+
+  /** The same for a node; with a store, which this closes, it can {@link #sendDigest}. */
+  public LedgerDesk(
+      RsmId own, Ledger ledger, InstantSource clock, Optional<PayloadStore> payloads) {
+    this.payloads = payloads;
     this.own = own;
     this.ledger = ledger;
     this.clock = clock;
@@ -72,6 +90,11 @@ public final class LedgerDesk implements AutoCloseable {
   /** Where its blocks are. */
   public Ledger ledger() {
     return ledger;
+  }
+
+  /** Where this node keeps the payloads that blocks only refer to. */
+  public Optional<PayloadStore> payloads() {
+    return payloads;
   }
 
   LedgerBlocks blocks() {
@@ -174,19 +197,136 @@ public final class LedgerDesk implements AutoCloseable {
    */
   public boolean sendFrom(RsmId destination, Bytes from, Bytes to, List<LedgerMessage> messages)
       throws ChainUnavailableException {
+    return sendFrom(destination, from, to, messages, 0);
+  }
+
+  private boolean sendFrom(
+      RsmId destination, Bytes from, Bytes to, List<LedgerMessage> messages, int flags)
+      throws ChainUnavailableException {
     return blocks
         .append(next -> {
           boolean isMoved = next.moveBookmark(destination, from, to);
           if (isMoved) {
-            next.send(destination, messages);
+            next.send(destination, messages, flags);
           }
           return isMoved;
         })
         .isPresent();
   }
 
+  /** As {@link #sendFrom}, and asks for a receipt, which releases all that was sent so far. */
+  public boolean sendForReceipt(RsmId destination, Bytes from, Bytes to, LedgerMessage message)
+      throws ChainUnavailableException {
+    return sendFrom(destination, from, to, List.of(message), OutboxEntry.RECEIPT);
+  }
+
+  /**
+   * As {@link #sendFrom}, but the block holds only a digest; a majority of the nodes stores the
+   * payload first ([OUT-4]).
+   *
+   * @throws IllegalArgumentException unless the stream has {@link #switchToDigests switched}
+   */
+  public boolean sendDigest(RsmId destination, Bytes from, Bytes to, LedgerMessage message)
+      throws IOException {
+    message.entry(false); // checks its size
+    for (int races = 0; races < RACES_MAX; races++) {
+      LedgerBlock newest = blocks.newest();
+      if (payloads.isEmpty() || !newest.digestsFrom().containsKey(destination)) {
+        throw new IllegalArgumentException("chain " + destination + " expects payloads in blocks");
+      }
+      LinkState link = newest.requireLink(destination);
+      if (!link.bookmark().equals(from)) {
+        return false;
+      }
+      PayloadId id =
+          payloads
+              .get()
+              .replicate(destination, link.sent().count() + 1, message.payload(), nodes(newest));
+      LedgerMessage reference =
+          new LedgerMessage(
+              message.sender(),
+              message.recipient(),
+              message.gasLimit(),
+              PayloadHash.reference(id.digest()));
+      Predicate<NextBlock> content =
+          next -> {
+            // A receipt may have taken the index; a new epoch does, and has another majority.
+            boolean isNext =
+                next.link(destination).sent().equals(link.sent())
+                    && next.moveBookmark(destination, from, to);
+            if (isNext) {
+              next.send(destination, List.of(reference), id.hash().flag());
+            }
+            return isNext;
+          };
+      if (blocks.append(content).isPresent()) {
+        return true;
+      }
+    }
+    throw new IOException("other messages were faster " + RACES_MAX + " times");
+  }
+
+  /** The bridge keys of the validators behind a block. */
+  Set<BridgeAddress> nodes(LedgerBlock behind) throws IOException {
+    Nodes known = nodes;
+    if (known.namedAt() != behind.present().namedAt()) {
+      known =
+          new Nodes(
+              behind.present().namedAt(),
+              new LedgerValidators(blocks)
+                  .named(behind).table().validators().stream()
+                      .map(Validator::key)
+                      .collect(Collectors.toUnmodifiableSet()));
+      nodes = known;
+    }
+    return known.keys();
+  }
+
+  private record Nodes(long namedAt, Set<BridgeAddress> keys) {}
+
+  /**
+   * Allows {@link #sendDigest} from the next block on, permanently. Call it only once all nodes of
+   * both ledgers support block version 2: older ones can no longer read this ledger.
+   */
+  public void switchToDigests(RsmId destination) throws ChainUnavailableException {
+    blocks.append(next -> next.switchToDigests(destination));
+  }
+
+  /** The block at which the stream to a chain has switched to digests, if it has. */
+  public Optional<Long> digestsFrom(RsmId destination) throws ChainUnavailableException {
+    return Optional.ofNullable(blocks.newest().digestsFrom().get(destination));
+  }
+
+  /**
+   * Whether the stream to a chain has passed through a position. False for one that the destination
+   * has accepted means that this ledger has lost blocks. True also if the blocks that would tell
+   * are released.
+   */
+  public boolean hasSent(RsmId destination, LinkState.Position position)
+      throws ChainUnavailableException {
+    LedgerBlock newest = blocks.newest();
+    LinkState.Position end = newest.sentAfter(destination);
+    for (long from = 1; position.count() < end.count() && from <= newest.number(); ) {
+      for (LedgerBlock block : blocks.blocks(from, newest.number())) {
+        if (block.sentAfter(destination).count() > position.count()) {
+          LedgerBlock.Departure sent = block.sentTo(destination);
+          long within = position.count() - sent.before().count();
+          return within < 0
+              || NextBlock.extend(
+                      new StreamId(own, destination),
+                      sent.before().acc(),
+                      sent.entries().subList(0, (int) within))
+                  .equals(position.acc());
+        }
+        from = block.number() + 1;
+      }
+    }
+    return position.equals(end);
+  }
+
   @Override
   public void close() {
+    payloads.ifPresent(PayloadStore::close);
     ledger.close();
   }
 }

@@ -21,7 +21,7 @@ final class LedgerValidators implements ValidatorList {
     return named(blocks.newest());
   }
 
-  private Registry named(LedgerBlock behind) throws IOException {
+  Registry named(LedgerBlock behind) throws IOException {
     long at = behind.present().namedAt();
     if (at == 0) {
       throw new ChainUnavailableException(

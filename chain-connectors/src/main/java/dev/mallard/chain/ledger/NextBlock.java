@@ -47,6 +47,7 @@ final class NextBlock {
   private Optional<StakeTable> connected = Optional.empty();
   private Optional<Registry> validators = Optional.empty();
   private LedgerBlock.Present present;
+  private final Map<RsmId, Long> digestsFrom;
 
   /**
    * An empty one.
@@ -60,6 +61,7 @@ final class NextBlock {
     this.timeSeconds = nowSeconds;
     this.links = new HashMap<>(last.links());
     this.present = last.present();
+    this.digestsFrom = new HashMap<>(last.digestsFrom());
   }
 
   long number() {
@@ -74,7 +76,8 @@ final class NextBlock {
   LedgerBlock block(String writer) {
     BlockHead head =
         new BlockHead(new BlockRef(number(), Hash32.ZERO), last.ref().hash(), timeSeconds);
-    return new LedgerBlock(own, head, writer, links, sent, arrival, connected, validators, present);
+    return new LedgerBlock(
+        own, head, writer, links, sent, arrival, connected, validators, present, digestsFrom);
   }
 
   /** A stream's accumulator behind more entries ([OUT-1]). */
@@ -161,6 +164,15 @@ final class NextBlock {
         payload);
   }
 
+  /** Records the switch to digests ([OUT-4]); false if an earlier block has. */
+  boolean switchToDigests(RsmId destination) {
+    if (link(destination).hasContracts()) {
+      throw new IllegalArgumentException(
+          "the contracts of chain " + destination + " need payloads");
+    }
+    return digestsFrom.putIfAbsent(destination, number()) == null;
+  }
+
   boolean moveBookmark(RsmId destination, Bytes from, Bytes to) {
     LinkState link = link(destination);
     links.put(destination, link.withBookmark(to));
@@ -169,6 +181,11 @@ final class NextBlock {
 
   /** As {@link LedgerDesk#send}. */
   void send(RsmId destination, List<LedgerMessage> messages) {
+    send(destination, messages, 0);
+  }
+
+  /** The same with more flags on each entry. */
+  void send(RsmId destination, List<LedgerMessage> messages, int flags) {
     LinkState link = link(destination);
     if (!messages.isEmpty() && link.unconfirmed() + messages.size() > UNCONFIRMED_MAX) {
       throw new IllegalArgumentException(
@@ -180,7 +197,8 @@ final class NextBlock {
               + " may: send again when it has caught up");
     }
     append(
-        destination, messages.stream().map(message -> message.entry(link.hasContracts())).toList());
+        destination,
+        messages.stream().map(message -> message.entry(link.hasContracts()).at(0, flags)).toList());
   }
 
   LinkState link(RsmId other) {

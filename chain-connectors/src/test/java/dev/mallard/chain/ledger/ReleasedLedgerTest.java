@@ -50,7 +50,7 @@ class ReleasedLedgerTest {
   @Test
   void aNewerBlockIsRefusedAsNewerAndNothingIsAppended() throws IOException {
     Ledger ledger = fileLedger();
-    assertTrue(ledger.append(5, "{\"version\":2}".getBytes(StandardCharsets.UTF_8)));
+    assertTrue(ledger.append(5, "{\"version\":3}".getBytes(StandardCharsets.UTF_8)));
     LedgerDesk desk = new LedgerDesk(LedgerSample.OWN, ledger, LedgerSample.CLOCK);
     String message =
         assertThrows(

@@ -1,0 +1,135 @@
+package dev.mallard.chain.ledger;
+
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * One node's payloads, a file each. A file that a crash has torn fails its digest, and counts as
+ * missing. Touches the disk only when it is used. Thread-safe.
+ */
+final class PayloadFolder {
+  /** Of failed and racing writers; the oldest goes first ([G-4]). */
+  private static final int CANDIDATES_MAX = 8;
+
+  /** Small writes keep the JDK's temporary direct buffers small. */
+  private static final int WRITE_BYTES = 256 << 10;
+
+  private final Path folder;
+
+  /** The size of each file, by destination and index. */
+  private final Map<RsmId, NavigableMap<Long, Map<PayloadId, Long>>> files = new HashMap<>();
+
+  private final Map<RsmId, Long> bytes = new HashMap<>();
+  private boolean isOpen;
+
+  PayloadFolder(Path folder) {
+    this.folder = folder;
+  }
+
+  private void open() throws IOException {
+    if (isOpen) {
+      return;
+    }
+    Files.createDirectories(folder);
+    force(folder.resolve(".."));
+    try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
+      for (Path file : all) {
+        Optional<PayloadId> id = PayloadId.parse(String.valueOf(file.getFileName()));
+        if (id.isPresent()) {
+          note(id.get(), Files.size(file));
+        }
+      }
+    }
+    isOpen = true;
+  }
+
+  /** Returns when the payload is durable. An intact file is never written again. */
+  synchronized void write(PayloadId id, Bytes payload) throws IOException {
+    open();
+    boolean isThere = candidates(id).containsKey(id) && read(id).isPresent();
+    note(id, payload.size());
+    try (FileChannel file =
+        FileChannel.open(path(id), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      byte[] all = payload.toArrayUnsafe();
+      for (int at = 0; !isThere && at < all.length; ) {
+        at += file.write(ByteBuffer.wrap(all, at, Math.min(WRITE_BYTES, all.length - at)));
+      }
+      file.truncate(all.length).force(true);
+    }
+    force(folder);
+    Map<PayloadId, Long> candidates = candidates(id);
+    while (candidates.size() > CANDIDATES_MAX) {
+      delete(candidates, candidates.keySet().iterator().next());
+    }
+  }
+
+  /** Empty if it is missing or damaged. */
+  Optional<Bytes> read(PayloadId id) throws IOException {
+    try {
+      return Optional.of(Bytes.wrap(Files.readAllBytes(path(id)))).filter(id::matches);
+    } catch (NoSuchFileException missing) {
+      return Optional.empty();
+    }
+  }
+
+  /** Deletes the payloads of a stream's entries up to an index. */
+  synchronized void deleteUpTo(RsmId destination, long index) throws IOException {
+    open();
+    NavigableMap<Long, Map<PayloadId, Long>> done = stream(destination).headMap(index, true);
+    for (Map<PayloadId, Long> candidates : done.values()) {
+      while (!candidates.isEmpty()) {
+        delete(candidates, candidates.keySet().iterator().next());
+      }
+    }
+    done.clear();
+  }
+
+  /** What one stream's payloads take together. */
+  synchronized long bytes(RsmId destination) throws IOException {
+    open();
+    return bytes.getOrDefault(destination, 0L);
+  }
+
+  private void note(PayloadId id, long size) {
+    Long before = candidates(id).put(id, size);
+    bytes.merge(id.destination(), size - (before == null ? 0 : before), Long::sum);
+  }
+
+  private void delete(Map<PayloadId, Long> candidates, PayloadId id) throws IOException {
+    Files.deleteIfExists(path(id));
+    bytes.merge(id.destination(), -candidates.getOrDefault(id, 0L), Long::sum);
+    candidates.remove(id);
+  }
+
+  private Map<PayloadId, Long> candidates(PayloadId id) {
+    return stream(id.destination()).computeIfAbsent(id.index(), index -> new LinkedHashMap<>());
+  }
+
+  private NavigableMap<Long, Map<PayloadId, Long>> stream(RsmId destination) {
+    return files.computeIfAbsent(destination, first -> new TreeMap<>());
+  }
+
+  private Path path(PayloadId id) {
+    return folder.resolve(id.name());
+  }
+
+  private static void force(Path directory) throws IOException {
+    try (FileChannel channel = FileChannel.open(directory)) {
+      channel.force(true);
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package dev.mallard.chain.ledger;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.PayloadHash;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Names a payload that is kept outside the ledger. Racing writers may store several for one index;
+ * the block tells which one was sent.
+ *
+ * @param index of its entry in the stream to {@code destination}
+ */
+record PayloadId(RsmId destination, long index, PayloadHash hash, Hash32 digest) {
+  private static final Pattern NAME =
+      Pattern.compile("([1-9][0-9]{0,18})-([1-9][0-9]{0,17})-(SHA_256|CHECKSUM)-(0x[0-9a-f]{64})");
+
+  /** Empty if the entry has its payload in it. */
+  static Optional<PayloadId> of(RsmId destination, OutboxEntry entry) {
+    return PayloadHash.referenceIn(entry)
+        .map(digest -> new PayloadId(destination, entry.index(), PayloadHash.of(entry), digest));
+  }
+
+  /** Empty for any text that {@link #name} does not give. */
+  static Optional<PayloadId> parse(String name) {
+    Matcher parts = NAME.matcher(name);
+    try {
+      return parts.matches()
+          ? Optional.of(
+              new PayloadId(
+                  new RsmId(Long.parseLong(parts.group(1))),
+                  Long.parseLong(parts.group(2)),
+                  PayloadHash.valueOf(parts.group(3)),
+                  Hash32.fromHex(parts.group(4))))
+          : Optional.empty();
+    } catch (NumberFormatException tooLarge) {
+      return Optional.empty();
+    }
+  }
+
+  /** Of its file, and in messages between nodes. */
+  String name() {
+    return destination.value() + "-" + index + "-" + hash + "-" + digest.toHex();
+  }
+
+  boolean matches(Bytes payload) {
+    return hash.digest(payload).equals(digest);
+  }
+}

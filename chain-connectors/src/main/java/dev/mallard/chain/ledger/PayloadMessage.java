@@ -1,0 +1,60 @@
+package dev.mallard.chain.ledger;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * What the nodes of one ledger tell each other of a payload ([OUT-4]): a byte for the kind, a byte
+ * for the length of the id, the id, and the payload.
+ */
+record PayloadMessage(Kind kind, PayloadId id, Bytes payload) {
+  /** The letter is the kind's byte. */
+  enum Kind {
+    /** Store this payload. Also the response to {@link #FETCH}. */
+    STORE('s'),
+    /** The sender has it on disk. */
+    STORED('d'),
+    /** Send it. */
+    FETCH('f'),
+    /** The sender does not have it. */
+    MISSING('m');
+
+    private final byte code;
+
+    Kind(char letter) {
+      this.code = (byte) letter;
+    }
+  }
+
+  PayloadMessage(Kind kind, PayloadId id) {
+    this(kind, id, Bytes.EMPTY);
+  }
+
+  Bytes toBytes() {
+    byte[] name = id.name().getBytes(StandardCharsets.US_ASCII);
+    return Bytes.wrap(
+        ByteBuffer.allocate(2 + name.length + payload.size())
+            .put(kind.code)
+            .put((byte) name.length)
+            .put(name)
+            .put(payload.toArrayUnsafe())
+            .array());
+  }
+
+  /** Empty if it is malformed, or of a later version. */
+  static Optional<PayloadMessage> read(Bytes message) {
+    int payloadAt = message.size() < 2 ? Integer.MAX_VALUE : 2 + Byte.toUnsignedInt(message.get(1));
+    if (payloadAt > message.size()) {
+      return Optional.empty();
+    }
+    String name = new String(message.slice(2, payloadAt - 2).toArray(), StandardCharsets.US_ASCII);
+    Bytes payload = Bytes.wrap(message.slice(payloadAt).toArray());
+    return Arrays.stream(Kind.values())
+        .filter(kind -> kind.code == message.get(0))
+        .findFirst()
+        .flatMap(kind -> PayloadId.parse(name).map(id -> new PayloadMessage(kind, id, payload)));
+  }
+}

@@ -1,0 +1,229 @@
+package dev.mallard.chain.ledger;
+
+import dev.mallard.chain.PayloadHash;
+import dev.mallard.chain.PeerChannel;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.apache.tuweni.bytes.Bytes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The payloads that a ledger's blocks only refer to, replicated among its nodes ([OUT-4]). A
+ * payload is on a majority's disks before a block names it, and stays there until its receipt
+ * arrives. Calls block; thread-safe.
+ */
+public final class PayloadStore implements AutoCloseable {
+  /** Of one stream's payloads without a receipt; a sender then waits ([G-4]). */
+  public static final long WINDOW_BYTES = 256L << 20;
+
+  private static final Logger LOG = LoggerFactory.getLogger(PayloadStore.class);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
+  private static final int WAITING_MAX = 256;
+
+  private final PayloadFolder folder;
+  private final BridgeAddress self;
+  private final PayloadHash hash;
+  private final List<Request> requests = new CopyOnWriteArrayList<>();
+  private final ThreadPoolExecutor worker =
+      new ThreadPoolExecutor(
+          1,
+          1,
+          0,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(WAITING_MAX),
+          Thread.ofPlatform().name("payloads").daemon().factory());
+  private volatile PeerChannel peers = (peer, message) -> false;
+
+  /**
+   * One that has touched nothing yet.
+   *
+   * @param self this node's bridge key
+   * @param isSigned whether its streams are; else a checksum covers the payloads that it sends
+   */
+  public PayloadStore(Path folder, BridgeAddress self, boolean isSigned) {
+    this.folder = new PayloadFolder(folder);
+    this.self = self;
+    this.hash = isSigned ? PayloadHash.SHA_256 : PayloadHash.CHECKSUM;
+  }
+
+  /** The validators' responses about one payload. */
+  private static final class Request {
+    private final PayloadId id;
+    private final Set<BridgeAddress> validators;
+    private final Set<BridgeAddress> stored = new HashSet<>();
+    private final Set<BridgeAddress> missing = new HashSet<>();
+
+    Request(PayloadId id, Set<BridgeAddress> validators) {
+      this.id = id;
+      this.validators = validators;
+    }
+
+    synchronized void onResponse(BridgeAddress from, boolean isStored) {
+      if (validators.contains(from)) {
+        (isStored ? stored : missing).add(from);
+      }
+      notifyAll();
+    }
+
+    synchronized boolean isMajority(Set<BridgeAddress> some) {
+      return 2 * some.size() > validators.size();
+    }
+
+    synchronized boolean await(BooleanSupplier condition) throws InterruptedIOException {
+      long deadline = System.nanoTime() + RESPONSE_TIMEOUT.toNanos();
+      try {
+        while (!condition.getAsBoolean() && deadline - System.nanoTime() > 0) {
+          TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException("stopped");
+      }
+      return condition.getAsBoolean();
+    }
+  }
+
+  PeerChannel.Receiver attach(PeerChannel channel) {
+    peers = channel;
+    return (from, message, done) -> {
+      try {
+        worker.execute(() -> receive(from, message, done));
+      } catch (RejectedExecutionException full) {
+        done.run(); // the peer repeats its request
+      }
+    };
+  }
+
+  /** Returns when a majority of the validators has the payload on disk. */
+  PayloadId replicate(RsmId destination, long index, Bytes payload, Set<BridgeAddress> validators)
+      throws IOException {
+    Request request =
+        new Request(new PayloadId(destination, index, hash, hash.digest(payload)), validators);
+    requests.add(request);
+    try {
+      broadcast(validators, new PayloadMessage(PayloadMessage.Kind.STORE, request.id, payload));
+      folder.write(request.id, payload);
+      request.onResponse(self, true);
+      if (!request.await(() -> request.isMajority(request.stored))) {
+        throw new IOException(
+            "changes wait until a majority of this cluster's "
+                + validators.size()
+                + " nodes has stored them: start the others, and check their disks");
+      }
+      return request.id;
+    } finally {
+      requests.remove(request);
+    }
+  }
+
+  /** From this node's disk. */
+  Optional<Bytes> read(PayloadId id) throws IOException {
+    return folder.read(id);
+  }
+
+  /**
+   * From another node; it is then stored here too.
+   *
+   * @return empty if it is lost: a majority lacks it, and no other node has sent it in time
+   */
+  Optional<Bytes> fetch(PayloadId id, Set<BridgeAddress> validators) throws IOException {
+    Request request = new Request(id, validators);
+    requests.add(request);
+    try {
+      request.onResponse(self, false);
+      broadcast(validators, new PayloadMessage(PayloadMessage.Kind.FETCH, id));
+      boolean _ =
+          request.await(() -> !request.stored.isEmpty() || request.missing.containsAll(validators));
+      Optional<Bytes> payload = folder.read(id);
+      if (payload.isEmpty() && !request.isMajority(request.missing)) {
+        throw new IOException(
+            "message " + id.index() + " is not on this node's disk, and too few others respond");
+      }
+      return payload;
+    } finally {
+      requests.remove(request);
+    }
+  }
+
+  /** The destination's receipts cover the entries up to this index. */
+  void release(RsmId destination, long index) throws IOException {
+    folder.deleteUpTo(destination, index);
+  }
+
+  /** What this node keeps for a stream. */
+  public long bytes(RsmId destination) throws IOException {
+    return folder.bytes(destination);
+  }
+
+  private void broadcast(Set<BridgeAddress> validators, PayloadMessage message) {
+    List<BridgeAddress> others = validators.stream().filter(key -> !key.equals(self)).toList();
+    if (!others.isEmpty()) {
+      Bytes bytes = message.toBytes();
+      others.forEach(peer -> peers.send(peer, bytes));
+    }
+  }
+
+  private void receive(BridgeAddress from, Bytes bytes, Runnable done) {
+    try {
+      Optional<PayloadMessage> message = PayloadMessage.read(bytes);
+      if (message.isPresent()) {
+        onMessage(from, message.get());
+      }
+    } catch (IOException e) {
+      LOG.debug("a peer's payload was not handled: {}", e.toString()); // its sender's health tells
+    } finally {
+      done.run();
+    }
+  }
+
+  private void onMessage(BridgeAddress from, PayloadMessage message) throws IOException {
+    PayloadId id = message.id();
+    switch (message.kind()) {
+      case STORE -> {
+        if (id.matches(message.payload()) && bytes(id.destination()) < 2 * WINDOW_BYTES) {
+          folder.write(id, message.payload());
+          onResponse(from, id, true);
+          peers.send(from, new PayloadMessage(PayloadMessage.Kind.STORED, id).toBytes());
+        }
+      }
+      case FETCH ->
+          peers.send(
+              from,
+              folder
+                  .read(id)
+                  .map(payload -> new PayloadMessage(PayloadMessage.Kind.STORE, id, payload))
+                  .orElseGet(() -> new PayloadMessage(PayloadMessage.Kind.MISSING, id))
+                  .toBytes());
+      case STORED -> onResponse(from, id, true);
+      case MISSING -> onResponse(from, id, false);
+    }
+  }
+
+  private void onResponse(BridgeAddress from, PayloadId id, boolean isStored) {
+    for (Request request : requests) {
+      if (request.id.equals(id)) {
+        request.onResponse(from, isStored);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    worker.shutdownNow();
+  }
+}
