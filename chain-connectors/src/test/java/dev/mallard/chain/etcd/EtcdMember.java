@@ -36,6 +36,11 @@ public final class EtcdMember implements AutoCloseable {
     return start(folder, "http", "", List.of());
   }
 
+  /** The same with more of etcd's options. */
+  public static EtcdMember start(Path folder, List<String> options) throws Exception {
+    return start(folder, "http", "", options);
+  }
+
   static EtcdMember start(Path folder, String scheme, String query, List<String> options)
       throws Exception {
     List<String> command =

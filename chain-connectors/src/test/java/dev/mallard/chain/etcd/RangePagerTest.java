@@ -1,0 +1,81 @@
+package dev.mallard.chain.etcd;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class RangePagerTest {
+  private static final int KEYS = 50_000;
+  private static final int PAGE_KEYS = 50;
+
+  private long visited;
+  private long requests;
+
+  private static Key key(String layout, int i, SplittableRandom random) {
+    return switch (layout) {
+      case "decimal" -> Key.of("app/" + i);
+      case "hex" -> Key.of("app/" + HexFormat.of().toHexDigits((long) i));
+      case "binary" -> Key.of(Bytes.ofUnsignedLong(random.nextLong() >>> random.nextInt(2)));
+      default ->
+          Key.of(
+              "/registry/"
+                  + List.of("pods", "events", "secrets").get(i % 3)
+                  + "/team-"
+                  + random.nextInt(1 + random.nextInt(200))
+                  + "/deployment-with-a-long-name-"
+                  + Long.toString(random.nextLong() >>> 1, 36));
+    };
+  }
+
+  /** Without bounds etcd would visit 500 times as many keys as there are. */
+  @ParameterizedTest
+  @ValueSource(strings = {"decimal", "hex", "binary", "kubernetes"})
+  void everyKeyIsReadOnceAndEtcdVisitsEachOnlyAFewTimes(String layout) throws IOException {
+    SplittableRandom random = new SplittableRandom(1);
+    List<Key> keys =
+        IntStream.range(0, KEYS).mapToObj(i -> key(layout, i, random)).distinct().sorted().toList();
+    RangePager pager = new RangePager((range, keysMax, revision) -> answer(keys, range, keysMax));
+    List<Key> read = new ArrayList<>();
+    EtcdClient.Reading page;
+    do {
+      page =
+          pager.read(
+              new KeyRange(read.isEmpty() ? Key.EMPTY : read.getLast().next(), Key.END),
+              PAGE_KEYS,
+              1);
+      read.addAll(page.found().keySet());
+    } while (!page.isAll());
+
+    assertEquals(keys, read);
+    assertTrue(visited < 25L * KEYS, "keys visited: " + visited / KEYS + " times");
+    assertTrue(requests < 20 * KEYS / PAGE_KEYS, "requests: " + requests);
+  }
+
+  private EtcdClient.Reading answer(List<Key> keys, KeyRange range, int keysMax) {
+    List<Key> within = keys.subList(place(keys, range.from()), place(keys, range.to()));
+    NavigableMap<Key, KeyValue> found = new TreeMap<>();
+    within.stream()
+        .limit(keysMax)
+        .forEach(key -> found.put(key, new KeyValue(key, Bytes.EMPTY, 1, 1, 0)));
+    visited += within.size();
+    requests++;
+    return new EtcdClient.Reading(1, found, within.size());
+  }
+
+  private static int place(List<Key> keys, Key key) {
+    int place = Collections.binarySearch(keys, key);
+    return place < 0 ? -place - 1 : place;
+  }
+}
