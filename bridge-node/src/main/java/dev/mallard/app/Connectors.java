@@ -18,6 +18,7 @@ import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.ledger.LedgerConnector;
 import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.chain.ledger.PayloadStore;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.setup.KeySigner;
 import dev.mallard.setup.Ledgers;
@@ -32,6 +33,7 @@ import java.util.Optional;
 /** What a configuration says of chains, as the connector of their family provides it. */
 final class Connectors {
   private static final String PROVEN_BLOCK = "proven-block";
+  private static final String PAYLOADS = "payloads";
 
   private Connectors() {}
 
@@ -47,7 +49,15 @@ final class Connectors {
   private static LedgerConnector ledger(
       NodeConfig config, NodeConfig.Ledger place, BridgeAddress key) throws IOException {
     LedgerDesk desk =
-        new LedgerDesk(config.chain().id(), Ledgers.open(place.url()), InstantSource.system());
+        new LedgerDesk(
+            config.chain().id(),
+            Ledgers.open(place.url()),
+            InstantSource.system(),
+            Optional.of(
+                new PayloadStore(
+                    config.dataFolder().resolve(PAYLOADS),
+                    key,
+                    config.net().protection().isSigned())));
     return new LedgerConnector(
         desk,
         desk.ledger() instanceof EtcdLedger etcd

@@ -2,12 +2,16 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.etcd.EtcdLedger;
+import dev.mallard.chain.etcd.EtcdStatus;
+import dev.mallard.chain.etcd.share.Capacity;
 import dev.mallard.chain.etcd.share.Mirror;
 import dev.mallard.chain.etcd.share.RecoveryPoint;
+import dev.mallard.chain.etcd.share.RevisionBump;
 import dev.mallard.chain.etcd.share.Rules;
 import dev.mallard.chain.etcd.share.Share;
 import dev.mallard.chain.etcd.share.Sharing;
 import dev.mallard.chain.etcd.share.SharingStatus;
+import dev.mallard.chain.etcd.share.StreamHistory;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LinkState;
 import dev.mallard.stake.RsmId;
@@ -53,7 +57,9 @@ final class LedgerStatusCommand implements Callable<Integer> {
       description = "A member of each cluster, and the bridge's prefix: http://host:2379/mallard/.")
   private List<URI> urls = List.of();
 
-  @Option(names = "--dismiss", description = "Forgets the findings that it shows.")
+  @Option(
+      names = "--dismiss",
+      description = "Forgets the findings that it shows, and a pending revision bump.")
   private boolean isDismissing;
 
   @Mixin private JsonOption json = new JsonOption();
@@ -113,6 +119,10 @@ final class LedgerStatusCommand implements Callable<Integer> {
                 + table.size()
                 + " nodes in epoch "
                 + table.epoch());
+    JsonObject described = new JsonObject();
+    if (desk.ledger() instanceof EtcdLedger etcd) {
+      described.put("database", show(etcd.member().status()));
+    }
     if (desk.links().isEmpty()) {
       row("connected to", "no other chain yet");
     }
@@ -128,12 +138,18 @@ final class LedgerStatusCommand implements Callable<Integer> {
               .put("chain", link.getKey().value())
               .put("sent", link.getValue().sent().count())
               .put("received", link.getValue().accepted().count());
+      desk.digestsFrom(link.getKey())
+          .ifPresent(block -> {
+            row("ledger", "holds only digests since block " + block);
+            one.put("digestsFromBlock", block);
+          });
+      boolean isRolledBack = showRollback(desk, link.getKey(), one);
       if (desk.ledger() instanceof EtcdLedger etcd) {
-        one.put("sharing", show(new Sharing(etcd, desk, link.getKey())));
+        one.put("sharing", show(new Sharing(etcd, desk, link.getKey()), isRolledBack));
       }
       links.add(one);
     }
-    return new JsonObject()
+    return described
         .put("chain", desk.rsm().value())
         .put("ledger", desk.ledger().name())
         .put("nodes", table.size())
@@ -141,7 +157,36 @@ final class LedgerStatusCommand implements Callable<Integer> {
         .put("links", links);
   }
 
-  private JsonObject show(Sharing sharing) throws IOException {
+  private JsonObject show(EtcdStatus status) {
+    row("etcd " + status.version(), new Capacity(status).toString());
+    JsonObject described =
+        new JsonObject()
+            .put("version", status.version())
+            .put("bytes", status.dbBytes())
+            .put("bytesInUse", status.inUseBytes())
+            .put("alarms", new JsonArray(status.alarms()));
+    return status.quotaBytes() == 0 || status.quotaBytes() == Long.MAX_VALUE
+        ? described
+        : described.put("quotaBytes", status.quotaBytes());
+  }
+
+  /** Only both ledgers together tell. */
+  private boolean showRollback(LedgerDesk desk, RsmId other, JsonObject link) throws IOException {
+    LedgerDesk there = desks.get(other);
+    Optional<SharingStatus.Trouble> rollback =
+        there == null ? Optional.empty() : StreamHistory.rollback(desk, there);
+    rollback.ifPresent(trouble -> look(trouble, link));
+    return rollback.isPresent();
+  }
+
+  private void look(SharingStatus.Trouble trouble, JsonObject described) {
+    isWell = false;
+    row("LOOK", trouble.what());
+    row("", "-> " + trouble.remedy());
+    described.put("problem", trouble.what()).put("remedy", trouble.remedy());
+  }
+
+  private JsonObject show(Sharing sharing, boolean isRolledBack) throws IOException {
     SharingStatus status = SharingStatus.of(sharing, FINDINGS_SHOWN);
     Rules rules = status.rules();
     JsonObject described = describe(status);
@@ -160,7 +205,7 @@ final class LedgerStatusCommand implements Callable<Integer> {
     if (rules.isReceiving() && status.point().term() == rules.term()) {
       row("has of it", text(status.point()));
     }
-    if (rules.isPrimary()) {
+    if (rules.isPrimary() && !isRolledBack) {
       showLag(sharing, status).ifPresent(lag -> described.put("lag", lag));
     }
     status.findings().forEach((key, what) -> row("finding", key + ": " + what));
@@ -171,14 +216,16 @@ final class LedgerStatusCommand implements Callable<Integer> {
       status.dismiss(sharing);
       status = SharingStatus.of(sharing, 1);
     }
-    status
-        .trouble()
-        .ifPresent(trouble -> {
-          isWell = false;
-          row("LOOK", trouble.what());
-          row("", "-> " + trouble.remedy());
-          described.put("problem", trouble.what()).put("remedy", trouble.remedy());
+    Optional<SharingStatus.Trouble> trouble = status.trouble();
+    RevisionBump.pending(sharing)
+        .ifPresent(bump -> {
+          described.put("pendingRevisionBump", bump.amount());
+          if (!trouble.equals(Optional.of(bump.trouble()))) {
+            row("warning", bump.trouble().what());
+            row("", "-> " + bump.trouble().remedy());
+          }
         });
+    trouble.ifPresent(found -> look(found, described));
     return described;
   }
 

@@ -3,12 +3,14 @@ package dev.mallard.app.cli;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.share.Mirror;
 import dev.mallard.chain.etcd.share.RecoveryPoint;
+import dev.mallard.chain.etcd.share.RevisionBump;
 import dev.mallard.chain.etcd.share.Rules;
 import dev.mallard.chain.etcd.share.Share;
 import dev.mallard.chain.etcd.share.Sharing;
 import dev.mallard.chain.etcd.share.SharingStatus;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,6 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code mallard mirror}: disaster recovery for etcd. */
@@ -25,7 +28,7 @@ import picocli.CommandLine.Spec;
     description = "Replicate an etcd cluster, and fail over to the copy after a disaster.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = LedgerStatusCommand.class,
+    subcommands = {LedgerStatusCommand.class, MirrorVerifyCommand.class},
     footer = {"", "First a node has to run beside each member of both: see mallard ledger init."})
 public final class MirrorCommand implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -135,11 +138,21 @@ public final class MirrorCommand implements Runnable {
       @Mixin LedgerPlace place,
       @Option(
               names = "--force",
-              description = "Also while changes still arrive, or in the middle of a snapshot.")
+              description = "Also while changes still arrive, or during the first snapshot.")
           boolean isForced,
+      @Option(
+              names = "--quiet-seconds",
+              paramLabel = "N",
+              defaultValue = "" + Mirror.QUIET_SECONDS,
+              description =
+                  "If the primary still responds, no change may arrive for this long (default: ${DEFAULT-VALUE}).")
+          int quietSeconds,
       @Option(names = "--with", paramLabel = "ID", description = LedgerPlace.WITH)
           @Nullable Long with)
       throws IOException {
+    if (quietSeconds < 0) {
+      throw new ParameterException(spec.commandLine(), "--quiet-seconds is negative");
+    }
     return place.use(desk -> {
       Sharing copy = LedgerPlace.sharing(desk, with);
       Rules before = copy.rules();
@@ -154,22 +167,43 @@ public final class MirrorCommand implements Runnable {
       if (before.isCopy() && !isForced) {
         LedgerPlace.done(spec, "Waiting until nothing more arrives ...");
       }
-      RecoveryPoint point = Mirror.promote(copy, isForced);
+      RecoveryPoint point = Mirror.promote(copy, isForced, Duration.ofSeconds(quietSeconds));
       long findings = SharingStatus.of(copy, 1).findingsCount();
-      return before.isPrimary()
-          ? LedgerPlace.done(spec, "Chain " + desk.rsm() + " is a primary already.")
-          : LedgerPlace.done(
-              spec,
-              "Chain " + desk.rsm() + " is the primary now, and takes writes.",
-              "It has of chain "
-                  + copy.other()
-                  + ": "
-                  + LedgerStatusCommand.text(point)
-                  + (findings == 0
-                      ? "."
-                      : "; but " + findings + " keys may differ: `mirror status` names them."),
-              "When that one is back, `mirror status` with both counts what was lost, and",
-              "`mirror start --overwrite` makes it the copy.");
+      if (before.isPrimary()) {
+        LedgerPlace.done(spec, "Chain " + desk.rsm() + " is a primary already.");
+      } else {
+        LedgerPlace.done(
+            spec,
+            "Chain " + desk.rsm() + " is the primary now, and takes writes.",
+            "It has of chain "
+                + copy.other()
+                + ": "
+                + LedgerStatusCommand.text(point)
+                + (findings == 0
+                    ? "."
+                    : "; but " + findings + " keys may differ: `mirror status` names them."),
+            "When that one is back, `mirror status` with both counts what was lost, and",
+            "`mirror start --overwrite` makes it the copy.");
+      }
+      RevisionBump.pending(copy).ifPresent(this::guide);
+      return ExitCode.OK;
     });
+  }
+
+  private void guide(RevisionBump bump) {
+    LedgerPlace.done(
+        spec,
+        "",
+        bump.isKubernetes()
+            ? "Warning: start no Kubernetes API server yet. This cluster needs a revision bump first."
+            : "Warning: if any client resumes a watch, this cluster needs a revision bump first.",
+        "Its revisions are not the former primary's, so such a watch would miss changes silently.",
+        "  1. Stop this cluster's nodes.",
+        "  2. etcdctl snapshot save copy.db",
+        "  3. Stop all members. For each, with its own name and URL:",
+        "     etcdutl snapshot restore copy.db " + bump.options() + " \\",
+        "       --data-dir NEW --name NAME --initial-advertise-peer-urls URL --initial-cluster NAME=URL,...",
+        "  4. Start the members on the new folders, then the nodes, then the clients.",
+        "`mirror status` warns until then. See docs/ETCD.md#failover.");
   }
 }

@@ -2,14 +2,14 @@ package dev.mallard.chain.etcd.share;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.PayloadHash;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.Key;
-import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.chain.generated.sharing.SharingProto;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LedgerMessage;
 import dev.mallard.chain.ledger.Receipts;
 import dev.mallard.chain.ledger.Recipient;
-import dev.mallard.chain.proto.ProtoMessage;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -17,8 +17,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.tuweni.bytes.Bytes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries out what arrives at an etcd cluster. Changes of shared keys are applied as far as the
@@ -26,16 +29,19 @@ import org.apache.tuweni.bytes.Bytes;
  * heard that the rules name. Every other message fails. Thread-safe.
  */
 public final class Applier implements Recipient {
-  private static final int RACES_MAX = 1_000;
+  private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
 
   private final EtcdLedger ledger;
   private final LedgerDesk desk;
+  private final CopySpace space;
   private final Map<RsmId, Boolean> haveContracts = new ConcurrentHashMap<>();
+  private final Set<RsmId> switched = ConcurrentHashMap.newKeySet();
 
   /** Asks nothing yet. */
   public Applier(EtcdLedger ledger, LedgerDesk desk) {
     this.ledger = ledger;
     this.desk = desk;
+    this.space = new CopySpace(ledger.member());
   }
 
   @Override
@@ -49,69 +55,83 @@ public final class Applier implements Recipient {
         .allMatch(entry -> entry.has(OutboxEntry.SYSTEM) && Receipts.returnedIn(entry).isEmpty())) {
       return nothingToDo;
     }
-    for (int races = 0; races < RACES_MAX; races++) {
-      Sharing.State state = sharing.state();
-      if (state.applied().first() > entries.getFirst().index()) {
-        return nothingToDo; // the ledger has accepted them meanwhile, and takes no outcomes again
-      }
-      try {
-        return new Run(sharing, state, entries.getFirst().index()).execute(entries);
-      } catch (OvertakenException raced) {
-        // It goes on behind what the other one has done.
-      }
+    Optional<List<Outcome>> outcomes = Optional.empty();
+    while (outcomes.isEmpty()) {
+      outcomes =
+          ChangeWriter.retrying(
+              sharing,
+              space,
+              (state, writer) ->
+                  state.applied().first() > entries.getFirst().index()
+                      ? Optional.of(nothingToDo) // accepted meanwhile; no outcomes are taken again
+                      : new Run(sharing, state.rules(), writer).execute(entries));
     }
-    throw new IOException("others were faster " + RACES_MAX + " times");
+    return outcomes.get();
   }
 
-  /** Another node has applied something, or the rules have changed. */
-  private static final class OvertakenException extends IOException {
-    private static final long serialVersionUID = 1L;
+  /** Whether no node here is too old for {@link Staging}. */
+  private boolean hasSwitched(RsmId source) throws IOException {
+    if (!switched.contains(source) && desk.digestsFrom(source).isPresent()) {
+      switched.add(source);
+    }
+    return switched.contains(source);
   }
 
   /** One try at a delivery. */
   private final class Run {
     private final Sharing sharing;
     private final Rules rules;
-    private final long rulesAt;
-    private final Findings findings;
-    private Step step;
-    private Applied applied;
-    private Applied committed;
-    private long committedAt;
+    private final ChangeWriter writer;
 
-    Run(Sharing sharing, Sharing.State state, long firstIndex) {
+    Run(Sharing sharing, Rules rules, ChangeWriter writer) {
       this.sharing = sharing;
-      this.rules = state.rules();
-      this.rulesAt = state.rulesAt();
-      this.findings = new Findings(sharing);
-      this.step = new Step(sharing, rules);
-      this.applied = state.applied().from(firstIndex);
-      this.committed = applied;
-      this.committedAt = state.appliedAt();
+      this.rules = rules;
+      this.writer = writer;
     }
 
-    List<Outcome> execute(List<OutboxEntry> entries) throws IOException {
-      while (applied.outcomes().size() < entries.size()) {
-        execute(entries.get(applied.outcomes().size()));
+    /** Empty if an entry has changed the rules: the rest needs another run. */
+    Optional<List<Outcome>> execute(List<OutboxEntry> entries) throws IOException {
+      writer.begin(entries.getFirst().index());
+      while (writer.applied().outcomes().size() < entries.size()) {
+        OutboxEntry entry = entries.get(writer.applied().outcomes().size());
+        if (rules.isCopy() && PayloadHash.referenceIn(entry).isPresent()) {
+          resynchronize(entry);
+          return Optional.empty();
+        }
+        execute(entry);
       }
-      commit(Map.of());
-      return applied.outcomes().subList(0, entries.size());
+      writer.commit();
+      return Optional.of(writer.applied().outcomes().subList(0, entries.size()));
+    }
+
+    /** Later changes must not be applied over a gap; a new term refuses them ([OUT-4]). */
+    private void resynchronize(OutboxEntry lost) throws IOException {
+      writer.commit();
+      writer.done(Outcome.FAILED);
+      writer.declare(Rules.of(rules.kind(), rules.shares()), writes -> {});
+      LOG.warn(
+          "the nodes of chain {} have lost message {}; requesting a snapshot",
+          sharing.other(),
+          lost.index());
     }
 
     private void execute(OutboxEntry entry) throws IOException {
       Optional<Outcome> refusal =
-          Recipient.refusal(entry, desk.clock().instant()).filter(late -> applied.changes() == 0);
+          Recipient.refusal(entry, desk.clock().instant())
+              .filter(late -> writer.applied().changes() == 0);
       if (entry.has(OutboxEntry.SYSTEM)) {
         noteReturned(entry);
-        applied = applied.done(Outcome.EXECUTED);
+        writer.done(Outcome.EXECUTED);
       } else if (refusal.isPresent() || entry.payload().size() > LedgerMessage.PAYLOAD_BYTES_MAX) {
-        applied = applied.done(refusal.orElse(Outcome.FAILED));
+        writer.done(refusal.orElse(Outcome.FAILED));
       } else if (haveContracts.getOrDefault(sharing.other(), true)) {
         onCall(entry);
-      } else if (isFrom(sharing.other().asAddress(), entry)) {
-        onShared(entry);
+      } else if (!isFrom(sharing.other().asAddress(), entry)) {
+        writer.done(Outcome.FAILED);
+      } else if (PayloadHash.referenceIn(entry).isPresent()) {
+        fail(entry, "was lost by its nodes: run `mallard reconcile start` again");
       } else {
-        applied = applied.done(Outcome.FAILED);
+        onShared(entry);
       }
     }
 
@@ -120,84 +140,66 @@ public final class Applier implements Recipient {
           .filter(payload -> rules.kind() == Rules.Kind.CONTRACT)
           .flatMap(payload -> ContractCodec.decode(payload, 0))
           .ifPresent(change ->
-              findings.add(
-                  rules.keysOf(change).from(),
-                  "the contract did not take its change: it reverted, or needs more than "
-                      + rules.gas()
-                      + " gas"));
+              writer
+                  .findings()
+                  .add(
+                      rules.keysOf(change).from(),
+                      "the contract did not take its change: it reverted, or needs more than "
+                          + rules.gas()
+                          + " gas"));
     }
 
     private void onCall(OutboxEntry entry) throws IOException {
       boolean isHeard = rules.kind() == Rules.Kind.CONTRACT && isFrom(rules.contract(), entry);
       Optional<Change> change =
           isHeard ? ContractCodec.decode(entry.payload(), 1) : Optional.empty();
-      apply(change.map(one -> new Batch(List.of(one), /* isSnapshot= */ false, applied.point())));
+      write(change.map(one -> new Batch(List.of(one), writer.applied().point())));
     }
 
     private void onShared(OutboxEntry entry) throws IOException {
-      Rules theirs = Rules.NONE;
-      Optional<Batch> batch = Optional.empty();
+      SharingProto.Envelope message;
+      Rules theirs;
+      Optional<Batch> batch;
       try {
-        ProtoMessage message = new ProtoMessage(entry.payload());
-        theirs = Rules.read(message.message(Batch.RULES_FIELD));
-        batch = Batch.read(message.message(Batch.FIELD), rules);
+        message = Envelope.read(entry.payload());
+        theirs = Rules.read(message.getRules());
+        batch = Batch.read(message.getBatch(), rules);
       } catch (IllegalArgumentException unsound) {
-        findings.add(
-            Key.EMPTY,
-            "message "
-                + entry.index()
-                + " of chain "
-                + sharing.other()
-                + " is malformed or against the rules; nothing of it was applied");
+        fail(entry, "is malformed or against the rules; nothing of it was applied");
+        return;
       }
-      if (theirs.equals(Rules.NONE)) {
-        apply(batch);
+      if (message.hasHello()) {
+        remember(
+            sharing.theirFormatKey(),
+            Bytes.ofUnsignedLong(Math.max(0, message.getHello().getFormat())));
+      } else if (!theirs.equals(Rules.NONE)) {
+        remember(sharing.theirRulesKey(), theirs.toBytes());
       } else {
-        commit(Map.of());
-        applied = applied.done(Outcome.EXECUTED);
-        commit(Map.of(sharing.theirRulesKey(), theirs.write().toBytes()));
+        write(batch);
       }
     }
 
-    /** A transaction of the other side stays one, unless it alone is too large for a step. */
-    private void apply(Optional<Batch> sound) throws IOException {
+    private void write(Optional<Batch> sound) throws IOException {
       if (sound.isEmpty()) {
-        applied = applied.done(Outcome.FAILED);
-        return;
+        writer.done(Outcome.FAILED);
+      } else {
+        writer.write(sound.get(), rules.isCopy() && hasSwitched(sharing.other()));
       }
-      Batch batch = sound.get();
-      int end = 0;
-      for (int at = applied.changes(); at < batch.changes().size(); at++) {
-        boolean isFirst = at >= end;
-        end = isFirst ? batch.transactionEnd(at) : end;
-        if (!step.hasRoom(batch.changes().subList(at, isFirst ? end : at + 1))) {
-          commit(Map.of());
-        }
-        step.add(batch.changes().get(at));
-        applied = applied.within(at + 1, batch.after(at + 1, applied.point()));
-      }
-      applied = applied.within(0, batch.reached().since(applied.point())).done(Outcome.EXECUTED);
     }
 
-    /**
-     * Where the stream stands comes first: by that a {@link ChangeFeed} knows the revision as the
-     * bridge's.
-     */
-    private void commit(Map<Key, Bytes> more) throws IOException {
-      if (applied.equals(committed)) {
-        return;
-      }
-      Transaction writes =
-          new Transaction()
-              .ifUnchanged(sharing.rulesKey(), rulesAt)
-              .ifUnchanged(sharing.appliedKey(), committedAt)
-              .put(sharing.appliedKey(), applied.toBytes());
-      step.writeWith(writes, findings);
-      findings.writeWith(writes);
-      more.forEach(writes::put);
-      committedAt = sharing.etcd().commit(writes).orElseThrow(OvertakenException::new);
-      committed = applied;
-      step = new Step(sharing, rules);
+    private void remember(Key key, Bytes value) throws IOException {
+      writer.commit();
+      writer.done(Outcome.EXECUTED);
+      writer.commit(0, writes -> writes.put(key, value));
+    }
+
+    private void fail(OutboxEntry entry, String reason) {
+      writer
+          .findings()
+          .add(
+              Key.EMPTY,
+              "message " + entry.index() + " of chain " + sharing.other() + " " + reason);
+      writer.done(Outcome.FAILED);
     }
   }
 

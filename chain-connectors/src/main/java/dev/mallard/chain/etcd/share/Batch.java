@@ -1,8 +1,7 @@
 package dev.mallard.chain.etcd.share;
 
+import dev.mallard.chain.generated.sharing.SharingProto;
 import dev.mallard.chain.ledger.LedgerMessage;
-import dev.mallard.chain.proto.ProtoMessage;
-import dev.mallard.chain.proto.ProtoWriter;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,9 +9,10 @@ import java.util.Optional;
  * Changes that cross in one message, in their order.
  *
  * @param isSnapshot they are a part of all keys, in the order of these
+ * @param snapshotAt the revision of that snapshot; 0 for none, and from senders of format 1
  * @param reached where the receiver stands behind them
  */
-record Batch(List<Change> changes, boolean isSnapshot, RecoveryPoint reached) {
+record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, RecoveryPoint reached) {
   /** A transaction with more changes, or more bytes, crosses in parts. */
   static final int CHANGES_MAX = 10_000;
 
@@ -21,10 +21,14 @@ record Batch(List<Change> changes, boolean isSnapshot, RecoveryPoint reached) {
   /** With so many no further transaction is added. */
   static final int BYTES_FULL = 384 << 10;
 
-  /** A message between two clusters has one of these fields. */
-  static final int FIELD = 1;
+  /** Of changes as clients made them. */
+  Batch(List<Change> changes, RecoveryPoint reached) {
+    this(changes, /* isSnapshot= */ false, 0, reached);
+  }
 
-  static final int RULES_FIELD = 2;
+  Batch with(List<Change> others) {
+    return new Batch(others, isSnapshot, snapshotAt, reached);
+  }
 
   /** Where a receiver stands who was at {@code before}, and has applied the first changes. */
   RecoveryPoint after(int applied, RecoveryPoint before) {
@@ -46,9 +50,13 @@ record Batch(List<Change> changes, boolean isSnapshot, RecoveryPoint reached) {
     return end;
   }
 
-  ProtoWriter write() {
-    ProtoWriter out = new ProtoWriter().message(1, reached.write()).flag(2, isSnapshot);
-    changes.forEach(change -> out.message(3, change.write()));
+  SharingProto.Batch.Builder write() {
+    SharingProto.Batch.Builder out =
+        SharingProto.Batch.newBuilder()
+            .setReached(reached.write())
+            .setIsSnapshot(isSnapshot)
+            .setSnapshotAt(snapshotAt);
+    changes.forEach(change -> out.addChanges(change.write()));
     return out;
   }
 
@@ -57,15 +65,17 @@ record Batch(List<Change> changes, boolean isSnapshot, RecoveryPoint reached) {
    *
    * @throws IllegalArgumentException as {@link Change#read}
    */
-  static Optional<Batch> read(ProtoMessage in, Rules rules) {
-    return Optional.of(RecoveryPoint.read(in.message(1)))
+  static Optional<Batch> read(SharingProto.Batch in, Rules rules) {
+    if (in.getChangesCount() > CHANGES_MAX) {
+      throw new IllegalArgumentException("too many changes");
+    }
+    return Optional.of(RecoveryPoint.read(in.getReached()))
         .filter(reached -> reached.term() == rules.term())
         .map(reached ->
             new Batch(
-                in.messages(3, CHANGES_MAX).stream()
-                    .map(change -> Change.read(change, rules))
-                    .toList(),
-                in.flag(2),
+                in.getChangesList().stream().map(change -> Change.read(change, rules)).toList(),
+                in.getIsSnapshot(),
+                in.getSnapshotAt(),
                 reached));
   }
 }

@@ -1,8 +1,7 @@
 package dev.mallard.chain.etcd.share;
 
 import dev.mallard.chain.etcd.Key;
-import dev.mallard.chain.proto.ProtoMessage;
-import dev.mallard.chain.proto.ProtoWriter;
+import dev.mallard.chain.generated.sharing.SharingProto;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -37,19 +36,24 @@ record Bookmark(
   }
 
   Bytes toBytes() {
-    return new ProtoWriter()
-        .number(1, term)
-        .number(2, theirTerm)
-        .number(3, revision)
-        .number(4, partSent)
-        .number(5, snapshotAt)
-        .bytes(6, snapshotFrom.toBytes())
-        .toBytes();
+    return Protos.bytes(
+        SharingProto.Bookmark.newBuilder()
+            .setTerm(term)
+            .setTheirTerm(theirTerm)
+            .setRevision(revision)
+            .setPartSent(partSent)
+            .setSnapshotAt(snapshotAt)
+            .setSnapshotFrom(Protos.of(snapshotFrom)));
   }
 
   static Bookmark read(Bytes bytes) {
-    ProtoMessage in = new ProtoMessage(bytes);
+    SharingProto.Bookmark in = Protos.parse(SharingProto.Bookmark.parser(), bytes);
     return new Bookmark(
-        in.number(1), in.number(2), in.number(3), in.number(4), in.number(5), Key.of(in.bytes(6)));
+        in.getTerm(),
+        in.getTheirTerm(),
+        in.getRevision(),
+        in.getPartSent(),
+        in.getSnapshotAt(),
+        Protos.key(in.getSnapshotFrom()));
   }
 }

@@ -2,19 +2,17 @@ package dev.mallard.chain.etcd.share;
 
 import dev.mallard.chain.etcd.EtcdException;
 import dev.mallard.chain.etcd.Key;
-import dev.mallard.chain.ledger.LedgerMessage;
 import dev.mallard.chain.ledger.LinkState;
-import dev.mallard.chain.proto.ProtoWriter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Sends a cluster's changes to one other chain. One node does it at a time. If two do, each change
@@ -23,10 +21,11 @@ import org.slf4j.LoggerFactory;
 final class Capture implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Capture.class);
 
-  /** With so many messages that no receipt covers, changes wait in etcd's history ([G-4]). */
-  private static final int BATCHES_UNCONFIRMED_MAX = 96;
+  /** Between two batches that are not full: what is written meanwhile shares their cost. */
+  private static final Duration GATHERING = Duration.ofMillis(30);
 
-  private static final int CALLS_UNCONFIRMED_MAX = 2_048;
+  /** It grows by as much with so many messages without a receipt, so that the window lasts long. */
+  private static final int GATHERING_MESSAGES = 32;
 
   /** Without changes the bookmark moves this often, so that no compaction overtakes it. */
   private static final Duration HEARTBEAT = Duration.ofSeconds(15);
@@ -37,17 +36,14 @@ final class Capture implements AutoCloseable {
   private static final int LEASES_KNOWN_MAX = 10_000;
 
   private final Sharing sharing;
+  private final Outlet outlet;
   private final Snapshot snapshot;
   private final Versions versions;
   private final Map<Long, Long> leaseSeconds = new HashMap<>();
   private @Nullable ChangeFeed feed;
 
-  /**
-   * The ledger's bookmark, as this one left it. The feed is further if there was nothing to send.
-   */
-  private Bytes saved = Bytes.EMPTY;
-
-  private long savedMillis;
+  private long unconfirmed;
+  private boolean isHeartbeatDue;
   private long snapshotMillis;
   private long snapshotPauseMillis;
 
@@ -69,6 +65,7 @@ final class Capture implements AutoCloseable {
 
   Capture(Sharing sharing) {
     this.sharing = sharing;
+    this.outlet = new Outlet(sharing);
     this.snapshot = new Snapshot(sharing);
     this.versions = new Versions(sharing);
   }
@@ -78,11 +75,13 @@ final class Capture implements AutoCloseable {
     try {
       long now = sharing.desk().clock().millis();
       LinkState link = sharing.desk().link(sharing.other());
-      if (!link.bookmark().equals(saved)) {
-        close();
-        saved = link.bookmark();
+      closeUnless(outlet.resume(link));
+      Sharing.State state = sharing.state();
+      if (!link.hasContracts()) {
+        outlet.negotiate(state, now);
       }
-      return step(sharing.state(), link, now);
+      unconfirmed = link.hasContracts() ? 0 : link.unconfirmed();
+      return step(state, link, now);
     } catch (IOException | RuntimeException e) {
       close(); // what it has read may not be sent
       throw e;
@@ -91,21 +90,18 @@ final class Capture implements AutoCloseable {
 
   private Found step(Sharing.State state, LinkState link, long now) throws IOException {
     Rules rules = state.rules();
-    Bookmark at = Bookmark.read(saved);
+    Bookmark at = outlet.bookmark();
     if (at.term() != rules.term()) {
       close();
-      send(
-          Bookmark.first(rules.term(), 0),
-          link.hasContracts() ? List.of() : List.of(message(Batch.RULES_FIELD, rules.write())));
+      Bookmark first = Bookmark.first(rules.term(), 0);
+      closeUnless(link.hasContracts() ? outlet.move(first) : outlet.send(first, rules));
       return Found.MORE;
     }
     if (rules.shares().isEmpty() || (rules.isSending() && !rules.isAgreed(state.theirs()))) {
       close();
       return Found.NOT_AGREED;
     }
-    if (rules.isSending()
-        && link.unconfirmed()
-            >= (link.hasContracts() ? CALLS_UNCONFIRMED_MAX : BATCHES_UNCONFIRMED_MAX)) {
+    if (rules.isSending() && !outlet.hasRoom(link)) {
       return Found.HELD_UP;
     }
     if (at.equals(Bookmark.first(rules.term(), 0))
@@ -134,10 +130,11 @@ final class Capture implements AutoCloseable {
   }
 
   private Found onCompacted(Sharing.State state, Bookmark at) throws IOException {
-    LOG.warn(
-        "chain {}: etcd has compacted changes behind revision {} before they were read; going on with a snapshot",
-        sharing.other(),
-        at.revision());
+    LOG.atLevel(state.rules().isSending() ? Level.WARN : Level.DEBUG)
+        .log(
+            "chain {}: etcd has compacted changes behind revision {} before they were read; going on with a snapshot",
+            sharing.other(),
+            at.revision());
     if (state.rules().kind() == Rules.Kind.CONTRACT && at.revision() > 0) {
       Findings findings = new Findings(sharing);
       findings.add(
@@ -154,20 +151,17 @@ final class Capture implements AutoCloseable {
 
   private Found beginSnapshot(Bookmark at, long revision) throws IOException {
     close();
-    send(at.inSnapshot(revision, Key.EMPTY), List.of());
+    closeUnless(outlet.move(at.inSnapshot(revision, Key.EMPTY)));
     return Found.MORE;
   }
 
   private Found sendPage(Rules rules, Bookmark at) throws IOException {
     Snapshot.Page page = snapshot.read(rules, at);
-    send(
-        rules,
-        new Batch(
-            leaving(rules, page.changes(), /* isSnapshot= */ true),
-            /* isSnapshot= */ true,
-            page.next().toPoint(0)),
-        page.next());
-    savedMillis = 0; // a heartbeat follows, which tells how new the snapshot is
+    List<Change> changes = leaving(rules, page.changes(), /* isSnapshot= */ true);
+    Batch batch =
+        new Batch(changes, /* isSnapshot= */ true, at.snapshotAt(), page.next().toPoint(0));
+    closeUnless(outlet.send(page.next(), rules, batch));
+    isHeartbeatDue = true; // it tells how new the snapshot is
     return Found.MORE;
   }
 
@@ -184,14 +178,13 @@ final class Capture implements AutoCloseable {
       awaitedRevision = state.revision();
       awaitedMillis = now;
     }
-    if (!changes.isEmpty() || Math.abs(now - savedMillis) >= HEARTBEAT.toMillis()) {
-      send(
-          state.rules(),
-          new Batch(
-              leaving(state.rules(), changes, /* isSnapshot= */ false),
-              /* isSnapshot= */ false,
-              at.toPoint(asOfMillis)),
-          at);
+    if (!changes.isEmpty()
+        || isHeartbeatDue
+        || state.helloAt() > from.revision()
+        || Math.abs(now - outlet.savedMillis()) >= HEARTBEAT.toMillis()) {
+      List<Change> leaving = leaving(state.rules(), changes, /* isSnapshot= */ false);
+      closeUnless(outlet.send(at, state.rules(), new Batch(leaving, at.toPoint(asOfMillis))));
+      isHeartbeatDue = false;
     }
     return isAllSent ? Found.ALL_SENT : Found.MORE;
   }
@@ -234,39 +227,16 @@ final class Capture implements AutoCloseable {
     return seconds;
   }
 
-  private void send(Rules rules, Batch batch, Bookmark next) throws IOException {
-    if (rules.kind() == Rules.Kind.CONTRACT) {
-      send(
-          next,
-          batch.changes().stream()
-              .filter(change -> change.kind() != Change.Kind.REFUSED)
-              .map(change ->
-                  new LedgerMessage(
-                      sharing.desk().rsm().asAddress(),
-                      rules.contract(),
-                      rules.gas(),
-                      ContractCodec.encode(change)))
-              .toList());
-    } else {
-      send(next, rules.isSending() ? List.of(message(Batch.FIELD, batch.write())) : List.of());
-    }
-  }
-
-  private void send(Bookmark next, List<LedgerMessage> messages) throws IOException {
-    if (sharing.desk().sendFrom(sharing.other(), saved, next.toBytes(), messages)) {
-      saved = next.toBytes();
-      savedMillis = sharing.desk().clock().millis();
-    } else {
+  /** Another node has moved the bookmark, so the feed is elsewhere. */
+  private void closeUnless(boolean isBookmarkOwn) {
+    if (!isBookmarkOwn) {
       close();
     }
   }
 
-  private LedgerMessage message(int field, ProtoWriter content) {
-    return new LedgerMessage(
-        sharing.desk().rsm().asAddress(),
-        sharing.other().asAddress(),
-        0,
-        new ProtoWriter().message(field, content).toBytes());
+  /** From the beginning of a step that has sent all, to the next one. */
+  Duration gathering() {
+    return GATHERING.multipliedBy(Math.max(1, unconfirmed / GATHERING_MESSAGES));
   }
 
   /** Returns when anything in the cluster has changed, or the next step has a failure to find. */

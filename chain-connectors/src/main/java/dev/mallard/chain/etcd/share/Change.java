@@ -1,10 +1,10 @@
 package dev.mallard.chain.etcd.share;
 
+import com.google.protobuf.ByteString;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
-import dev.mallard.chain.proto.ProtoMessage;
-import dev.mallard.chain.proto.ProtoWriter;
+import dev.mallard.chain.generated.sharing.SharingProto;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -16,6 +16,7 @@ import org.apache.tuweni.bytes.Bytes;
  *     only where a snapshot says that there are none
  * @param revision of the sender; changes with the same one were one transaction
  * @param lease with which the key ends, and the seconds that it was granted for; 0 for none
+ * @param createRevision of a key with a lease, by which locks are ordered; else 0
  * @param version and {@code seen}: as in {@link Versions}, for keys that both sides write
  */
 record Change(
@@ -26,6 +27,7 @@ record Change(
     long revision,
     long lease,
     long leaseSeconds,
+    long createRevision,
     long version,
     long seen) {
   /** Of a key, without its share's prefix. */
@@ -69,20 +71,23 @@ record Change(
         pair.revision(),
         lease,
         0,
+        lease == 0 ? 0 : pair.createRevision(),
         0,
         0);
   }
 
   static Change of(Kind kind, int share, KeyRange keys, Bytes value, long revision) {
-    return new Change(kind, share, keys, value, revision, 0, 0, 0, 0);
+    return new Change(kind, share, keys, value, revision, 0, 0, 0, 0, 0);
   }
 
   Change withLeaseSeconds(long seconds) {
-    return new Change(kind, share, keys, value, revision, lease, seconds, version, seen);
+    return new Change(
+        kind, share, keys, value, revision, lease, seconds, createRevision, version, seen);
   }
 
   Change withVersion(long stamped, long seenThen) {
-    return new Change(kind, share, keys, value, revision, lease, leaseSeconds, stamped, seenThen);
+    return new Change(
+        kind, share, keys, value, revision, lease, leaseSeconds, createRevision, stamped, seenThen);
   }
 
   boolean isSingle() {
@@ -94,42 +99,51 @@ record Change(
     return FIXED_BYTES + keys.from().size() + (isSingle() ? 0 : keys.to().size()) + value.size();
   }
 
-  ProtoWriter write() {
+  SharingProto.Change.Builder write() {
     boolean isOpen = keys.to().equals(Key.END);
-    return new ProtoWriter()
-        .number(1, KINDS.indexOf(kind))
-        .number(2, share)
-        .bytes(3, keys.from().toBytes())
-        .bytes(4, isSingle() || isOpen ? Bytes.EMPTY : keys.to().toBytes())
-        .flag(5, isOpen)
-        .number(6, revision)
-        .number(7, lease)
-        .number(8, leaseSeconds)
-        .number(9, version)
-        .number(10, seen)
-        .bytes(11, value);
+    return SharingProto.Change.newBuilder()
+        .setKind(KINDS.indexOf(kind))
+        .setShare(share)
+        .setFrom(Protos.of(keys.from()))
+        .setTo(isSingle() || isOpen ? ByteString.EMPTY : Protos.of(keys.to()))
+        .setIsOpen(isOpen)
+        .setRevision(revision)
+        .setLease(lease)
+        .setLeaseSeconds(leaseSeconds)
+        .setCreateRevision(createRevision)
+        .setVersion(version)
+        .setSeen(seen)
+        .setValue(Protos.of(value));
+  }
+
+  private static <T> T oneOf(List<T> all, long place) {
+    if (place < 0 || place >= all.size()) {
+      throw new IllegalArgumentException("a change against the rules");
+    }
+    return all.get((int) place);
   }
 
   /**
-   * Reads what the other side says, which may lie.
+   * Reads what the other side says, which may be false.
    *
    * @throws IllegalArgumentException unless these rules of ours allow it
    */
-  static Change read(ProtoMessage in, Rules rules) {
-    Share.Way way = in.oneOf(2, rules.shares()).way();
-    Key from = Key.of(in.bytes(3));
-    Key to = in.flag(5) ? Key.END : Key.of(in.bytes(4));
+  static Change read(SharingProto.Change in, Rules rules) {
+    Share.Way way = oneOf(rules.shares(), in.getShare()).way();
+    Key from = Protos.key(in.getFrom());
+    Key to = in.getIsOpen() ? Key.END : Protos.key(in.getTo());
     Change change =
         new Change(
-            in.oneOf(1, KINDS),
-            (int) in.number(2),
+            oneOf(KINDS, in.getKind()),
+            (int) in.getShare(),
             new KeyRange(from, to.size() == 0 ? from.next() : to),
-            in.bytes(11),
-            in.number(6),
-            in.number(7),
-            in.number(8),
-            in.number(9),
-            in.number(10));
+            Protos.bytes(in.getValue()),
+            in.getRevision(),
+            in.getLease(),
+            in.getLeaseSeconds(),
+            in.getCreateRevision(),
+            in.getVersion(),
+            in.getSeen());
     boolean isSound =
         way != Share.Way.OUT
             && (change.isSingle()

@@ -35,9 +35,6 @@ public final class Clerk implements AutoCloseable {
   /** Members and status are looked at once in so many rounds. */
   private static final int SLOW_ROUNDS = 4;
 
-  /** Between two batches that are not full: what is written meanwhile shares their cost. */
-  private static final Duration GATHERING = Duration.ofMillis(30);
-
   private static final Duration HELD_UP = Duration.ofMillis(100);
   private static final Duration BACKOFF_MAX = Duration.ofSeconds(4);
 
@@ -46,6 +43,7 @@ public final class Clerk implements AutoCloseable {
   private final BridgeAddress key;
   private final Endpoint endpoint;
   private final EtcdMembers members;
+  private final CopySpace space;
   private final Thread thread = Thread.ofPlatform().name("clerk").daemon().unstarted(this::run);
   private final Map<RsmId, Thread> captures = new ConcurrentHashMap<>();
   private final Map<Thread, String> failures = new ConcurrentHashMap<>();
@@ -63,6 +61,7 @@ public final class Clerk implements AutoCloseable {
     this.key = key;
     this.endpoint = endpoint;
     this.members = new EtcdMembers(ledger, desk);
+    this.space = new CopySpace(ledger.member());
     this.pruner = new LedgerPruner(desk);
   }
 
@@ -87,14 +86,18 @@ public final class Clerk implements AutoCloseable {
   }
 
   private Duration round() throws IOException {
-    if (!isRegistered) {
+    boolean isSlow = rounds % SLOW_ROUNDS == 0;
+    if (isSlow) { // first, since a full cluster takes no write
+      statuses = readStatuses();
+      if (statuses.stream().anyMatch(status -> status.rules().isCopy())) {
+        space.reclaim(0);
+      }
+    }
+    if (!isRegistered || (isSlow && !members.isRegistered(key))) {
       members.register(key, endpoint);
       isRegistered = true;
     }
-    boolean isSlow = rounds++ % SLOW_ROUNDS == 0;
-    if (isSlow) {
-      statuses = readStatuses();
-    }
+    rounds++;
     if (holdLease()) {
       statuses.stream()
           .map(SharingStatus::other)
@@ -175,7 +178,7 @@ public final class Clerk implements AutoCloseable {
       case ALL_SENT -> {
         failures.remove(Thread.currentThread());
         capture.awaitChange();
-        yield GATHERING.minusNanos(System.nanoTime() - begin);
+        yield capture.gathering().minusNanos(System.nanoTime() - begin);
       }
     };
   }

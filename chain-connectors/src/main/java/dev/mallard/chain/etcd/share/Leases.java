@@ -3,15 +3,15 @@ package dev.mallard.chain.etcd.share;
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdException;
 import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyCursor;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
-import dev.mallard.chain.proto.ProtoMessage;
-import dev.mallard.chain.proto.ProtoWriter;
+import dev.mallard.chain.generated.sharing.SharingProto;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -33,32 +33,39 @@ final class Leases {
 
   /** It is written with its key, and counts until that changes again. */
   static Bytes note(Change change) {
-    return new ProtoWriter().number(1, change.lease()).number(2, change.leaseSeconds()).toBytes();
+    return Protos.bytes(
+        SharingProto.LeaseNote.newBuilder()
+            .setLease(change.lease())
+            .setSeconds(change.leaseSeconds())
+            .setCreateRevision(change.createRevision()));
+  }
+
+  static SharingProto.LeaseNote read(KeyValue note) {
+    return Protos.parse(SharingProto.LeaseNote.parser(), note.value());
   }
 
   /** Lets each begin, with its whole time. After a crash it goes on where it was. */
   static void grant(Sharing sharing) throws IOException {
     Key prefix = prefix(sharing);
     EtcdClient etcd = sharing.etcd();
-    EtcdClient.Reading notes;
-    do {
-      notes = etcd.range(KeyRange.below(prefix), PAGE_KEYS, EtcdClient.NOW);
-      Map<Long, List<KeyValue>> byLease =
-          notes.found().values().stream()
-              .collect(Collectors.groupingBy(note -> new ProtoMessage(note.value()).number(1)));
-      for (Map.Entry<Long, List<KeyValue>> lease : byLease.entrySet()) {
-        grant(
-            etcd, lease.getKey(), new ProtoMessage(lease.getValue().getFirst().value()).number(2));
-        Transaction writes = new Transaction();
-        for (KeyValue note : lease.getValue()) {
-          Key key = note.key().after(prefix);
-          writes
-              .nest(new Transaction().ifUnchanged(key, note.revision()).attach(key, lease.getKey()))
-              .delete(KeyRange.of(note.key()));
-        }
-        etcd.commit(writes);
+    KeyCursor notes = new KeyCursor(etcd, List.of(KeyRange.below(prefix)), EtcdClient.NOW);
+    while (notes.hasNext()) {
+      Map<Long, Long> seconds = new HashMap<>();
+      Transaction writes = new Transaction();
+      for (int i = 0; i < PAGE_KEYS && notes.hasNext(); i++) {
+        KeyValue note = notes.take();
+        Key key = note.key().after(prefix);
+        long lease = read(note).getLease();
+        seconds.put(lease, read(note).getSeconds());
+        writes
+            .nest(new Transaction().ifUnchanged(key, note.revision()).attach(key, lease))
+            .delete(KeyRange.of(note.key()));
       }
-    } while (!notes.isAll());
+      for (Map.Entry<Long, Long> lease : seconds.entrySet()) {
+        grant(etcd, lease.getKey(), lease.getValue());
+      }
+      etcd.commit(writes);
+    }
   }
 
   private static void grant(EtcdClient etcd, long lease, long seconds) throws IOException {

@@ -1,24 +1,22 @@
 package dev.mallard.chain.etcd.share;
 
-import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdException;
+import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
+import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Disaster recovery: what an operator does with a primary and its copy. Each can be done again if
  * it was cut off.
  */
 public final class Mirror {
-  /** While something is due on a copy, its nodes write blocks more often than this. */
-  private static final Duration QUIET = Duration.ofMillis(1_200);
+  /** How long {@link #promote} watches a primary that still responds, unless it is told. */
+  public static final int QUIET_SECONDS = 20;
 
-  private static final Duration QUIET_WITHIN = Duration.ofSeconds(20);
-  private static final Duration LOOK = Duration.ofMillis(50);
   private static final Duration COUNTING_MAX = Duration.ofSeconds(10);
 
   private Mirror() {}
@@ -49,6 +47,10 @@ public final class Mirror {
               + primary.other()
               + ": swap --primary and --copy, or promote it first");
     }
+    Optional<SharingStatus.Trouble> rollback = StreamHistory.rollback(primary.desk(), copy.desk());
+    if (rollback.isPresent()) {
+      throw new IOException(rollback.get().what() + "; " + rollback.get().remedy());
+    }
     primary.check(sending);
     copy.check(receiving);
     if (!mayOverwrite) {
@@ -66,6 +68,7 @@ public final class Mirror {
     connect(copy, primary);
     Optional<List<String>> roles =
         isFenced ? Optional.of(fence.raise(receiving.shares())) : Optional.empty();
+    copy.etcd().commit(new Transaction().delete(KeyRange.of(RevisionBump.key(copy))));
     copy.declare(receiving);
     primary.declare(sending);
     return roles;
@@ -85,63 +88,46 @@ public final class Mirror {
    * @return what it has of the former primary
    */
   public static RecoveryPoint promote(Sharing copy, boolean isForced) throws IOException {
+    return promote(copy, isForced, Duration.ofSeconds(QUIET_SECONDS));
+  }
+
+  /**
+   * The same.
+   *
+   * @param quiet for how long a primary that still responds must send no change
+   */
+  public static RecoveryPoint promote(Sharing copy, boolean isForced, Duration quiet)
+      throws IOException {
     new Fence(copy).checkUser();
-    if (!isForced && copy.rules().isCopy()) {
-      awaitQuiet(copy);
-    }
-    Sharing.State state = copy.state();
-    if (state.rules().isCopy()) {
-      if (!isForced && !state.isWhole()) {
-        throw new IOException(
-            "the copy is in the middle of a snapshot or of a large transaction, so the primary's keys never were like this: wait if the primary lives, or give --force");
+    CopySpace space = new CopySpace(copy.etcd());
+    if (copy.rules().isCopy()) {
+      if (copy.capacity().hasNoSpace()) {
+        space.reclaim(0);
       }
-      Rules primary =
-          Rules.of(Rules.Kind.MIRROR, state.rules().shares().stream().map(Share::turned).toList());
-      Transaction turn =
-          new Transaction()
-              .ifUnchanged(copy.rulesKey(), state.rulesAt())
-              .put(copy.rulesKey(), primary.write().toBytes());
-      boolean isStale = state.applied().point().term() != state.rules().term();
-      if (isStale) { // it speaks of other prefixes
-        turn.put(
-            copy.appliedKey(),
-            state.applied().within(0, new RecoveryPoint(0, 0, /* isWhole= */ false, 0)).toBytes());
-      }
-      if (copy.etcd()
-          .commit(
-              isForced && !isStale ? turn : turn.ifUnchanged(copy.appliedKey(), state.appliedAt()))
-          .isEmpty()) {
-        throw new IOException("the copy has changed just now: try again");
+      if (!isForced) {
+        new QuietCheck(copy).await(quiet);
       }
     }
+    ChangeWriter.retrying(copy, space, (state, writer) -> turn(copy, state, writer, isForced));
     copy.setFree();
     return copy.state().applied().point();
   }
 
-  /** Where a third chain writes blocks too, only what is applied tells. */
-  private static void awaitQuiet(Sharing copy) throws IOException {
-    boolean isOnly = copy.desk().links().size() == 1;
-    boolean hasNodes = false;
-    long begin = System.nanoTime();
-    long since = begin;
-    long last = 0;
-    while (System.nanoTime() - begin < QUIET_WITHIN.toNanos()) {
-      EtcdClient.Reading read = copy.etcd().read(copy.appliedKey(), Clerk.office(copy.ledger()));
-      hasNodes = read.get(Clerk.office(copy.ledger())).isPresent();
-      long now = read.revisionOf(copy.appliedKey()) + (isOnly ? copy.ledger().newest() : 0);
-      if (now != last || !hasNodes) {
-        last = now;
-        since = System.nanoTime();
-      } else if (System.nanoTime() - since >= QUIET.toNanos()) {
-        return;
-      }
-      LockSupport.parkNanos(LOOK.toNanos());
+  /** Returns whether it was a copy. */
+  private static boolean turn(
+      Sharing copy, Sharing.State state, ChangeWriter writer, boolean isForced) throws IOException {
+    if (!state.rules().isCopy()) {
+      return false;
     }
-    throw new IOException(
-        (hasNodes
-                ? "changes of chain " + copy.other() + " still arrive: stop its writers"
-                : "no node of the copy runs, and they may hold changes: start them")
-            + " and try again, or give --force and lose what is on its way");
+    if (!isForced && !state.isWhole()) {
+      throw new IOException(
+          "the copy is in the middle of a snapshot or of a large transaction, so the primary's keys never were like this: wait if the primary lives, or give --force");
+    }
+    Bytes bump = RevisionBump.of(copy, state).toBytes();
+    writer.declare(
+        Rules.of(Rules.Kind.MIRROR, state.rules().shares().stream().map(Share::turned).toList()),
+        writes -> writes.put(RevisionBump.key(copy), bump));
+    return true;
   }
 
   /**

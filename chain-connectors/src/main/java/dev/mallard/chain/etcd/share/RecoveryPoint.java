@@ -1,7 +1,6 @@
 package dev.mallard.chain.etcd.share;
 
-import dev.mallard.chain.proto.ProtoMessage;
-import dev.mallard.chain.proto.ProtoWriter;
+import dev.mallard.chain.generated.sharing.SharingProto;
 
 /**
  * How much of the other cluster's changes a cluster has.
@@ -21,15 +20,25 @@ public record RecoveryPoint(long term, long revision, boolean isWhole, long asOf
         : this;
   }
 
-  ProtoWriter write() {
-    return new ProtoWriter()
-        .number(1, term)
-        .number(2, revision)
-        .flag(3, isWhole)
-        .number(4, asOfMillis);
+  /** The same keys, as the starting point of a later declaration. */
+  RecoveryPoint in(long nextTerm) {
+    return new RecoveryPoint(nextTerm, revision, isWhole, asOfMillis);
   }
 
-  static RecoveryPoint read(ProtoMessage in) {
-    return new RecoveryPoint(in.number(1), in.number(2), in.flag(3), in.number(4));
+  /** With a part of later changes on top. */
+  RecoveryPoint broken() {
+    return new RecoveryPoint(term, revision, /* isWhole= */ false, asOfMillis);
+  }
+
+  SharingProto.RecoveryPoint.Builder write() {
+    return SharingProto.RecoveryPoint.newBuilder()
+        .setTerm(term)
+        .setRevision(revision)
+        .setIsWhole(isWhole)
+        .setAsOfMillis(asOfMillis);
+  }
+
+  static RecoveryPoint read(SharingProto.RecoveryPoint in) {
+    return new RecoveryPoint(in.getTerm(), in.getRevision(), in.getIsWhole(), in.getAsOfMillis());
   }
 }

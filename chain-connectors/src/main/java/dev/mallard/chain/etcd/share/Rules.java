@@ -1,10 +1,10 @@
 package dev.mallard.chain.etcd.share;
 
+import com.google.protobuf.ByteString;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.generated.sharing.SharingProto;
 import dev.mallard.chain.ledger.LedgerMessage;
-import dev.mallard.chain.proto.ProtoMessage;
-import dev.mallard.chain.proto.ProtoWriter;
 import dev.mallard.stake.BridgeAddress;
 import java.security.SecureRandom;
 import java.util.List;
@@ -22,7 +22,7 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
   /** Before anything is declared. */
   static final Rules NONE = new Rules(0, Kind.NOTHING, List.of(), BridgeAddress.ZERO, 0);
 
-  private static final int SHARES_MAX = 64;
+  static final int SHARES_MAX = 64;
   private static final int PREFIX_BYTES_MAX = 256;
 
   /** What it is for. */
@@ -151,36 +151,44 @@ public record Rules(long term, Kind kind, List<Share> shares, BridgeAddress cont
     return change.keys().within(shares.get(change.share()).here());
   }
 
-  ProtoWriter write() {
-    ProtoWriter out = new ProtoWriter().number(1, term).text(2, kind.name());
+  SharingProto.Rules.Builder write() {
+    SharingProto.Rules.Builder out =
+        SharingProto.Rules.newBuilder().setTerm(term).setKind(kind.name());
     for (Share share : shares) {
-      out.message(
-          3,
-          new ProtoWriter()
-              .bytes(1, share.here().toBytes())
-              .bytes(2, share.there().toBytes())
-              .text(3, share.way().name()));
+      out.addShares(
+          SharingProto.Share.newBuilder()
+              .setHere(Protos.of(share.here()))
+              .setThere(Protos.of(share.there()))
+              .setWay(share.way().name()));
     }
-    return out.bytes(4, Bytes.wrap(contract.toBytes())).number(5, gas);
+    return out.setContract(ByteString.copyFrom(contract.toBytes())).setGas(gas);
   }
 
-  static Rules read(ProtoMessage in) {
-    if (in.number(1) == 0) {
+  Bytes toBytes() {
+    return Protos.bytes(write());
+  }
+
+  static Rules read(Bytes bytes) {
+    return read(Protos.parse(SharingProto.Rules.parser(), bytes));
+  }
+
+  static Rules read(SharingProto.Rules in) {
+    if (in.getTerm() == 0) {
       return NONE;
     }
     List<Share> shares =
-        in.messages(3, SHARES_MAX).stream()
+        in.getSharesList().stream()
             .map(share ->
                 new Share(
-                    Key.of(share.bytes(1)),
-                    Key.of(share.bytes(2)),
-                    Share.Way.valueOf(share.text(3))))
+                    Protos.key(share.getHere()),
+                    Protos.key(share.getThere()),
+                    Share.Way.valueOf(share.getWay())))
             .toList();
     return new Rules(
-        in.number(1),
-        Kind.valueOf(in.text(2)),
+        in.getTerm(),
+        Kind.valueOf(in.getKind()),
         shares,
-        BridgeAddress.of(in.bytes(4).toArray()),
-        in.number(5));
+        BridgeAddress.of(in.getContract().toByteArray()),
+        in.getGas());
   }
 }

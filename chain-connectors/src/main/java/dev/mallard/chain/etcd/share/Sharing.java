@@ -7,7 +7,6 @@ import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.ledger.LedgerDesk;
-import dev.mallard.chain.proto.ProtoMessage;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.List;
@@ -23,9 +22,19 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
    * The keys that say where things stand, read in one revision.
    *
    * @param theirs the other side's rules, as far as they have arrived
+   * @param theirFormat by its last hello, which arrived in revision {@code helloAt}; 0 for none
+   * @param probeAt when an operator last asked whether the other side responds
    */
   record State(
-      long revision, Rules rules, long rulesAt, Rules theirs, Applied applied, long appliedAt) {
+      long revision,
+      Rules rules,
+      long rulesAt,
+      Rules theirs,
+      Applied applied,
+      long appliedAt,
+      long theirFormat,
+      long helloAt,
+      long probeAt) {
     /** Whether the keys that come from there are as they once were there. */
     boolean isWhole() {
       return applied.point().isWhole() && applied.point().term() == rules.term();
@@ -60,7 +69,18 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
               + " is of another kind: `mallard ledger publish` is for chains with contracts, mirror and reconcile for etcd");
     }
     check(rules);
-    etcd().commit(new Transaction().put(rulesKey(), rules.after(rules()).write().toBytes()));
+    ChangeWriter.retrying(
+        this,
+        new CopySpace(etcd()),
+        (state, writer) -> {
+          Rules next = rules.after(state.rules());
+          if (state.rules().isCopy()) {
+            writer.declare(next, writes -> {});
+          } else {
+            etcd().commit(new Transaction().put(rulesKey(), next.toBytes()));
+          }
+          return next;
+        });
     if (!rules.isCopy()) {
       setFree();
     }
@@ -68,6 +88,7 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
 
   /** It is a copy no more: its leases run, and clients may write what no other mirror covers. */
   void setFree() throws IOException {
+    LockOrder.restore(this);
     Leases.grant(this);
     if (new Fence(this).lift()) {
       for (Sharing third : all(ledger, desk)) {
@@ -132,16 +153,24 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
   }
 
   State state() throws IOException {
-    EtcdClient.Reading read = etcd().read(rulesKey(), theirRulesKey(), appliedKey());
-    Function<Key, ProtoMessage> value =
-        key -> new ProtoMessage(read.get(key).map(KeyValue::value).orElse(Bytes.EMPTY));
+    EtcdClient.Reading read =
+        etcd().read(rulesKey(), theirRulesKey(), appliedKey(), theirFormatKey(), probeKey());
+    Function<Key, Bytes> value = key -> read.get(key).map(KeyValue::value).orElse(Bytes.EMPTY);
     return new State(
         read.revision(),
         Rules.read(value.apply(rulesKey())),
         read.revisionOf(rulesKey()),
         Rules.read(value.apply(theirRulesKey())),
         Applied.read(value.apply(appliedKey())),
-        read.revisionOf(appliedKey()));
+        read.revisionOf(appliedKey()),
+        value.apply(theirFormatKey()).toLong(),
+        read.revisionOf(theirFormatKey()),
+        read.revisionOf(probeKey()));
+  }
+
+  /** How full the member is. */
+  public Capacity capacity() throws IOException {
+    return new Capacity(etcd().status());
   }
 
   EtcdClient etcd() {
@@ -159,6 +188,14 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
 
   Key theirRulesKey() {
     return key("their-rules");
+  }
+
+  Key theirFormatKey() {
+    return key("their-format");
+  }
+
+  Key probeKey() {
+    return key("probe");
   }
 
   Key appliedKey() {

@@ -46,7 +46,8 @@ public record SharingStatus(
     SortedMap<Key, String> findings = new TreeMap<>();
     read.found().forEach((key, finding) -> findings.put(key.after(prefix), finding.text()));
     Optional<Trouble> trouble =
-        standstill(sharing, state)
+        ofCluster(sharing, state)
+            .or(() -> standstill(sharing, state))
             .or(() ->
                 Optional.of(read.count())
                     .filter(count -> count > 0)
@@ -63,6 +64,17 @@ public record SharingStatus(
         findings,
         read.revision(),
         trouble);
+  }
+
+  private static Optional<Trouble> ofCluster(Sharing sharing, Sharing.State state)
+      throws IOException {
+    Optional<Trouble> space =
+        state.rules().shares().isEmpty() ? Optional.empty() : sharing.capacity().trouble();
+    return space.isPresent() || state.rules().isCopy()
+        ? space
+        : RevisionBump.pending(sharing)
+            .filter(RevisionBump::isKubernetes)
+            .map(RevisionBump::trouble);
   }
 
   private static Optional<Trouble> standstill(Sharing sharing, Sharing.State state) {
@@ -92,6 +104,14 @@ public record SharingStatus(
                   + state.theirs().mirrored(),
               "declare the same on both sides, or wait some seconds if that was just done"));
     }
+    if (state.applied().staging().isOpen()) {
+      return Optional.of(
+          new Trouble(
+              "a snapshot or a large transaction of "
+                  + other
+                  + " is being staged; the copy can be promoted meanwhile",
+              "wait; if it stays so, look at the nodes there"));
+    }
     if (rules.isReceiving() && (!state.isWhole() || state.applied().point().asOfMillis() == 0)) {
       return Optional.of(
           new Trouble(
@@ -109,9 +129,11 @@ public record SharingStatus(
     return Optional.empty();
   }
 
-  /** Forgets the findings that this shows, and no newer ones. */
+  /**
+   * Forgets the findings that this shows, and no newer ones; and a pending {@link RevisionBump}.
+   */
   public void dismiss(Sharing sharing) throws IOException {
-    Transaction writes = new Transaction();
+    Transaction writes = new Transaction().delete(KeyRange.of(RevisionBump.key(sharing)));
     for (KeyValue finding :
         sharing
             .etcd()

@@ -4,6 +4,7 @@ import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
+import dev.mallard.chain.etcd.RangePager;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +27,7 @@ final class Snapshot {
 
   private final Sharing sharing;
   private final Versions versions;
+  private final RangePager pager;
   private int pageKeys = PAGE_KEYS_MIN;
 
   /** Changes that fit a batch, and the bookmark behind them. */
@@ -34,6 +36,7 @@ final class Snapshot {
   Snapshot(Sharing sharing) {
     this.sharing = sharing;
     this.versions = new Versions(sharing);
+    this.pager = new RangePager(sharing.etcd());
   }
 
   /**
@@ -70,7 +73,7 @@ final class Snapshot {
   }
 
   private Page deletions(Rules rules, Bookmark at, KeyRange rest) throws IOException {
-    EtcdClient.Reading read = sharing.etcd().range(rest, Versions.KEYS_MAX, at.snapshotAt());
+    EtcdClient.Reading read = pager.read(rest, Versions.KEYS_MAX, at.snapshotAt());
     List<Change> changes =
         versions.deletedSince(at, read.found().values()).stream()
             .map(gone -> Change.of(rules, gone))
@@ -80,8 +83,7 @@ final class Snapshot {
 
   private Page keys(Rules rules, Bookmark at, KeyRange rest) throws IOException {
     int keysMax = rules.kind() == Rules.Kind.CONTRACT ? ContractCodec.CHANGES_MAX : PAGE_KEYS_MAX;
-    EtcdClient.Reading read =
-        sharing.etcd().range(rest, Math.min(pageKeys, keysMax), at.snapshotAt());
+    EtcdClient.Reading read = pager.read(rest, Math.min(pageKeys, keysMax), at.snapshotAt());
     long valueBytes = read.found().values().stream().mapToLong(pair -> pair.value().size()).sum();
     pageKeys =
         Math.clamp(

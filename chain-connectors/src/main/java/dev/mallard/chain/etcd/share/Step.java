@@ -58,6 +58,17 @@ final class Step {
             && changes.size() + more.size() <= changesMax);
   }
 
+  /** Whether an empty step would take all of these, where none is versioned. */
+  boolean fits(List<Change> together) {
+    return together.stream().mapToLong(change -> bytes(change, rules.keysOf(change))).sum()
+        <= BYTES_MAX;
+  }
+
+  /** Of its request, at the most. */
+  int bytes() {
+    return bytes;
+  }
+
   void add(Change change) {
     KeyRange keys = rules.keysOf(change);
     changes.add(change);
@@ -72,7 +83,7 @@ final class Step {
   private int bytes(Change change, KeyRange keys) {
     int keyBytes =
         keys.from().size() + (change.isSingle() ? 0 : keys.to().size() + leases.size()) + 24;
-    int noteBytes = keyBytes + leases.size() + 24;
+    int noteBytes = keyBytes + leases.size() + 36;
     if (Versions.isVersioned(rules, change) || isRefused(change, keys)) {
       return keyBytes + change.value().size() + 2 * noteBytes + Findings.BYTES_MAX;
     }

@@ -5,8 +5,7 @@ import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
-import dev.mallard.chain.proto.ProtoMessage;
-import dev.mallard.chain.proto.ProtoWriter;
+import dev.mallard.chain.generated.sharing.SharingProto;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,26 +61,26 @@ final class Versions {
     }
 
     Bytes toBytes() {
-      return new ProtoWriter()
-          .number(1, version)
-          .flag(2, isOurs)
-          .flag(3, isDeleted)
-          .number(4, ourRevision)
-          .number(5, theirRevision)
-          .number(6, appliedAt)
-          .toBytes();
+      return Protos.bytes(
+          SharingProto.Stamp.newBuilder()
+              .setVersion(version)
+              .setIsOurs(isOurs)
+              .setIsDeleted(isDeleted)
+              .setOurRevision(ourRevision)
+              .setTheirRevision(theirRevision)
+              .setAppliedAt(appliedAt));
     }
 
     /** One of the other side was written with its key, in a revision that nobody knew before. */
     static Stamp read(KeyValue stored) {
-      ProtoMessage in = new ProtoMessage(stored.value());
+      SharingProto.Stamp in = Protos.parse(SharingProto.Stamp.parser(), stored.value());
       return new Stamp(
-          in.number(1),
-          in.flag(2),
-          in.flag(3),
-          in.number(4),
-          in.number(5),
-          in.flag(2) ? in.number(6) : stored.revision());
+          in.getVersion(),
+          in.getIsOurs(),
+          in.getIsDeleted(),
+          in.getOurRevision(),
+          in.getTheirRevision(),
+          in.getIsOurs() ? in.getAppliedAt() : stored.revision());
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.mallard.chain.etcd.share;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -42,22 +41,6 @@ import org.junit.jupiter.api.Test;
 /** One is the primary, and two its copy. */
 @Tag("system")
 final class MirrorTest extends TwoClusters {
-  private void start(String here, String there) throws IOException {
-    Mirror.start(
-        one.sharing,
-        two.sharing,
-        List.of(new Share(Key.of(here), Key.of(there), Share.Way.OUT)),
-        true,
-        true);
-    settle();
-  }
-
-  private void putMany(String prefix, int keys) throws IOException {
-    Transaction writes = new Transaction();
-    IntStream.range(0, keys).forEach(i -> writes.put(Key.of(prefix + i), "v"));
-    one.etcd.commit(writes);
-  }
-
   @Test
   void everythingIsMirroredButTheBridgesOwnKeys() throws IOException {
     Transaction edges = new Transaction();
@@ -105,12 +88,7 @@ final class MirrorTest extends TwoClusters {
       one.capture.step();
     }
     assertTrue(one.carryTo(two));
-    two.put("mallard/clerk", "a node");
-    assertFalse(two.status().point().isWhole());
-    assertTrue(
-        assertThrows(IOException.class, () -> Mirror.promote(two.sharing, false))
-            .getMessage()
-            .contains("snapshot"));
+    assertTrue(two.sharing.state().applied().staging().isOpen());
     one.delete("a/0");
     one.compact();
     settle();
@@ -141,7 +119,7 @@ final class MirrorTest extends TwoClusters {
   }
 
   @Test
-  void aTransactionStaysOneUnlessItIsTooLarge() throws IOException {
+  void aTransactionStaysOneOrIsStagedUntilItIsComplete() throws IOException {
     start("a/", "b/");
     one.put("a/before", "x");
     putMany("a/x", Batch.CHANGES_MAX);
@@ -150,7 +128,7 @@ final class MirrorTest extends TwoClusters {
     putMany("a/y", Batch.CHANGES_MAX + 1);
     one.capture.step();
     one.carryTo(two);
-    assertFalse(two.status().point().isWhole());
+    assertEquals(Map.of(), two.keys("b/y"));
     one.capture.close(); // another node goes on
     settle();
     assertEquals(one.keys("a/"), two.keys("b/"));
@@ -230,6 +208,7 @@ final class MirrorTest extends TwoClusters {
   @Test
   @Tag("G-4")
   void theLedgerStaysSmallAndANewNodePassesOverWhatIsGone() throws IOException {
+    two.downgrade();
     start("a/", "b/");
     for (int i = 0; i < 150; i++) {
       one.put("a/" + i, "x");

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
-import dev.mallard.chain.proto.ProtoMessage;
 import dev.mallard.stake.BridgeAddress;
 import java.util.List;
 import java.util.Optional;
@@ -33,27 +32,31 @@ public final class ProtobufFuzzer {
     Change put = Change.of(Change.Kind.PUT, 0, KeyRange.of(Key.of("k")), Bytes.of(1), 4);
     Change delete = Change.of(Change.Kind.DELETE, 0, KeyRange.below(Key.of("d")), Bytes.EMPTY, 5);
     return List.of(
-        RULES.write().toBytes().toArray(),
-        new Batch(List.of(put, delete), /* isSnapshot= */ false, point).write().toBytes().toArray(),
-        new Applied(3, List.of(Outcome.EXECUTED), 1, point).toBytes().toArray());
+        RULES.toBytes().toArray(),
+        Envelope.of(RULES).toArray(),
+        Envelope.of(new Batch(List.of(put, delete), point)).toArray(),
+        new Applied(3, List.of(Outcome.EXECUTED), 1, point, new Staging(5, 2, point, 1, 1), 7)
+            .toBytes()
+            .toArray());
   }
 
   /** Reads the input as each kind of message. */
   public static void fuzzerTestOneInput(byte[] input) {
     Bytes bytes = Bytes.wrap(input);
-    check(bytes, in -> Optional.of(Rules.read(in)), rules -> rules.write().toBytes());
-    check(bytes, in -> Batch.read(in, RULES), batch -> batch.write().toBytes());
+    check(bytes, in -> Optional.of(Rules.read(in)), Rules::toBytes);
+    check(bytes, in -> Optional.of(Rules.read(Envelope.read(in).getRules())), Envelope::of);
+    check(bytes, in -> Batch.read(Envelope.read(in).getBatch(), RULES), Envelope::of);
     check(bytes, in -> Optional.of(Applied.read(in)), Applied::toBytes);
   }
 
   private static <T> void check(
-      Bytes input, Function<ProtoMessage, Optional<T>> read, Function<T, Bytes> write) {
+      Bytes input, Function<Bytes, Optional<T>> read, Function<T, Bytes> write) {
     Optional<T> value;
     try {
-      value = read.apply(new ProtoMessage(input));
+      value = read.apply(input);
     } catch (IllegalArgumentException refused) {
       return;
     }
-    value.ifPresent(it -> assertEquals(value, read.apply(new ProtoMessage(write.apply(it)))));
+    value.ifPresent(it -> assertEquals(value, read.apply(write.apply(it))));
   }
 }

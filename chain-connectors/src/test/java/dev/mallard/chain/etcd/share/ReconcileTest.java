@@ -9,7 +9,6 @@ import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.ledger.LedgerMessage;
-import dev.mallard.chain.proto.ProtoWriter;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.List;
@@ -143,10 +142,7 @@ final class ReconcileTest extends TwoClusters {
                 Change.Kind.DELETE, 1, new KeyRange(Key.of("z"), Key.of("a")), Bytes.EMPTY, 1));
     RecoveryPoint point = new RecoveryPoint(one.sharing.rules().term(), 1, true, 0);
     for (Change lie : lies) {
-      forge(
-          new ProtoWriter()
-              .message(Batch.FIELD, new Batch(List.of(lie), false, point).write())
-              .toBytes());
+      forge(Envelope.of(new Batch(List.of(lie), point)));
     }
     forge(Bytes.fromHexString("0x0affffffffffffffffffffff"));
     settle();

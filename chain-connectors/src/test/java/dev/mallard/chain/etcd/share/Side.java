@@ -10,19 +10,22 @@ import dev.mallard.chain.Submission;
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.EtcdMember;
+import dev.mallard.chain.etcd.EtcdMembers;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.ledger.LedgerConnector;
 import dev.mallard.chain.ledger.LedgerDesk;
-import dev.mallard.chain.proto.ProtoWriter;
+import dev.mallard.chain.ledger.PayloadStore;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -40,17 +43,24 @@ final class Side implements AutoCloseable {
   final LedgerConnector connector;
   final Capture capture;
   final StreamId outgoing;
+  final Path payloads;
   Instant now = Instant.now();
   OutboxCursor cursor;
   long bundles;
 
   /** Empties the cluster. */
-  Side(EtcdMember member, long id, long other) throws IOException {
+  Side(EtcdMember member, long id, long other, Path payloads) throws IOException {
     EtcdLedger ledger = new EtcdLedger(member.url());
     etcd = ledger.member();
     etcd.commit(new Transaction().delete(KeyRange.below(Key.EMPTY)));
-    desk = new LedgerDesk(new RsmId(id), ledger, () -> now);
     BridgeAddress node = new RsmId(1_000_000 + id).asAddress();
+    this.payloads = payloads;
+    desk =
+        new LedgerDesk(
+            new RsmId(id),
+            ledger,
+            () -> now,
+            Optional.of(new PayloadStore(payloads, node, id % 2 == 0)));
     desk.name(Map.of(node, "host:1"));
     sharing = new Sharing(ledger, desk, new RsmId(other));
     connector =
@@ -58,6 +68,18 @@ final class Side implements AutoCloseable {
     capture = new Capture(sharing);
     outgoing = new StreamId(desk.rsm(), sharing.other());
     cursor = connector.start(outgoing);
+    upgrade();
+  }
+
+  /** Registers its node as one that knows digests. */
+  void upgrade() throws IOException {
+    new EtcdMembers(sharing.ledger(), desk)
+        .register(new RsmId(1_000_000 + desk.rsm().value()).asAddress(), new Endpoint("host", 1));
+  }
+
+  /** As a node of the last release registers. */
+  void downgrade() throws IOException {
+    delete("mallard/formats/");
   }
 
   /** Of the next block that sends anything. */
@@ -127,7 +149,7 @@ final class Side implements AutoCloseable {
   void compact() throws IOException {
     capture.close();
     long revision = etcd.commit(new Transaction().put(Key.of("mallard/tick"), "")).orElseThrow();
-    etcd.call("KV/Compact", new ProtoWriter().number(1, revision));
+    etcd.compact(revision);
   }
 
   SharingStatus status() throws IOException {

@@ -1,10 +1,13 @@
 package dev.mallard.chain.etcd.share;
 
 import dev.mallard.chain.etcd.EtcdMember;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.Transaction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,14 +25,40 @@ abstract class TwoClusters {
 
   @BeforeAll
   void startMembers(@TempDir Path here, @TempDir Path there) throws Exception {
-    first = EtcdMember.start(here);
-    second = EtcdMember.start(there);
+    first = EtcdMember.start(here, options());
+    second = EtcdMember.start(there, options());
+  }
+
+  /** Of both members. */
+  List<String> options() {
+    return List.of();
+  }
+
+  /** Makes two the copy of one, and changes nothing else. */
+  void declareMirror(String here, String there) throws IOException {
+    Mirror.start(
+        one.sharing,
+        two.sharing,
+        List.of(new Share(Key.of(here), Key.of(there), Share.Way.OUT)),
+        true,
+        true);
+  }
+
+  void start(String here, String there) throws IOException {
+    declareMirror(here, there);
+    settle();
+  }
+
+  void putMany(String prefix, int keys) throws IOException {
+    Transaction writes = new Transaction();
+    IntStream.range(0, keys).forEach(i -> writes.put(Key.of(prefix + i), "v"));
+    one.etcd.commit(writes);
   }
 
   @BeforeEach
-  void connect() throws IOException {
-    one = new Side(first, 1, 2);
-    two = new Side(second, 2, 1);
+  void connect(@TempDir Path folder) throws IOException {
+    one = new Side(first, 1, 2, folder.resolve("one"));
+    two = new Side(second, 2, 1, folder.resolve("two"));
     one.desk.connect(two.desk.table(), false);
     two.desk.connect(one.desk.table(), false);
   }
@@ -49,7 +78,7 @@ abstract class TwoClusters {
     }
   }
 
-  private void exchange() throws IOException {
+  void exchange() throws IOException {
     for (int round = 0; round < 1_000; round++) {
       List<Boolean> moved =
           List.of(

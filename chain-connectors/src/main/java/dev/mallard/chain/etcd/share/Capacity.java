@@ -1,0 +1,71 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.EtcdStatus;
+import java.util.Locale;
+import java.util.Optional;
+
+/** How full an etcd member is. */
+public record Capacity(EtcdStatus status) {
+  /** etcd's own default, for a member that does not tell. */
+  private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
+
+  private static final int USE_PERCENT_HEALTHY = 80;
+  private static final int USE_PERCENT_MAX = 85;
+  private static final int FILE_PERCENT_MAX = 97;
+
+  long quota() {
+    return status.quotaBytes() == 0 ? DEFAULT_QUOTA_BYTES : status.quotaBytes();
+  }
+
+  long inUse() {
+    return status.inUseBytes();
+  }
+
+  boolean hasNoSpace() {
+    return status.alarms().contains("NOSPACE");
+  }
+
+  /** etcd's quota limits the file, which only a defragmentation shrinks. */
+  boolean isFileWithin(int percent, long moreBytes) {
+    return status.dbBytes() + moreBytes <= quota() / 100 * percent;
+  }
+
+  boolean isUseWithin(int percent, long moreBytes) {
+    return inUse() + moreBytes <= quota() / 100 * percent;
+  }
+
+  /** Whether the bridge must write no payloads into it. */
+  boolean isShort() {
+    return !isUseWithin(USE_PERCENT_MAX, 0) || !isFileWithin(FILE_PERCENT_MAX, 0);
+  }
+
+  Optional<SharingStatus.Trouble> trouble() {
+    if (!status.alarms().isEmpty()) {
+      return Optional.of(
+          new SharingStatus.Trouble(
+              "etcd has raised the alarm " + String.join(", ", status.alarms()) + "; " + this,
+              hasNoSpace()
+                  ? "compact and defragment it or raise --quota-backend-bytes, then `etcdctl alarm disarm`"
+                  : "see `etcdctl alarm list`"));
+    }
+    return isShort() || !isUseWithin(USE_PERCENT_HEALTHY, 0)
+        ? Optional.of(
+            new SharingStatus.Trouble(
+                "etcd is close to its quota: " + this,
+                "compact and defragment it, or raise --quota-backend-bytes. A copy's nodes compact it if their user has role root"))
+        : Optional.empty();
+  }
+
+  /** For people. */
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT,
+        "%,d MiB in use, a file of %,d MiB, %s",
+        inUse() >> 20,
+        status.dbBytes() >> 20,
+        quota() == Long.MAX_VALUE
+            ? "no quota"
+            : String.format(Locale.ROOT, "a quota of %,d MiB", quota() >> 20));
+  }
+}

@@ -1,0 +1,84 @@
+package dev.mallard.chain.etcd.share;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.WireFormat;
+import dev.mallard.chain.generated.sharing.SharingProto;
+import java.io.IOException;
+import java.util.Map;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Reads and writes the messages between two clusters. */
+final class Envelope {
+  /** Of any message but a list. */
+  private static final int FIELDS_MAX = 24;
+
+  private static final Shape PLAIN = new Shape(FIELDS_MAX, Map.of());
+  private static final Shape SHAPE =
+      new Shape(
+          2,
+          Map.of(
+              SharingProto.Envelope.BATCH_FIELD_NUMBER,
+              new Shape(
+                  Batch.CHANGES_MAX + FIELDS_MAX,
+                  Map.of(
+                      SharingProto.Batch.REACHED_FIELD_NUMBER, PLAIN,
+                      SharingProto.Batch.CHANGES_FIELD_NUMBER, PLAIN)),
+              SharingProto.Envelope.RULES_FIELD_NUMBER,
+              new Shape(
+                  Rules.SHARES_MAX + FIELDS_MAX,
+                  Map.of(SharingProto.Rules.SHARES_FIELD_NUMBER, PLAIN)),
+              SharingProto.Envelope.HELLO_FIELD_NUMBER,
+              PLAIN));
+
+  private Envelope() {}
+
+  /** The parser allocates for each field, known or not, so they are counted first ([G-4]). */
+  private record Shape(int fieldsMax, Map<Integer, Shape> messages) {
+    void check(CodedInputStream in) throws IOException {
+      for (int fields = 1; !in.isAtEnd(); fields++) {
+        int tag = in.readTag();
+        int type = WireFormat.getTagWireType(tag);
+        if (fields > fieldsMax || type == WireFormat.WIRETYPE_START_GROUP) {
+          throw new InvalidProtocolBufferException("too many fields");
+        }
+        Shape inner = messages.get(WireFormat.getTagFieldNumber(tag));
+        if (inner != null && type == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+          int outer = in.pushLimit(in.readRawVarint32());
+          inner.check(in);
+          in.popLimit(outer);
+        } else {
+          in.skipField(tag);
+        }
+      }
+    }
+  }
+
+  /**
+   * Reads what the other side has sent.
+   *
+   * @throws IllegalArgumentException if it is malformed
+   */
+  static SharingProto.Envelope read(Bytes payload) {
+    try {
+      SHAPE.check(CodedInputStream.newInstance(payload.toArrayUnsafe()));
+    } catch (IOException e) {
+      throw new IllegalArgumentException("malformed protocol buffer", e);
+    }
+    return Protos.parse(SharingProto.Envelope.parser(), payload);
+  }
+
+  static Bytes of(Batch batch) {
+    return Protos.bytes(SharingProto.Envelope.newBuilder().setBatch(batch.write()));
+  }
+
+  static Bytes of(Rules rules) {
+    return Protos.bytes(SharingProto.Envelope.newBuilder().setRules(rules.write()));
+  }
+
+  static Bytes hello(long format) {
+    return Protos.bytes(
+        SharingProto.Envelope.newBuilder()
+            .setHello(SharingProto.Hello.newBuilder().setFormat(format)));
+  }
+}

@@ -1,0 +1,63 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyCursor;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.KeyValue;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Compares a snapshot's page with what a copy has. Most changes of a page are deletions of empty
+ * gaps, or values that the copy has already; leaving these out saves time and quota.
+ */
+final class PageDiff {
+  private PageDiff() {}
+
+  /** Which of the changes would alter the copy. They are ascending, and of one share. */
+  static Predicate<Change> of(Sharing sharing, Rules rules, List<Change> page) throws IOException {
+    NavigableMap<Key, Change> byKey = new TreeMap<>();
+    page.forEach(change -> byKey.put(rules.keysOf(change).from(), change));
+    if (byKey.isEmpty() || byKey.size() < page.size()) {
+      return change -> true;
+    }
+    KeyRange covered =
+        new KeyRange(byKey.firstKey(), rules.keysOf(byKey.lastEntry().getValue()).to());
+    Set<Change> found = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<Change> same = Collections.newSetFromMap(new IdentityHashMap<>());
+    KeyCursor keys = new KeyCursor(sharing.etcd(), sharing.shareable(covered), EtcdClient.NOW);
+    while (keys.hasNext()) {
+      KeyValue pair = keys.take();
+      Change change = Objects.requireNonNull(byKey.floorEntry(pair.key())).getValue();
+      if (pair.key().isBefore(rules.keysOf(change).to())) {
+        found.add(change);
+        if (change.lease() == 0 && pair.lease() == 0 && pair.value().equals(change.value())) {
+          same.add(change);
+        }
+      }
+    }
+    Key leases = Leases.prefix(sharing);
+    KeyCursor notes =
+        new KeyCursor(
+            sharing.etcd(),
+            same.isEmpty() ? List.of() : List.of(covered.within(leases)),
+            EtcdClient.NOW);
+    while (notes.hasNext()) { // only a write ends a key's note
+      same.remove(byKey.get(notes.take().key().after(leases)));
+    }
+    return change ->
+        switch (change.kind()) {
+          case PUT -> !same.contains(change);
+          case DELETE -> found.contains(change);
+          case REFUSED -> true;
+        };
+  }
+}

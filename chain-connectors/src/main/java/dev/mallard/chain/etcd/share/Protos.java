@@ -1,0 +1,45 @@
+package dev.mallard.chain.etcd.share;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.mallard.chain.etcd.Key;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Between generated messages and this package's types. */
+final class Protos {
+  private Protos() {}
+
+  /**
+   * No bytes give a message with all defaults; malformed ones an {@link IllegalArgumentException}.
+   */
+  static <T> T parse(Parser<T> parser, Bytes bytes) {
+    try {
+      return parser.parseFrom(bytes.toArrayUnsafe());
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException("malformed protocol buffer", e);
+    }
+  }
+
+  static Bytes bytes(MessageLite.Builder message) {
+    return Bytes.wrap(message.build().toByteArray());
+  }
+
+  static Bytes bytes(ByteString bytes) {
+    return Bytes.wrap(bytes.toByteArray());
+  }
+
+  static Key key(ByteString bytes) {
+    return Key.of(bytes(bytes));
+  }
+
+  static ByteString of(Bytes bytes) {
+    return UnsafeByteOperations.unsafeWrap(bytes.toArrayUnsafe());
+  }
+
+  static ByteString of(Key key) {
+    return of(key.toBytes());
+  }
+}

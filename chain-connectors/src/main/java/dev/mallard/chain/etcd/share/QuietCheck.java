@@ -1,0 +1,79 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.Transaction;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+
+/**
+ * Before a promotion: the copy's nodes have applied what they hold, and no client writes to the
+ * primary.
+ */
+record QuietCheck(Sharing copy) {
+  /** While something is due on a copy, its nodes write blocks more often than this. */
+  private static final Duration DRAINED = Duration.ofMillis(1_200);
+
+  private static final Duration DRAINED_WITHIN = Duration.ofSeconds(20);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration POLL = Duration.ofMillis(50);
+
+  /**
+   * Throws unless that holds. A pause says nothing of a slow writer, so the primary is asked for a
+   * heartbeat. If it sends one, it is watched for longer.
+   */
+  void await(Duration quiet) throws IOException {
+    awaitDrained();
+    Sharing.State before = copy.state();
+    copy.etcd().commit(new Transaction().put(copy.probeKey(), ""));
+    Predicate<Sharing.State> hasChanges = now -> now.applied().total() != before.applied().total();
+    if (happens(PROBE_TIMEOUT, now -> now.appliedAt() != before.appliedAt())
+        && happens(quiet, hasChanges)) {
+      throw stillArriving();
+    }
+  }
+
+  private boolean happens(Duration within, Predicate<Sharing.State> event) throws IOException {
+    long begin = System.nanoTime();
+    while (!event.test(copy.state())) {
+      if (System.nanoTime() - begin >= within.toNanos()) {
+        return false;
+      }
+      LockSupport.parkNanos(POLL.toNanos());
+    }
+    return true;
+  }
+
+  /** Where a third chain writes blocks too, only what is applied tells. */
+  private void awaitDrained() throws IOException {
+    boolean isOnly = copy.desk().links().size() == 1;
+    boolean hasNodes = false;
+    long begin = System.nanoTime();
+    long since = begin;
+    long last = 0;
+    while (System.nanoTime() - begin < DRAINED_WITHIN.toNanos()) {
+      EtcdClient.Reading read = copy.etcd().read(copy.appliedKey(), Clerk.office(copy.ledger()));
+      hasNodes = read.get(Clerk.office(copy.ledger())).isPresent();
+      long now = read.revisionOf(copy.appliedKey()) + (isOnly ? copy.ledger().newest() : 0);
+      if (now != last || !hasNodes) {
+        last = now;
+        since = System.nanoTime();
+      } else if (System.nanoTime() - since >= DRAINED.toNanos()) {
+        return;
+      }
+      LockSupport.parkNanos(POLL.toNanos());
+    }
+    throw hasNodes
+        ? stillArriving()
+        : refusal("no node of the copy runs, and they may hold changes: start them");
+  }
+
+  private IOException stillArriving() {
+    return refusal("changes of chain " + copy.other() + " still arrive: stop its writers");
+  }
+
+  private static IOException refusal(String reason) {
+    return new IOException(reason + " and try again, or give --force and lose what is on its way");
+  }
+}

@@ -1,0 +1,48 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.chain.ledger.LinkState;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Whether two connected ledgers agree on what each has sent. */
+public final class StreamHistory {
+  private StreamHistory() {}
+
+  /** Names the ledger that has lost blocks, if either has. */
+  public static Optional<SharingStatus.Trouble> rollback(LedgerDesk one, LedgerDesk other)
+      throws IOException {
+    Optional<SharingStatus.Trouble> found = ofStream(one, other);
+    return found.isPresent() ? found : ofStream(other, one);
+  }
+
+  /** Both go on meanwhile, so the side that must be behind is read first. */
+  private static Optional<SharingStatus.Trouble> ofStream(LedgerDesk source, LedgerDesk destination)
+      throws IOException {
+    LinkState atSource = source.links().get(destination.rsm());
+    LinkState atDestination = destination.links().get(source.rsm());
+    long accepted = atDestination == null ? 0 : atDestination.accepted().count();
+    if (atSource != null && atSource.confirmed() > accepted) {
+      return restored(
+          destination, source, "has acknowledged messages that its ledger no longer has");
+    }
+    return atDestination == null || source.hasSent(destination.rsm(), atDestination.accepted())
+        ? Optional.empty()
+        : restored(source, destination, "has sent messages that its ledger no longer has");
+  }
+
+  private static Optional<SharingStatus.Trouble> restored(
+      LedgerDesk restored, LedgerDesk other, String symptom) {
+    return Optional.of(
+        new SharingStatus.Trouble(
+            "chain "
+                + restored.rsm()
+                + " was restored from a backup, or set up again under its old id: it "
+                + symptom
+                + ". Nothing replicates between it and chain "
+                + other.rsm(),
+            "give chain "
+                + restored.rsm()
+                + " a new id and ledger prefix, and start again: see docs/ETCD.md#replace-a-cluster"));
+  }
+}

@@ -1,0 +1,132 @@
+package dev.mallard.chain.etcd.share;
+
+import dev.mallard.chain.etcd.EtcdException;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyCursor;
+import dev.mallard.chain.etcd.KeyValue;
+import java.io.IOException;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A copy's keys, values and leases, compared with the primary's in the revision that the copy has
+ * reached. Both may be written meanwhile.
+ *
+ * @param revision of the primary
+ * @param keys compared, on either side
+ * @param differences how many of them differ
+ * @param first some of those by their keys on the primary, and how they differ
+ */
+public record Verification(
+    long revision, long keys, long differences, SortedMap<Key, String> first) {
+  private static final int SHOWN_MAX = 100;
+
+  /**
+   * Reads both clusters, a page at a time.
+   *
+   * @param isRestored whether the copy's revision means nothing on the primary; its newest is taken
+   */
+  public static Verification of(Sharing primary, Sharing copy, boolean isRestored)
+      throws IOException {
+    Sharing.State state = copy.state();
+    if (!state.rules().isCopy()) {
+      throw new IOException(
+          "chain "
+              + primary.other()
+              + " is not a copy of chain "
+              + copy.other()
+              + ": name the primary first");
+    }
+    if (!state.isWhole() && !isRestored) {
+      throw new IOException(
+          "the copy is still applying a snapshot: run this again when it is done");
+    }
+    Tally tally =
+        new Tally(
+            primary,
+            isRestored ? primary.state().revision() : state.applied().point().revision(),
+            copy,
+            state.revision());
+    try {
+      for (Share share : state.rules().shares()) {
+        tally.compare(share);
+      }
+    } catch (EtcdException e) {
+      throw e.isCompacted()
+          ? new IOException(
+              "etcd has compacted the revision to compare: run this again when `mallard mirror status` shows no lag",
+              e)
+          : e;
+    }
+    return new Verification(tally.primaryRevision, tally.keys, tally.differences, tally.first);
+  }
+
+  private static final class Tally {
+    private final Sharing primary;
+    private final long primaryRevision;
+    private final Sharing copy;
+    private final long copyRevision;
+    private final SortedMap<Key, String> first = new TreeMap<>();
+    private long keys;
+    private long differences;
+
+    Tally(Sharing primary, long primaryRevision, Sharing copy, long copyRevision) {
+      this.primary = primary;
+      this.primaryRevision = primaryRevision;
+      this.copy = copy;
+      this.copyRevision = copyRevision;
+    }
+
+    /** Of a share as the copy declares it. */
+    void compare(Share share) throws IOException {
+      Key leases = Leases.prefix(copy);
+      KeyCursor theirs =
+          new KeyCursor(
+              primary.etcd(), primary.shareable(share.mirrored().keys()), primaryRevision);
+      KeyCursor ours = new KeyCursor(copy.etcd(), copy.shareable(share.keys()), copyRevision);
+      KeyCursor notes =
+          new KeyCursor(copy.etcd(), List.of(share.keys().within(leases)), copyRevision);
+      while (theirs.hasNext() || ours.hasNext()) {
+        Key wanted = next(theirs, share.there());
+        Key held = next(ours, share.here());
+        keys++;
+        if (wanted.isBefore(held)) {
+          note(theirs.take().key(), "missing on the copy");
+        } else if (held.isBefore(wanted)) {
+          note(share.there().plus(ours.take().key().after(share.here())), "only on the copy");
+        } else {
+          KeyValue original = theirs.take();
+          KeyValue copied = ours.take();
+          if (!original.value().equals(copied.value())) {
+            note(original.key(), "the values differ");
+          } else if (original.lease() != leaseOf(copied, notes, leases)) {
+            note(original.key(), "the leases differ");
+          }
+        }
+      }
+    }
+
+    private static Key next(KeyCursor cursor, Key prefix) throws IOException {
+      return cursor.peek().map(pair -> pair.key().after(prefix)).orElse(Key.END);
+    }
+
+    private static long leaseOf(KeyValue pair, KeyCursor notes, Key leases) throws IOException {
+      while (next(notes, leases).isBefore(pair.key())) {
+        notes.take();
+      }
+      return notes
+          .peek()
+          .filter(note ->
+              note.key().equals(leases.plus(pair.key())) && note.revision() == pair.revision())
+          .map(note -> Leases.read(note).getLease())
+          .orElse(pair.lease());
+    }
+
+    private void note(Key key, String how) {
+      if (++differences <= SHOWN_MAX) {
+        first.put(key, how);
+      }
+    }
+  }
+}

@@ -1,0 +1,235 @@
+package dev.mallard.chain.etcd.share;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.KeyValue;
+import dev.mallard.chain.etcd.Transaction;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What a promotion finds, and what it leaves. */
+@Tag("system")
+final class FailoverTest extends TwoClusters {
+  /** The copy falls behind a compaction; what it has of the snapshot has not come yet. */
+  private Map<String, String> beginResync() throws IOException {
+    putMany("a/k", 3_000);
+    start("a/", "b/");
+    Map<String, String> before = two.keys("b/");
+    Transaction writes = new Transaction().delete(KeyRange.of(Key.of("a/k7")));
+    for (int i = 10; i < 40; i++) {
+      writes.put(Key.of("a/k" + i), "changed");
+    }
+    one.etcd.commit(writes.put(Key.of("a/a"), "2").put(Key.of("a/z"), "2"));
+    one.compact();
+    return before;
+  }
+
+  private void sendOne() throws IOException {
+    while (!one.carryTo(two)) {
+      one.capture.step();
+    }
+  }
+
+  @Test
+  void aResyncChangesNothingUntilAllOfItHasArrived() throws IOException {
+    Map<String, String> before = beginResync();
+    int pages = 0;
+    for (sendOne(); two.sharing.state().applied().staging().isOpen(); sendOne()) {
+      assertEquals(before, two.keys("b/"));
+      assertTrue(two.sharing.state().isWhole());
+      pages++;
+    }
+    assertTrue(pages > 1);
+    assertEquals(one.keys("a/"), two.keys("b/"));
+    assertEquals(Map.of(), two.keys("mallard/shared/1/staged/"));
+  }
+
+  @Test
+  void aPromotionDuringAResyncHasTheLastConsistentRevision() throws IOException {
+    Map<String, String> before = beginResync();
+    RecoveryPoint point = two.status().point();
+    sendOne();
+    sendOne();
+    two.put("mallard/clerk", "a node");
+    assertEquals(point, Mirror.promote(two.sharing, false));
+    assertEquals(before, two.keys("b/"));
+    assertEquals(0, two.etcd.range(Staging.keys(two.sharing), 1, EtcdClient.NOW).count());
+  }
+
+  @Test
+  void aPromotionFinishesAReplayThatWasCutOff() throws IOException {
+    start("a/", "b/");
+    Sharing.State state = two.sharing.state();
+    RecoveryPoint target = new RecoveryPoint(state.rules().term(), 1_000, true, 1);
+    Transaction crashed = new Transaction().put(Key.of("b/a"), "done");
+    for (int page = 0; page < 2; page++) {
+      List<Change> changes =
+          Stream.of(page == 0 ? "a" : "c", page == 0 ? "b" : "d")
+              .map(key ->
+                  Change.of(
+                      Change.Kind.PUT, 0, KeyRange.of(Key.of(key)), Key.of("new").toBytes(), 9))
+              .toList();
+      crashed.put(Staging.key(two.sharing, page), Protos.bytes(new Batch(changes, target).write()));
+    }
+    Applied cutOff =
+        state.applied().with(new Staging(0, 2, target, 0, 1), state.applied().point().broken());
+    two.etcd.commit(crashed.put(two.sharing.appliedKey(), cutOff.toBytes()));
+
+    assertEquals(target, Mirror.promote(two.sharing, true));
+    assertEquals(Map.of("a", "done", "b", "new", "c", "new", "d", "new"), two.keys("b/"));
+  }
+
+  @Test
+  void aSecondStartKeepsTheCopyPromotableAndRewritesOnlyWhatDiffers() throws IOException {
+    putMany("a/k", 40);
+    start("a/", "b/");
+    two.put("b/k3", "stray");
+    declareMirror("a/", "b/");
+    for (int round = 0; round < 10; round++) {
+      assertTrue(two.sharing.state().isWhole());
+      two.capture.step();
+      two.carryTo(one);
+      one.capture.step();
+      one.carryTo(two);
+    }
+    settle();
+    assertEquals(one.keys("a/"), two.keys("b/"));
+    assertEquals(1, two.get("b/k4").version());
+  }
+
+  @Test
+  void theFirstSnapshotIsNotPromotedUnlessItIsForced() throws IOException {
+    start("other/", "other/");
+    putMany("a/k", 40);
+    declareMirror("a/", "b/");
+    two.capture.step();
+    two.carryTo(one);
+    while (two.keys("b/").isEmpty()) {
+      sendOne();
+    }
+    two.put("mallard/clerk", "a node");
+    String refusal =
+        assertThrows(IOException.class, () -> Mirror.promote(two.sharing, false)).getMessage();
+    assertTrue(refusal.contains("snapshot"), refusal);
+  }
+
+  /** Contenders come in the opposite order of their keys. */
+  private List<Long> campaign(String lock, long firstLease) throws IOException {
+    List<Long> queue = List.of(firstLease + 2, firstLease, firstLease + 1);
+    for (long lease : queue) {
+      one.etcd.grant(lease, 600);
+      one.etcd.commit(
+          new Transaction()
+              .put(Key.of(lock + Long.toHexString(lease)), Bytes.ofUnsignedLong(lease), lease));
+    }
+    return queue;
+  }
+
+  private void assertQueue(List<Long> expected, String lock) throws IOException {
+    List<KeyValue> contenders =
+        two.etcd.range(KeyRange.below(Key.of(lock)), 10, EtcdClient.NOW).found().values().stream()
+            .sorted(Comparator.comparingLong(KeyValue::createRevision))
+            .toList();
+    assertEquals(expected, contenders.stream().map(KeyValue::lease).toList());
+    assertEquals(expected, contenders.stream().map(pair -> pair.value().toLong()).toList());
+    assertEquals(
+        expected.size(), contenders.stream().map(KeyValue::createRevision).distinct().count());
+  }
+
+  @Test
+  void locksKeepTheirOwnerAndTheirQueue() throws IOException {
+    List<Long> bySnapshot = campaign("a/first/", 0x100);
+    start("a/", "b/");
+    List<Long> byChanges = campaign("a/second/", 0x200);
+    settle();
+    Mirror.promote(two.sharing, true);
+    assertQueue(bySnapshot, "b/first/");
+    assertQueue(byChanges, "b/second/");
+  }
+
+  @Test
+  void aContenderThatACrashLeftInItsNoteComesBack() throws IOException {
+    start("a/", "b/");
+    List<Long> queue = campaign("a/lock/", 0x300);
+    settle();
+    Key key = Key.of("b/lock/300");
+    Key note = Leases.prefix(two.sharing).plus(key);
+    Bytes moved =
+        Protos.bytes(
+            Leases.read(two.etcd.get(note).orElseThrow()).toBuilder()
+                .setMovedValue(Protos.of(Bytes.ofUnsignedLong(0x300))));
+    two.etcd.commit(new Transaction().put(note, moved).delete(KeyRange.of(key)));
+    Mirror.promote(two.sharing, true);
+    assertQueue(queue, "b/lock/");
+  }
+
+  @Test
+  void aWriterThatPausesIsNotTakenForALostPrimary() throws Exception {
+    start("a/", "b/");
+    two.put("mallard/clerk", "a node");
+    CompletableFuture<String> refusal =
+        CompletableFuture.supplyAsync(() ->
+            assertThrows(
+                    IOException.class,
+                    () -> Mirror.promote(two.sharing, false, Duration.ofMinutes(1)))
+                .getMessage());
+    while (two.sharing.state().probeAt() == 0 && !refusal.isDone()) {
+      Thread.onSpinWait();
+    }
+    long heard = two.sharing.state().appliedAt();
+    exchange();
+    assertTrue(two.sharing.state().appliedAt() > heard, "the probe gets a heartbeat");
+    one.put("a/slow", "x");
+    exchange();
+    assertTrue(refusal.get().contains("still arrive"));
+  }
+
+  @Test
+  void kubernetesIsUnhealthyUntilItsRevisionIsBumped() throws IOException {
+    one.put("/registry/pods/a", "x");
+    start("", "");
+    long revision = Mirror.promote(two.sharing, true).revision();
+    RevisionBump bump = RevisionBump.pending(two.sharing).orElseThrow();
+    assertTrue(bump.amount() >= revision + 1_000_000_000);
+    assertEquals(Optional.of(bump.trouble()), two.status().trouble());
+    two.status().dismiss(two.sharing);
+    assertEquals(Optional.empty(), RevisionBump.pending(two.sharing));
+  }
+
+  @Test
+  void verifyNamesEachKindOfDifferenceAndIgnoresLaterWrites() throws IOException {
+    putMany("a/k", 300);
+    one.etcd.commit(new Transaction().put(Key.of("a/leased"), Bytes.of(1), one.etcd.grant(0, 600)));
+    start("a/", "b/");
+    one.put("a/later", "x");
+    Verification equal = Verification.of(one.sharing, two.sharing, false);
+    assertEquals(List.of(301L, 0L), List.of(equal.keys(), equal.differences()));
+
+    two.delete("b/k299");
+    two.put("b/k5", "other");
+    two.put("b/stray", "x");
+    two.etcd.commit(new Transaction().put(Key.of("b/leased"), Bytes.of(1)));
+    assertEquals(
+        Map.of(
+            Key.of("a/k299"), "missing on the copy",
+            Key.of("a/k5"), "the values differ",
+            Key.of("a/leased"), "the leases differ",
+            Key.of("a/stray"), "only on the copy"),
+        Verification.of(one.sharing, two.sharing, false).first());
+    assertThrows(IOException.class, () -> Verification.of(two.sharing, one.sharing, false));
+  }
+}

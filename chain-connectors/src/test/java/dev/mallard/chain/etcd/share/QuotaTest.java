@@ -1,0 +1,117 @@
+package dev.mallard.chain.etcd.share;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.etcd.EtcdException;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.Transaction;
+import java.io.IOException;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Both clusters have a small quota, and only the primary has a client that compacts it. */
+@Tag("system")
+@Tag("G-4")
+final class QuotaTest extends TwoClusters {
+  private static final long QUOTA_BYTES = 32 << 20;
+  private final SplittableRandom random = new SplittableRandom(1);
+
+  @Override
+  List<String> options() {
+    return List.of("--quota-backend-bytes=" + QUOTA_BYTES, "--backend-batch-interval=5ms");
+  }
+
+  @BeforeEach
+  void shrink() throws IOException {
+    for (Side side : List.of(one, two)) {
+      side.compact();
+      side.etcd.defragment();
+    }
+  }
+
+  /** Writes keys of 1/2 MB together. */
+  private void fill(Side side, String prefix, int halves) throws IOException {
+    for (int i = 0; i < halves; i++) {
+      Transaction writes = new Transaction();
+      for (int j = 0; j < 25; j++) {
+        byte[] value = new byte[20_000];
+        random.nextBytes(value);
+        writes.put(Key.of(prefix + i + "-" + j), Bytes.wrap(value));
+      }
+      side.etcd.commit(writes);
+    }
+  }
+
+  private void assertMirrored() throws IOException {
+    assertEquals(0, Verification.of(one.sharing, two.sharing, false).differences());
+    assertEquals(List.of(), one.etcd.status().alarms());
+    assertEquals(List.of(), two.etcd.status().alarms());
+  }
+
+  @Test
+  void twoSnapshotsOfMoreThanHalfTheQuotaFillNeitherCluster() throws IOException {
+    fill(one, "a/", 38);
+    long before = one.sharing.capacity().status().dbBytes();
+    assertTrue(before > QUOTA_BYTES / 2);
+    start("a/", "a/");
+    start("a/", "a/");
+    assertMirrored();
+    assertTrue(one.sharing.capacity().status().dbBytes() < before + (2 << 20));
+  }
+
+  @Test
+  void aSnapshotInTheOldFormatStopsBeforeThePrimaryIsFull() throws IOException {
+    two.downgrade();
+    fill(one, "a/", 38);
+    start("a/", "a/");
+    assertEquals(Capture.Found.HELD_UP, one.capture.step());
+    one.put("a/client", "still works");
+    assertTrue(one.status().trouble().orElseThrow().what().contains("quota"));
+  }
+
+  @Test
+  void theCopyCompactsItself() throws IOException {
+    start("a/", "a/");
+    for (int round = 0; round < 20; round++) {
+      fill(one, "a/", 4);
+      exchange();
+      one.etcd.compact(one.status().sentRevision());
+    }
+    assertMirrored();
+  }
+
+  @Test
+  void aCopyThatIsTooSmallStopsWithItsRecoveryPointAndCanBePromoted() throws IOException {
+    fill(two, "other/", 40);
+    one.put("a/first", "x");
+    start("a/", "a/");
+    fill(one, "a/", 30);
+    String refusal = assertThrows(IOException.class, this::exchange).getMessage();
+    assertTrue(refusal.contains("--quota-backend-bytes"), refusal);
+    assertTrue(two.status().trouble().orElseThrow().what().contains("quota"));
+    assertMirrored();
+    assertTrue(Mirror.promote(two.sharing, true).isWhole());
+  }
+
+  @Test
+  void anAlarmIsShownAndAPromotionClearsIt() throws IOException {
+    start("a/", "a/");
+    assertThrows(
+        EtcdException.class,
+        () -> {
+          for (int round = 0; round < 200; round++) {
+            fill(two, "history/", 1);
+          }
+        });
+    assertTrue(two.status().trouble().orElseThrow().what().contains("NOSPACE"));
+    Mirror.promote(two.sharing, true);
+    two.put("a/client", "works");
+    assertEquals(List.of(), two.etcd.status().alarms());
+  }
+}
