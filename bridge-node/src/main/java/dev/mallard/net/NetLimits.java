@@ -14,6 +14,8 @@ public record NetLimits(
   /** A TLS record. */
   private static final int RECORD_BYTES = 16 << 10;
 
+  private static final int UNSIGNED_RATE_FACTOR = 8;
+
   /** Good for hundreds of peers, and for as many nodes on one machine. */
   public static NetLimits defaults() {
     return new NetLimits(
@@ -81,6 +83,17 @@ public record NetLimits(
             inbound.perSecond,
             inbound.burst),
         retry);
+  }
+
+  /** For peers that sign nothing: their messages are cheap, so they may send 8 times as many. */
+  public NetLimits forUnsigned() {
+    Inbound faster =
+        new Inbound(
+            inbound.peerBytesMax,
+            inbound.totalBytesMax,
+            UNSIGNED_RATE_FACTOR * inbound.perSecond,
+            inbound.burst);
+    return new NetLimits(wire, deadlines, admission, outbound, faster, retry);
   }
 
   private int share(int peerMax, long totalMax, int peers) {

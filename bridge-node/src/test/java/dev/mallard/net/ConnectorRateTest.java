@@ -1,9 +1,11 @@
 package dev.mallard.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.wire.MessageSize;
 import dev.mallard.wire.PeerMessage;
+import dev.mallard.wire.PeerMessages;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.tuweni.bytes.Bytes;
@@ -20,5 +22,13 @@ class ConnectorRateTest {
     for (int millis = 0; millis < 600_000; millis += 10) {
       assertEquals(0, rate.takeNanos(work, TimeUnit.MILLISECONDS.toNanos(millis)));
     }
+  }
+
+  @Test
+  void unsignedPeersMaySendBundlesAt150MegabytesASecond() {
+    PeerMessage bundle = new PeerMessages(1).bundle(1, 1_500_000);
+    int work = InboundWork.of(List.of(bundle), MessageSize.bytes(bundle));
+
+    assertTrue(100 * work < NetLimits.defaults().forUnsigned().inbound().perSecond());
   }
 }
