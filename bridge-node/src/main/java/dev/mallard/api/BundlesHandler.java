@@ -41,6 +41,10 @@ final class BundlesHandler implements Operation {
 
   @Override
   public void handle(Exchange exchange) {
+    if (view.hasPrivatePayloads()) {
+      exchange.sendProblem(Problem.privatePayloads());
+      return;
+    }
     Parameters parameters = exchange.parameters();
     Optional<StreamId> stream =
         parameters.required(

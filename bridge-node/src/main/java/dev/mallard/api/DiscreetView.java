@@ -55,6 +55,11 @@ final class DiscreetView implements NodeView {
   }
 
   @Override
+  public boolean hasPrivatePayloads() {
+    return view.hasPrivatePayloads();
+  }
+
+  @Override
   public Optional<CertifiedBundle> bundle(StreamId stream, long sequence) throws StoreException {
     return view.bundle(stream, sequence);
   }

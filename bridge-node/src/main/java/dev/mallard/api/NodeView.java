@@ -34,6 +34,11 @@ public interface NodeView {
   /** The life of messages; its reads block. */
   MessageIndex messages();
 
+  /** Whether payloads are confidential, so that no bundle is served. */
+  default boolean hasPrivatePayloads() {
+    return false;
+  }
+
   /** A certified bundle of a stream in either direction, if the store has it. Blocks. */
   default Optional<CertifiedBundle> bundle(StreamId stream, long sequence) throws StoreException {
     return Optional.empty();

@@ -77,6 +77,15 @@ record Problem(
         "Add the page's origin to api.allowed-origins, for example \"https://app.example.org\".");
   }
 
+  static Problem privatePayloads() {
+    return of(
+        403,
+        "private-payloads",
+        "Payloads are private",
+        "This node runs beside etcd and serves no bundles, because they hold keys and values.",
+        "Read the keys from etcd; /v1/messages shows each message's size and progress.");
+  }
+
   static Problem noPage() {
     return of(
         404,

@@ -28,6 +28,7 @@ final class ChainBoard {
   private final int headAgeSecondsMax;
   private final int waitSecondsMax;
   private final BooleanSupplier hasEmptyBlocks;
+  private final RestoreDiagnosis restores;
   private volatile @Nullable ChainHeads heads;
   private volatile long seenMillis;
   private volatile long finalizedMillis;
@@ -51,6 +52,16 @@ final class ChainBoard {
    * @param hasEmptyBlocks if not, the age of the newest block says nothing about the chain's health
    */
   ChainBoard(int headAgeSecondsMax, int waitSecondsMax, BooleanSupplier hasEmptyBlocks) {
+    this(headAgeSecondsMax, waitSecondsMax, hasEmptyBlocks, RestoreDiagnosis.NONE);
+  }
+
+  /** As above; {@code restores} hears whenever the chain seems to have lost blocks. */
+  ChainBoard(
+      int headAgeSecondsMax,
+      int waitSecondsMax,
+      BooleanSupplier hasEmptyBlocks,
+      RestoreDiagnosis restores) {
+    this.restores = restores;
     this.hasEmptyBlocks = hasEmptyBlocks;
     this.headAgeSecondsMax = headAgeSecondsMax;
     this.waitSecondsMax = waitSecondsMax;
@@ -136,6 +147,16 @@ final class ChainBoard {
 
   void onUnavailable(String reason) {
     unavailable = reason;
+    restores.onUnavailable(reason);
+  }
+
+  RestoreDiagnosis restores() {
+    return restores;
+  }
+
+  /** The newest heads, if any were read. */
+  Optional<ChainHeads> heads() {
+    return Optional.ofNullable(heads);
   }
 
   void onSuspect(StreamId outgoing, String reason) {
@@ -144,6 +165,7 @@ final class ChainBoard {
 
   /** An earlier run has read a stream up to this block, which is beyond the finalized one. */
   void onBehind(BlockRef block) {
+    restores.onLocalSymptom("it ends before block " + block + ", which this node has read");
     BlockRef before = readTo;
     if (before == null || before.number() < block.number()) {
       readTo = block;

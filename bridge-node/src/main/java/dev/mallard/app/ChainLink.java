@@ -13,6 +13,7 @@ import dev.mallard.stake.StreamId;
  * @param topology who validates here and there
  * @param inbox the other chain's, as the configuration says: certificates are bound to it
  * @param delivery brings what comes from there to the local chain
+ * @param isBetweenLedgers whether both chains are crash-fault ledgers
  */
 record ChainLink(
     Topology topology,
@@ -20,7 +21,8 @@ record ChainLink(
     BridgeReplica replica,
     ThreadWorkers delivery,
     LinkHealth health,
-    PruningHealth pruning)
+    PruningHealth pruning,
+    boolean isBetweenLedgers)
     implements AutoCloseable {
   RsmId other() {
     return validators().rsm();

@@ -91,6 +91,7 @@ final class LinkEvents implements LinkListener {
 
   @Override
   public void onFinalityBroken(BlockRef expected, BlockRef found) {
+    board.restores().onLocalSymptom("block " + expected + " was replaced by " + found);
     source.onFinalityBroken(expected, found);
   }
 

@@ -211,6 +211,11 @@ final class LiveView implements NodeView {
   }
 
   @Override
+  public boolean hasPrivatePayloads() {
+    return chain.hasPrivatePayloads();
+  }
+
+  @Override
   public Optional<CertifiedBundle> bundle(StreamId stream, long sequence) throws StoreException {
     return stream.source().equals(rsm)
         ? store.readOutbound(stream, sequence)

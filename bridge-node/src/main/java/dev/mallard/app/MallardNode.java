@@ -101,6 +101,9 @@ public final class MallardNode implements AutoCloseable {
       store.close();
       throw e;
     }
+    if (chain.hasPrivatePayloads()) {
+      store.startErasing();
+    }
     this.clerk = Connectors.clerk(config, chain, key.address());
     ClerkView sharing = new ClerkView(clerk);
     this.upkeep = new Upkeep(config, chain, key.address(), store);
@@ -108,7 +111,10 @@ public final class MallardNode implements AutoCloseable {
         new ChainBoard(
             config.chain().headAgeSecondsMax(),
             config.delivery().waitSecondsMax(),
-            chain::hasEmptyBlocks);
+            chain::hasEmptyBlocks,
+            config.chain().place() instanceof NodeConfig.Ledger
+                ? new RestoreDiagnosis(Optional.of(config.chain().id()))
+                : RestoreDiagnosis.NONE);
     this.vertx =
         Vertx.vertx(
             new VertxOptions()

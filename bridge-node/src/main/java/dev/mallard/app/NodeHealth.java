@@ -58,10 +58,13 @@ final class NodeHealth {
       rows.add(link.health().destination(link.replica().destination().status(), now));
     }
     rows.addAll(sharing.health());
-    return rows;
+    return board.restores().applyTo(rows);
   }
 
   private List<NodeStatus.Health> forgeries(ChainLink link, long nowMillis) {
+    if (link.isBetweenLedgers()) {
+      return List.of(); // their members do not forge: LedgerLinkWatch reports these symptoms
+    }
     SourceStatus source = link.replica().source().status();
     DestinationStream destination = link.replica().destination();
     boolean isCurrent =

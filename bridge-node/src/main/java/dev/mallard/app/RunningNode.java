@@ -88,6 +88,7 @@ final class RunningNode implements AutoCloseable {
   private final ChainFollower follower;
   private final FollowerThread followerThread;
   private final List<ChainLink> links = new CopyOnWriteArrayList<>();
+  private final List<LedgerLinkWatch> ledgerWatches = new CopyOnWriteArrayList<>();
 
   /**
    * One that serves no other chain yet.
@@ -128,7 +129,7 @@ final class RunningNode implements AutoCloseable {
                 config.net().listenHost(),
                 config.net().port(),
                 config.dataFolder().resolve("contacts"),
-                budget.net(),
+                config.net().protection().isSigned() ? budget.net() : budget.net().forUnsigned(),
                 config.net().protection()),
             router,
             environment::onPeerSocket);
@@ -138,7 +139,7 @@ final class RunningNode implements AutoCloseable {
     this.accounts = new AccountWatch(chain, key.address(), board);
     store.messages().tellReadsTo(this::onRead);
     this.unfinal = new UnfinalFollower(chain, store.messages());
-    ChainEvents events = new ChainEvents(board, accounts, this::showNewest, this::askAgain);
+    ChainEvents events = new ChainEvents(board, accounts, this::showNewest, this::onLook);
     this.follower = new ChainFollower(chain, config.chain().pollMillis(), events);
     this.followerThread = new FollowerThread(chain, follower, events);
   }
@@ -161,8 +162,11 @@ final class RunningNode implements AutoCloseable {
     }
   }
 
-  private void askAgain() {
+  private void onLook() {
     links.forEach(link -> link.replica().facts().onLook());
+    board
+        .heads()
+        .ifPresent(heads -> ledgerWatches.forEach(watch -> watch.onLook(heads.finalized().ref())));
   }
 
   /** Sets everything going that needs no other chain. */
@@ -243,6 +247,7 @@ final class RunningNode implements AutoCloseable {
     }
     values.topology().remotes().settle(present);
     values.topology().remotes().onTime(System.currentTimeMillis());
+    boolean isBetweenLedgers = watchLedger(remote, replica, present);
     links.add(
         new ChainLink(
             values.topology(),
@@ -250,7 +255,8 @@ final class RunningNode implements AutoCloseable {
             replica,
             delivery,
             new LinkHealth(board, config.delivery().waitSecondsMax()),
-            pruning));
+            pruning,
+            isBetweenLedgers));
     router.add(replica);
     replica.start();
     accounts.add(replica.source());
@@ -262,6 +268,22 @@ final class RunningNode implements AutoCloseable {
     if (!remote.contacts().isEmpty()) {
       network.seek(remote.id(), remote.contacts());
     }
+  }
+
+  /** Beside a ledger, watches a link; returns whether the other chain is a ledger too. */
+  private boolean watchLedger(
+      NodeConfig.Remote remote, BridgeReplica replica, BelievedTable present) {
+    if (!(config.chain().place() instanceof NodeConfig.Ledger)) {
+      return false;
+    }
+    boolean hasContracts = !remote.inbox().equals(remote.id().asAddress());
+    // A source with contracts may ask for the last bundle as a checkpoint ([CATCH-2]).
+    store
+        .eraser()
+        .ifPresent(eraser -> eraser.retain(replica.destination().stream(), hasContracts ? 1 : 0));
+    boolean isLedger = !hasContracts && present.start().table().faultModel().r().isZero();
+    ledgerWatches.add(new LedgerLinkWatch(chain, replica, store, board.restores(), isLedger));
+    return isLedger;
   }
 
   /** Idle, there are heartbeats to send and nothing else. */
@@ -320,6 +342,7 @@ final class RunningNode implements AutoCloseable {
   @Override
   public void close() {
     followerThread.close();
+    ledgerWatches.forEach(LedgerLinkWatch::checkWithdrawal);
     display.close();
     network.close();
     links.forEach(ChainLink::close);

@@ -7,12 +7,16 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A replica's memory on disk ([G-3]): the journal and the message index in one RocksDB. What a
@@ -20,11 +24,15 @@ import java.util.function.UnaryOperator;
  * replica's, or damaged, is refused and left as it is.
  */
 public final class BridgeStore implements Journal, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(BridgeStore.class);
+
   private final StoreDatabase database;
   private final StoreRecovery recovery;
   private final GroupCommit journal;
   private final RocksMessageIndex messages;
   private final StoreMetrics metrics;
+  private volatile Optional<PayloadEraser> eraser = Optional.empty();
+  private volatile Optional<String> contradiction = Optional.empty();
 
   private BridgeStore(
       StoreDatabase database,
@@ -108,7 +116,41 @@ public final class BridgeStore implements Journal, AutoCloseable {
    */
   @Override
   public CompletableFuture<Void> commit(List<StoreWrite> writes) {
-    return journal.submit(writes);
+    CompletableFuture<Void> commit = journal.submit(writes);
+    CompletableFuture<Void> _ =
+        commit.whenComplete((durable, failure) -> {
+          if (failure instanceof ContradictionException) {
+            contradiction = Optional.ofNullable(failure.getMessage());
+          }
+        });
+    return commit;
+  }
+
+  /** The last commit that was refused with a {@link ContradictionException}, in words. */
+  public Optional<String> contradiction() {
+    return contradiction;
+  }
+
+  /** From now on treats payloads as confidential: see {@link #eraser}. Call it once. */
+  public void startErasing() {
+    startErasing(PayloadEraser.PURGE_INTERVAL);
+  }
+
+  void startErasing(Duration purgeInterval) {
+    PayloadEraser started = new PayloadEraser(database, this, purgeInterval);
+    eraser = Optional.of(started);
+    started.start();
+    Path original = database.folder().resolve(StoreMigration.ORIGINAL);
+    if (Files.exists(original)) {
+      LOG.warn(
+          "{} holds payloads from before a migration: delete it once you need no rollback",
+          original);
+    }
+  }
+
+  /** Deletes bundle bodies early, after {@link #startErasing()}; closed with this store. */
+  public Optional<PayloadEraser> eraser() {
+    return eraser;
   }
 
   @Override
@@ -193,6 +235,7 @@ public final class BridgeStore implements Journal, AutoCloseable {
   /** Commits what still waits, then closes. Blocks; not from a stage that depends on a commit. */
   @Override
   public void close() {
+    eraser.ifPresent(PayloadEraser::close);
     journal.close();
     messages.close();
     database.close();

@@ -14,7 +14,9 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -242,6 +244,24 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
       fail(e);
       throw e;
     }
+  }
+
+  /**
+   * Removes the deleted values of some families from all files. Flushing every family retires the
+   * write-ahead log; the compaction then rewrites the table files that a deletion overlaps. Blocks.
+   */
+  void purge(List<Family> families, CompactRangeOptions compaction) throws StoreException {
+    access(
+        "erase deleted values",
+        r -> {
+          try (FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
+            r.flush(flush, List.copyOf(handles.values()));
+          }
+          for (Family family : families) {
+            r.compactRange(handle(family), null, null, compaction);
+          }
+          return true;
+        });
   }
 
   /** RocksDB's own account of what it wrote and synced, for people. */

@@ -91,6 +91,7 @@ final class StoreFolder {
         StoreDatabase.open(folder, folder.resolve(DATABASE), limits, /* create= */ false);
     try {
       checkIdentity(database);
+      FolderPrivacy.restrict(folder); // only now: a refused folder is left as it is
       return database;
     } catch (StoreException | RuntimeException e) {
       database.close();

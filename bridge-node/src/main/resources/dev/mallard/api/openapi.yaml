@@ -360,7 +360,7 @@ paths:
       summary: Consecutive certified bundles of a stream, with which any account can call `Inbox.deliver`.
       description: |
         Nodes of both chains serve them from their stores; `mallard deliver` is the client. A page ends at 64 bundles, or with
-        the bundle that takes its entries and signatures to 64 KiB.
+        the bundle that takes its entries and signatures to 64 KiB. A node beside etcd responds with 403.
       parameters:
         - name: stream
           in: query

@@ -10,6 +10,7 @@ import dev.mallard.client.NodeApi;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
@@ -58,5 +59,15 @@ final class BundleRoutesTest {
     IOException unknown =
         assertThrows(IOException.class, () -> node.bundles(StreamId.parse("3-4"), 1));
     assertTrue(String.valueOf(unknown.getMessage()).contains("no bundles of stream 3-4"));
+  }
+
+  @Test
+  void aNodeWithPrivatePayloadsServesNoBundles() throws Exception {
+    rest.view().makePayloadsPrivate();
+
+    HttpResponse<String> response = rest.get("/v1/bundles?stream=1-2&from=3");
+
+    assertEquals(403, response.statusCode());
+    assertTrue(response.body().contains("private-payloads"), response.body());
   }
 }

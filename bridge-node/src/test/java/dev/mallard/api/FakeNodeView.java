@@ -58,6 +58,8 @@ public final class FakeNodeView implements NodeView {
     return index;
   }
 
+  private volatile boolean hasPrivatePayloads;
+
   /**
    * The outgoing stream's bundles 3 to 100 are kept, and the incoming one's 6 to 9, which are
    * large.
@@ -163,5 +165,14 @@ public final class FakeNodeView implements NodeView {
     return message.fate().has(MessageStage.RECEIPT)
         ? ""
         : "the next ack of 2/0 (127.0.0.1:7000); here: 0x12 has 5 wei";
+  }
+
+  void makePayloadsPrivate() {
+    hasPrivatePayloads = true;
+  }
+
+  @Override
+  public boolean hasPrivatePayloads() {
+    return hasPrivatePayloads;
   }
 }

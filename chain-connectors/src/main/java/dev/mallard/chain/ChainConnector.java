@@ -166,6 +166,14 @@ public interface ChainConnector extends AutoCloseable {
     return true;
   }
 
+  /**
+   * How many entries of a stream are known to be executed, by the receipts up to a block; 0 where
+   * the chain does not count them.
+   */
+  default long receipted(StreamId outgoing, BlockRef at) throws ChainUnavailableException {
+    return 0;
+  }
+
   /** Submits deliveries of an incoming stream with this node's key. */
   DeliverySubmitter submitter(StreamId incoming);
 
@@ -198,8 +206,8 @@ public interface ChainConnector extends AutoCloseable {
   }
 
   /**
-   * Whether payloads are confidential. The node then neither indexes nor serves them, and deletes
-   * each bundle's body as soon as it has been executed. Never blocks.
+   * Whether payloads are confidential. The node then serves no bundles over REST, and erases each
+   * body once it is executed here, or {@link #receipted} by its destination. Never blocks.
    */
   default boolean hasPrivatePayloads() {
     return false;

@@ -3,6 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.chain.Mistake;
 import dev.mallard.config.ConfigReading;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.store.FolderPrivacy;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -60,7 +62,7 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    ConfigReading reading = options.read(environment);
+    ConfigReading reading = withFolderWarning(options.read(environment));
     Optional<NodeConfig> config = options.report(reading, spec.commandLine().getErr());
     List<CheckRow> rows = List.of();
     int code = ExitCode.CONFIG;
@@ -81,6 +83,15 @@ public final class CheckCommand implements Callable<Integer> {
             .put("warnings", new JsonArray(warnings))
             .put("checks", JsonOption.array(rows, CheckCommand::describe)));
     return code;
+  }
+
+  private static ConfigReading withFolderWarning(ConfigReading reading) {
+    if (!(reading instanceof ConfigReading.Sound(var config, var warnings))) {
+      return reading;
+    }
+    Optional<String> folder = FolderPrivacy.warning(config.dataFolder());
+    return new ConfigReading.Sound(
+        config, Stream.concat(warnings.stream(), folder.stream()).toList());
   }
 
   private static JsonObject describe(Mistake error) {

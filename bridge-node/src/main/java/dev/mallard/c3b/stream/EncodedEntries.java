@@ -11,4 +11,10 @@ public record EncodedEntries(Bytes encoded) {
   public int sizeBytes() {
     return encoded.size();
   }
+
+  /** Without the payloads, which may be confidential and must not reach a log. */
+  @Override
+  public String toString() {
+    return "EncodedEntries[" + sizeBytes() + " bytes]";
+  }
 }

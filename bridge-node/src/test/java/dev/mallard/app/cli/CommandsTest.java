@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,19 @@ final class CommandsTest {
     CommandRun run = check(registered(), "--config", file);
     assertEquals(ExitCode.OK, run.exitCode(), run.err());
     assertTrue(run.out().startsWith("ok    configuration"), run.out());
+  }
+
+  @Test
+  void aDataFolderThatOtherUsersCanReadIsAWarning() throws IOException {
+    Path data = Files.createDirectory(folder.resolve("store"));
+    String[] arguments = {"--config", file, "--set", "data-folder=" + data};
+    Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-xr-x"));
+    CommandRun open = check(registered(), arguments);
+    assertEquals(ExitCode.OK, open.exitCode());
+    assertTrue(open.err().contains("is open to other users (rwxr-xr-x)"), open.err());
+
+    Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
+    assertFalse(check(registered(), arguments).err().contains("data-folder"));
   }
 
   @Test

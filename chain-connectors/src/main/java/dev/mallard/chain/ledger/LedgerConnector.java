@@ -295,6 +295,17 @@ public final class LedgerConnector implements ChainConnector {
   }
 
   @Override
+  public long receipted(StreamId outgoing, BlockRef at) throws ChainUnavailableException {
+    return blocks.block(at.number()).requireLink(outgoing.destination()).confirmed();
+  }
+
+  /** Without a recipient, payloads stay in the blocks for all readers of the ledger. */
+  @Override
+  public boolean hasPrivatePayloads() {
+    return recipient.isPresent();
+  }
+
+  @Override
   public void close() {
     desk.close();
   }

@@ -1,12 +1,20 @@
 package dev.mallard.testnet.ledger;
 
+import dev.mallard.api.NodeView;
 import dev.mallard.app.MallardNode;
+import dev.mallard.app.NodeEnvironment;
+import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Protection;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.Outcome;
 import dev.mallard.chain.ledger.Ledger;
 import dev.mallard.chain.ledger.LedgerConnector;
 import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.chain.ledger.Recipient;
+import dev.mallard.chain.log.LogLedger;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
+import dev.mallard.config.NodeConfig;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -21,6 +29,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +48,7 @@ final class LedgerSide implements AutoCloseable {
   private final List<ValidatorKeys> keys;
   private final List<Integer> peerPorts;
   private final List<MallardNode> nodes = new ArrayList<>();
+  private NodeEnvironment environment = new NodeEnvironment() {};
 
   /**
    * Names its members in a ledger that is empty; no node runs yet.
@@ -88,10 +98,12 @@ final class LedgerSide implements AutoCloseable {
   /** Starts the node of a member, for the first time or again. */
   void start(int member, LedgerSide other) throws IOException {
     Path node = Files.createDirectories(folder.resolve("node-" + member));
-    keys.get(member).save(node, new SecureRandom());
+    if (Files.notExists(node.resolve("node.toml"))) {
+      keys.get(member).save(node, new SecureRandom());
+    }
     Path file = Files.writeString(node.resolve("node.toml"), config(member, other));
     switch (ConfigFile.read(file, Map.of(), Map.of())) {
-      case ConfigReading.Sound(var config, _) -> nodes.add(MallardNode.start(config));
+      case ConfigReading.Sound(var config, _) -> nodes.add(MallardNode.start(config, environment));
       case ConfigReading.Unsound(var mistakes) ->
           throw new IllegalStateException(mistakes.toString());
     }
@@ -100,6 +112,29 @@ final class LedgerSide implements AutoCloseable {
   /** Stops the node of a member that was started first. */
   void stopFirst() {
     nodes.removeFirst().close();
+  }
+
+  /** Of the node that was started first. */
+  NodeView view() {
+    return nodes.getFirst().view();
+  }
+
+  /** Later nodes of this file ledger get a recipient, which makes payloads private as with etcd. */
+  void usePrivatePayloads() {
+    Recipient recipient =
+        (source, entries) -> Collections.nCopies(entries.size(), Outcome.EXECUTED);
+    environment =
+        new NodeEnvironment() {
+          @Override
+          public ChainConnector chain(NodeConfig config, BridgeSigner key) {
+            return new LedgerConnector(
+                new LedgerDesk(id, new LogLedger(Path.of(place)), InstantSource.system()),
+                Optional.of(recipient),
+                key.address(),
+                Duration.ofMillis(config.chain().pollMillis()),
+                NO_BEAT);
+          }
+        };
   }
 
   /** Starts it with another protection than before. */

@@ -93,6 +93,11 @@ class ConnectorBeside implements ChainConnector {
   }
 
   @Override
+  public long receipted(StreamId outgoing, BlockRef at) throws ChainUnavailableException {
+    return sound.receipted(outgoing, at);
+  }
+
+  @Override
   public ChainHealth health() {
     return sound.health();
   }

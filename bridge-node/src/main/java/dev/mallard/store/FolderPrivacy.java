@@ -1,0 +1,76 @@
+package dev.mallard.store;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a data folder to its owner (mode 0700): it holds the payloads of messages. */
+public final class FolderPrivacy {
+  private static final Logger LOG = LoggerFactory.getLogger(FolderPrivacy.class);
+  private static final Set<PosixFilePermission> OWNER_ONLY =
+      Set.copyOf(PosixFilePermissions.fromString("rwx------"));
+
+  private FolderPrivacy() {}
+
+  /** A warning with its remedy, if the folder exists and other users have access to it. */
+  public static Optional<String> warning(Path folder) {
+    return openMode(folder)
+        .map(mode ->
+            "data-folder "
+                + folder
+                + " is open to other users ("
+                + mode
+                + "); the node restricts it at its next start if it owns it, or run `chmod 700 "
+                + folder
+                + "`");
+  }
+
+  /**
+   * Restricts a data folder, and the databases in it, which stay private if they are moved out.
+   * Where the folder itself cannot be restricted, logs one warning.
+   */
+  static void restrict(Path folder) {
+    for (String name : List.of(StoreFolder.DATABASE, StoreMigration.ORIGINAL)) {
+      Optional<String> _ = tryRestrict(folder.resolve(name));
+    }
+    tryRestrict(folder)
+        .ifPresent(reason ->
+            LOG.warn(
+                "data folder {} stays open to other users: {}. Give it to the user who runs the"
+                    + " node, or set data-folder to a new folder inside it",
+                folder,
+                reason));
+  }
+
+  /** Why the folder is still open to others, if it is. */
+  private static Optional<String> tryRestrict(Path folder) {
+    if (openMode(folder).isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      Files.setPosixFilePermissions(folder, OWNER_ONLY);
+    } catch (IOException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+    return openMode(folder).map(mode -> "its file system keeps the mode " + mode);
+  }
+
+  /** Empty if it is private or absent, or has no POSIX permissions. */
+  private static Optional<String> openMode(Path folder) {
+    try {
+      Set<PosixFilePermission> mode = Files.getPosixFilePermissions(folder);
+      return OWNER_ONLY.containsAll(mode)
+          ? Optional.empty()
+          : Optional.of(PosixFilePermissions.toString(mode));
+    } catch (IOException | UnsupportedOperationException unknown) {
+      return Optional.empty();
+    }
+  }
+}

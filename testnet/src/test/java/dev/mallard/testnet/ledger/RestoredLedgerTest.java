@@ -1,0 +1,225 @@
+package dev.mallard.testnet.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.api.NodeStatus;
+import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.chain.ledger.LedgerMessage;
+import dev.mallard.chain.ledger.LinkState;
+import dev.mallard.chain.log.LogLedger;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.localnet.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real nodes name a ledger that was restored from a backup, whichever side it is on. */
+@Tag("system")
+final class RestoredLedgerTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final String LEDGER = "blocks.log";
+  private static final String DATA = "node-0/data";
+
+  /** One of so many entries asks for a receipt. */
+  private static final int MESSAGES = 16;
+
+  @TempDir private Path folder;
+  private LedgerSide primary;
+  private LedgerSide copy;
+  private int sent;
+
+  @BeforeEach
+  void start() throws IOException {
+    primary = side(1);
+    copy = side(2);
+    primary.usePrivatePayloads();
+    copy.usePrivatePayloads();
+    primary.connect(copy);
+    copy.connect(primary);
+    primary.start(copy);
+    copy.start(primary);
+    sendAndAwaitReceipt();
+  }
+
+  @AfterEach
+  void stop() {
+    primary.close();
+    copy.close();
+  }
+
+  @Test
+  void aPrimaryRestoredWithItsNodeIsNamedOnBothSidesAfterItHasCaughtUp() throws IOException {
+    backUpThenRestore(primary, copy, LEDGER, DATA);
+    awaitNamed(primary, "forgery 1-2", primary, "acknowledge bundle");
+
+    send(2 * MESSAGES);
+
+    awaitNamed(copy, "forgery 1-2", primary, "contradicts the certified bundle");
+    awaitNamed(primary, "forgery 1-2", primary, "acknowledge bundle");
+  }
+
+  @Test
+  void aLedgerRestoredUnderItsNodeIsNamedWhileItIsShorterAndOnceItIsLonger() throws IOException {
+    transfer(home(primary), backup(), LEDGER);
+    sendAndAwaitReceipt();
+
+    transfer(backup(), home(primary), LEDGER);
+    awaitNamed(primary, "chain", primary, "blocks, and had");
+
+    restart(primary, copy);
+    awaitNamed(primary, "chain", primary, "it ends before block");
+
+    primary.stopFirst();
+    send(4 * MESSAGES);
+    primary.start(copy);
+    awaitNamed(primary, "chain", primary, "was replaced by");
+  }
+
+  @Test
+  void aCopyRestoredWithItsNodeIsNamedOnBothSides() throws IOException {
+    backUpThenRestore(copy, primary, LEDGER, DATA);
+    awaitNamed(copy, "forgery 2-1", copy, "acknowledge bundle");
+
+    awaitNamed(primary, "stream 1-2", copy, "no longer hold bundle");
+  }
+
+  @Test
+  void aNodeThatLostOnlyItsDataFolderNamesNoRestoreAndKeepsNoReceiptedBodies() throws IOException {
+    primary.stopFirst();
+    Files.move(home(primary).resolve(DATA), folder.resolve("lost"));
+    primary.start(copy);
+
+    sendAndAwaitReceipt();
+
+    await(() -> primary.view().unhealthy().isEmpty());
+    assertEquals(List.of(), copy.view().unhealthy());
+    await(() -> holdsNoBodies(primary) && holdsNoBodies(copy));
+  }
+
+  private boolean holdsNoBodies(LedgerSide side) {
+    try {
+      for (long sequence = 1; sequence <= sent; sequence++) {
+        if (side.view().bundle(new StreamId(primary.id(), copy.id()), sequence).isPresent()) {
+          return false;
+        }
+      }
+      return true;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private LedgerSide side(long id) throws IOException {
+    Path home = Files.createDirectories(folder.resolve("chain-" + id));
+    Path file = home.resolve(LEDGER);
+    LogLedger.create(file);
+    return new LedgerSide(new RsmId(id), 1, new LogLedger(file), file.toUri(), home);
+  }
+
+  private Path home(LedgerSide side) {
+    return folder.resolve("chain-" + side.id());
+  }
+
+  private Path backup() {
+    return folder.resolve("backup");
+  }
+
+  private static void restart(LedgerSide side, LedgerSide other) throws IOException {
+    side.stopFirst();
+    side.start(other);
+  }
+
+  private void backUpThenRestore(LedgerSide side, LedgerSide other, String... parts)
+      throws IOException {
+    side.stopFirst();
+    transfer(home(side), backup(), parts);
+    side.start(other);
+    sendAndAwaitReceipt();
+    side.stopFirst();
+    transfer(backup(), home(side), parts);
+    side.start(other);
+  }
+
+  /** Copies files or folders, each of which replaces its target at once. */
+  private void transfer(Path from, Path to, String... parts) throws IOException {
+    for (String part : parts) {
+      Path source = from.resolve(part);
+      Path target = to.resolve(part);
+      Path staging = Files.createTempDirectory(folder, "staging");
+      try (Stream<Path> files = Files.walk(source)) {
+        for (Path file : files.toList()) {
+          Files.copy(file, staging.resolve("new").resolve(source.relativize(file)));
+        }
+      }
+      Files.createDirectories(target.getParent());
+      if (Files.isDirectory(target)) {
+        Files.move(target, staging.resolve("old"));
+      }
+      Files.move(staging.resolve("new"), target, StandardCopyOption.ATOMIC_MOVE);
+    }
+  }
+
+  /** A new one each time: a desk refuses a ledger that has become shorter. */
+  private LedgerDesk desk() {
+    return new LedgerDesk(
+        primary.id(), new LogLedger(home(primary).resolve(LEDGER)), InstantSource.system());
+  }
+
+  private void send(int messages) throws IOException {
+    try (LedgerDesk desk = desk()) {
+      for (int i = 0; i < messages; i++) {
+        Bytes payload = Bytes.ofUnsignedInt(++sent);
+        desk.send(
+            copy.id(),
+            List.of(new LedgerMessage(BridgeAddress.ZERO, BridgeAddress.ZERO, 0, payload)));
+      }
+    }
+  }
+
+  private void sendAndAwaitReceipt() throws IOException {
+    send(MESSAGES);
+    await(() -> link().unconfirmed() == 0);
+  }
+
+  private LinkState link() {
+    try (LedgerDesk desk = desk()) {
+      return desk.link(copy.id());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void awaitNamed(LedgerSide side, String check, LedgerSide restored, String symptom) {
+    String diagnosis = "chain " + restored.id() + " was probably restored from a backup";
+    await(() -> {
+      for (NodeStatus.Health row : side.view().unhealthy()) {
+        if (row.component().equals(check) && row.detail().contains(diagnosis)) {
+          return row.detail().contains(symptom) && row.remedy().contains("mallard mirror status");
+        }
+      }
+      return false;
+    });
+  }
+
+  private void await(BooleanSupplier condition) {
+    assertTrue(
+        Await.until(TIMEOUT, condition),
+        () -> primary.view().unhealthy() + " and " + copy.view().unhealthy());
+  }
+}
