@@ -62,7 +62,8 @@ public final class AdminCalls {
     verify(
         CouncilCall.read(call.contract(), Numeric.hexStringToByteArray(data))
             .orElse(new Given(call, arguments, "0x")),
-        "this call");
+        "this call",
+        isByCouncil);
     return data;
   }
 
@@ -108,14 +109,14 @@ public final class AdminCalls {
    *
    * @param subject how messages name it
    */
-  void verify(Given given, String subject) throws IOException {
+  void verify(Given given, String subject, boolean isByCouncil) throws IOException {
     CouncilCall call = given.call();
     if (call.name().equals("Outbox.setBridge")
         && !ChainContracts.isSame(given.arguments().getFirst(), here.file().bridge().toHex())) {
       throw new IOException(subject + " names another TokenBridge than the chain file does");
     }
     if (call.name().equals(BIND_PEER) || call.name().equals(REGISTER_WRAPPED)) {
-      verifyBinding(given, subject);
+      verifyBinding(given, subject, isByCouncil);
     }
     if (!namesRemote(call)) {
       return;
@@ -138,9 +139,21 @@ public final class AdminCalls {
     checkBundleLimits(call, given.arguments());
   }
 
-  /** Neither a remote bridge nor a wrapped token can be corrected later. */
-  private void verifyBinding(Given given, String subject) throws IOException {
-    ChainFile file = chains.find(given.arguments().getFirst());
+  /**
+   * Neither a remote bridge nor a wrapped token can be corrected later. A council's scripts need
+   * not have the other chain's file.
+   */
+  private void verifyBinding(Given given, String subject, boolean isByCouncil) throws IOException {
+    ChainFile file;
+    try {
+      file = chains.find(given.arguments().getFirst());
+    } catch (IOException missing) {
+      if (!isByCouncil) {
+        throw missing;
+      }
+      warnings.accept(subject + " is permanent, and was not verified: " + missing.getMessage());
+      return;
+    }
     try (ChainClient client = ChainClient.connect(file)) {
       DeployedChain there = new DeployedChain(file, client);
       if (given.call().name().equals(REGISTER_WRAPPED)) {

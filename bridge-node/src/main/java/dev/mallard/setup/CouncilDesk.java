@@ -303,7 +303,7 @@ public final class CouncilDesk {
                         + call.get().name()
                         + " with arguments that cannot be checked. Don't agree"));
     new AdminCalls(new DeployedChain(file, chain), chains, warnings)
-        .verify(given, "proposal " + id);
+        .verify(given, "proposal " + id, /* isByCouncil= */ true);
   }
 
   /**

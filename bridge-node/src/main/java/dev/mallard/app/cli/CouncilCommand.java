@@ -71,8 +71,7 @@ public final class CouncilCommand implements Runnable {
           .filter(chain -> chain.id().toString().equals(id))
           .findFirst()
           .orElseThrow(() ->
-              new IOException(
-                  "who validates chain " + id + " is read there: name its file with --chain, too"));
+              new IOException("the check needs chain " + id + ": name its file with --chain, too"));
     }
   }
 

@@ -301,6 +301,15 @@ final class TokenCommandTest {
   }
 
   @Test
+  void theCouncilIsWarnedWithoutTheOriginsFile() throws Exception {
+    handOver();
+    String call = "council propose TokenBridge.registerWrapped 61 " + usdt + " Tether USDT 6";
+    assertSays(
+        Typed.run((call + " --yes --chain " + b.path + " --key " + first).split(" ", -1)),
+        "warning: this call is permanent, and was not verified");
+  }
+
+  @Test
   void theCouncilMayRenameAWrappedTokenAndIsWarnedAtEachStep() throws Exception {
     handOver();
     String renamed = " permanently gives the symbol \"USDT.e\"";
