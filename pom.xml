@@ -69,7 +69,6 @@
     <kotlin.version>2.3.10</kotlin.version>
     <jspecify.version>1.0.0</jspecify.version>
     <logback.version>1.5.18</logback.version>
-    <okhttp.version>4.12.0</okhttp.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
@@ -78,6 +77,7 @@
     <tcnative.version>2.0.75.Final</tcnative.version>
     <tuweni.version>2.7.2</tuweni.version>
     <vertx.version>5.0.10</vertx.version>
+    <vertx-grpc.version>5.0.7</vertx-grpc.version>
     <web3j.version>6.0.0</web3j.version>
     <web3j-codegen.version>5.0.2</web3j-codegen.version>
 
@@ -181,6 +181,23 @@
         <version>${protobuf.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-grpc-client</artifactId>
+        <version>${vertx-grpc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-grpc-common</artifactId>
+        <version>${vertx-grpc.version}</version>
+        <exclusions>
+          <!-- The full runtime and its JSON printer; protobuf-javalite has classes of the same names. -->
+          <exclusion>
+            <groupId>com.google.protobuf</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
@@ -264,11 +281,6 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.squareup.okhttp3</groupId>
-        <artifactId>okhttp</artifactId>
-        <version>${okhttp.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

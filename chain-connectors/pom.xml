@@ -43,9 +43,16 @@
       <artifactId>tuweni-units</artifactId>
     </dependency>
     <dependency>
-      <!-- HTTP/2 without TLS, for etcd; the JDK has none. web3j brings it anyway. -->
-      <groupId>com.squareup.okhttp3</groupId>
-      <artifactId>okhttp</artifactId>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-grpc-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-grpc-common</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>

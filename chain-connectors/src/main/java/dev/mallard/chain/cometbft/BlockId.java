@@ -1,6 +1,8 @@
 package dev.mallard.chain.cometbft;
 
-import dev.mallard.chain.proto.ProtoWriter;
+import com.google.protobuf.ByteString;
+import dev.mallard.chain.generated.cometbft.CanonicalBlockId;
+import dev.mallard.chain.generated.cometbft.PartSetHeader;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -11,9 +13,13 @@ import org.apache.tuweni.bytes.Bytes;
  * @param partsHash the root of their hashes
  */
 record BlockId(Bytes hash, long parts, Bytes partsHash) {
-  ProtoWriter proto() {
-    return new ProtoWriter()
-        .bytes(1, hash)
-        .message(2, new ProtoWriter().number(1, parts).bytes(2, partsHash));
+  CanonicalBlockId proto() {
+    return CanonicalBlockId.newBuilder()
+        .setHash(ByteString.copyFrom(hash.toArrayUnsafe()))
+        .setPartSetHeader(
+            PartSetHeader.newBuilder()
+                .setTotal(parts)
+                .setHash(ByteString.copyFrom(partsHash.toArrayUnsafe())))
+        .build();
   }
 }

@@ -1,6 +1,8 @@
 package dev.mallard.chain.cometbft;
 
-import dev.mallard.chain.proto.ProtoWriter;
+import com.google.protobuf.ByteString;
+import dev.mallard.chain.generated.cometbft.PublicKey;
+import dev.mallard.chain.generated.cometbft.SimpleValidator;
 import org.apache.tuweni.bytes.Bytes;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
@@ -17,10 +19,13 @@ record CometValidator(Bytes publicKey, long power) {
   }
 
   Bytes proto() {
-    return new ProtoWriter()
-        .message(1, new ProtoWriter().bytes(1, publicKey))
-        .number(2, power)
-        .toBytes();
+    return Bytes.wrap(
+        SimpleValidator.newBuilder()
+            .setPublicKey(
+                PublicKey.newBuilder().setEd25519(ByteString.copyFrom(publicKey.toArrayUnsafe())))
+            .setVotingPower(power)
+            .build()
+            .toByteArray());
   }
 
   /**

@@ -1,6 +1,9 @@
 package dev.mallard.chain.cometbft;
 
-import dev.mallard.chain.proto.ProtoWriter;
+import dev.mallard.chain.generated.cometbft.CanonicalVote;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
@@ -11,8 +14,6 @@ import org.apache.tuweni.bytes.Bytes;
  * @param votes one a validator, in the order of the set; absent ones too
  */
 record Commit(long height, int round, BlockId block, List<Vote> votes) {
-  private static final int PRECOMMIT = 2;
-
   Commit {
     votes = List.copyOf(votes);
   }
@@ -32,13 +33,20 @@ record Commit(long height, int round, BlockId block, List<Vote> votes) {
 
   /** What a validator signs to vote for the block at that time ({@code CanonicalVote}). */
   Bytes signedBytes(String chainId, Instant time) {
-    return new ProtoWriter()
-        .number(1, PRECOMMIT)
-        .fixed(2, height)
-        .fixed(3, round)
-        .message(4, block.proto())
-        .message(5, Header.timestamp(time))
-        .text(6, chainId)
-        .toDelimitedBytes();
+    ByteArrayOutputStream signed = new ByteArrayOutputStream();
+    try {
+      CanonicalVote.newBuilder()
+          .setType(CanonicalVote.Type.PRECOMMIT)
+          .setHeight(height)
+          .setRound(round)
+          .setBlockId(block.proto())
+          .setTimestamp(Header.timestamp(time))
+          .setChainId(chainId)
+          .build()
+          .writeDelimitedTo(signed);
+    } catch (IOException notInMemory) {
+      throw new UncheckedIOException(notInMemory);
+    }
+    return Bytes.wrap(signed.toByteArray());
   }
 }

@@ -1,11 +1,17 @@
 package dev.mallard.chain.cometbft;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.BytesValue;
+import com.google.protobuf.Int64Value;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.StringValue;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
-import dev.mallard.chain.proto.ProtoWriter;
+import dev.mallard.chain.generated.cometbft.ConsensusVersion;
+import dev.mallard.chain.generated.cometbft.Timestamp;
 import dev.mallard.stake.Hash32;
 import java.time.Instant;
-import java.util.List;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -37,21 +43,23 @@ record Header(
 
   Bytes hash() {
     return MerkleRoot.of(
-        List.of(
-            new ProtoWriter().number(1, blockVersion).number(2, appVersion).toBytes(),
-            new ProtoWriter().text(1, chainId).toBytes(),
-            new ProtoWriter().number(1, height).toBytes(),
-            timestamp(time).toBytes(),
-            lastBlock.proto().toBytes(),
-            wrapped(lastCommitHash),
-            wrapped(dataHash),
-            wrapped(validatorsHash),
-            wrapped(nextValidatorsHash),
-            wrapped(consensusHash),
-            wrapped(appHash),
-            wrapped(lastResultsHash),
-            wrapped(evidenceHash),
-            wrapped(proposer)));
+        Stream.<MessageLite>of(
+                ConsensusVersion.newBuilder().setBlock(blockVersion).setApp(appVersion).build(),
+                StringValue.of(chainId),
+                Int64Value.of(height),
+                timestamp(time),
+                lastBlock.proto(),
+                wrapped(lastCommitHash),
+                wrapped(dataHash),
+                wrapped(validatorsHash),
+                wrapped(nextValidatorsHash),
+                wrapped(consensusHash),
+                wrapped(appHash),
+                wrapped(lastResultsHash),
+                wrapped(evidenceHash),
+                wrapped(proposer))
+            .map(field -> Bytes.wrap(field.toByteArray()))
+            .toList());
   }
 
   /** As the chain's JSON-RPC should name it. */
@@ -62,11 +70,14 @@ record Header(
         new BlockRef(height, Hash32.of(hash().toArrayUnsafe())), parent, time.getEpochSecond());
   }
 
-  static ProtoWriter timestamp(Instant time) {
-    return new ProtoWriter().number(1, time.getEpochSecond()).number(2, time.getNano());
+  static Timestamp timestamp(Instant time) {
+    return Timestamp.newBuilder()
+        .setSeconds(time.getEpochSecond())
+        .setNanos(time.getNano())
+        .build();
   }
 
-  private static Bytes wrapped(Bytes value) {
-    return new ProtoWriter().bytes(1, value).toBytes();
+  private static BytesValue wrapped(Bytes value) {
+    return BytesValue.of(ByteString.copyFrom(value.toArrayUnsafe()));
   }
 }

@@ -1,7 +1,7 @@
 package dev.mallard.chain.etcd;
 
 import dev.mallard.chain.TextFile;
-import dev.mallard.chain.proto.ProtoWriter;
+import dev.mallard.chain.generated.etcd.AuthenticateRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,8 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.SignatureException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.HashMap;
@@ -27,17 +30,23 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What an etcd member's address says of who asks: {@code
  * https://USER@host:2379/mallard/?password-file=F&cacert=F&cert=F&key=F}. All of it may be left
- * out. The last three are PEM files, named as etcdctl names them.
+ * out. The last three are PEM files, named as etcdctl names them. Thread-safe.
  */
 final class EtcdAccess {
+  private static final Logger LOG = LoggerFactory.getLogger(EtcdAccess.class);
   private static final List<String> FILES = List.of("password-file", "cacert", "cert", "key");
 
   private final Map<String, Path> files = new HashMap<>();
   private final String userInfo;
+  private @Nullable Tls lastGood;
+  private boolean hasWarned;
 
   EtcdAccess(URI member) throws IOException {
     this.userInfo = Objects.requireNonNullElse(member.getUserInfo(), "");
@@ -64,21 +73,42 @@ final class EtcdAccess {
   }
 
   /** The request to log in; empty without a user. The password's file is read anew each time. */
-  Optional<ProtoWriter> login() throws IOException {
+  Optional<AuthenticateRequest> login() throws IOException {
     String[] parts = userInfo.split(":", 2);
     Path file = files.get("password-file");
     String password =
         file != null ? TextFile.read(file).strip() : parts.length == 2 ? parts[1] : "";
     return userInfo.isEmpty()
         ? Optional.empty()
-        : Optional.of(new ProtoWriter().text(1, parts[0]).text(2, password));
+        : Optional.of(
+            AuthenticateRequest.newBuilder().setName(parts[0]).setPassword(password).build());
   }
 
   /** Whom a client believes, and what it shows. */
-  record Tls(TrustManagerFactory trust, SSLContext context) {}
+  record Tls(TrustManagerFactory trust, KeyManagerFactory keys, SSLContext context) {}
+
+  /**
+   * Reads the files anew, so that each connection uses renewed certificates. While they are half
+   * replaced, those that were read before stay in use.
+   */
+  synchronized Tls tls() throws IOException {
+    try {
+      lastGood = readTls();
+      hasWarned = false;
+    } catch (IOException e) {
+      if (lastGood == null) {
+        throw e;
+      }
+      if (!hasWarned) {
+        LOG.warn("the previous certificates for etcd stay in use: {}", e.getMessage());
+        hasWarned = true;
+      }
+    }
+    return lastGood;
+  }
 
   /** Without {@code cacert} a client believes whom Java believes. */
-  Tls tls() throws IOException {
+  private Tls readTls() throws IOException {
     try {
       KeyStore trusted = emptyStore();
       for (Certificate authority : certificates("cacert")) {
@@ -89,17 +119,42 @@ final class EtcdAccess {
       KeyStore own = emptyStore();
       Path key = files.get("key");
       if (key != null) {
-        own.setKeyEntry("client", privateKey(key), new char[0], certificates("cert"));
+        PrivateKey secret = privateKey(key);
+        Certificate[] chain = certificates("cert");
+        if (!isPair(secret, chain[0])) {
+          throw new IOException(key + " is not the key of the certificate in " + files.get("cert"));
+        }
+        own.setKeyEntry("client", secret, new char[0], chain);
       }
       KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
       keys.init(own, new char[0]);
       SSLContext tls = SSLContext.getInstance("TLS");
       tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-      return new Tls(trust, tls);
-    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      return new Tls(trust, keys, tls);
+    } catch (GeneralSecurityException | IllegalArgumentException | IllegalStateException e) {
       throw new IOException(
           "cacert, cert and key of an etcd member's address must be PEM files: " + e.getMessage(),
           e);
+    }
+  }
+
+  private static boolean isPair(PrivateKey key, Certificate certificate)
+      throws GeneralSecurityException {
+    String kind = certificate.getPublicKey().getAlgorithm();
+    Signature proof =
+        Signature.getInstance(
+            switch (kind) {
+              case "RSA" -> "SHA256withRSA";
+              case "EC" -> "SHA256withECDSA";
+              default -> kind;
+            });
+    try {
+      proof.initSign(key);
+      byte[] signature = proof.sign();
+      proof.initVerify(certificate.getPublicKey());
+      return proof.verify(signature);
+    } catch (InvalidKeyException | SignatureException ofAnotherKind) {
+      return false;
     }
   }
 
@@ -116,9 +171,14 @@ final class EtcdAccess {
     }
     try (InputStream in =
         new ByteArrayInputStream(TextFile.read(file).getBytes(StandardCharsets.UTF_8))) {
-      return CertificateFactory.getInstance("X.509")
-          .generateCertificates(in)
-          .toArray(Certificate[]::new);
+      Certificate[] found =
+          CertificateFactory.getInstance("X.509")
+              .generateCertificates(in)
+              .toArray(Certificate[]::new);
+      if (found.length == 0) {
+        throw new IOException(file + " holds no certificate");
+      }
+      return found;
     }
   }
 

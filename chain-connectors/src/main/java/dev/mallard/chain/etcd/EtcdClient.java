@@ -1,5 +1,27 @@
 package dev.mallard.chain.etcd;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.mallard.chain.generated.etcd.AlarmRequest;
+import dev.mallard.chain.generated.etcd.AlarmType;
+import dev.mallard.chain.generated.etcd.AuthenticateRequest;
+import dev.mallard.chain.generated.etcd.CompactionRequest;
+import dev.mallard.chain.generated.etcd.DefragmentRequest;
+import dev.mallard.chain.generated.etcd.LeaseGrantRequest;
+import dev.mallard.chain.generated.etcd.LeaseKeepAliveRequest;
+import dev.mallard.chain.generated.etcd.LeaseTimeToLiveRequest;
+import dev.mallard.chain.generated.etcd.RangeRequest;
+import dev.mallard.chain.generated.etcd.RangeResponse;
+import dev.mallard.chain.generated.etcd.RequestOp;
+import dev.mallard.chain.generated.etcd.ResponseHeader;
+import dev.mallard.chain.generated.etcd.ResponseOp;
+import dev.mallard.chain.generated.etcd.StoredKey;
+import dev.mallard.chain.generated.etcd.TxnRequest;
+import dev.mallard.chain.generated.etcd.TxnResponse;
+import dev.mallard.chain.generated.etcd.WatchCreateRequest;
+import dev.mallard.chain.generated.etcd.WatchRequest;
 import dev.mallard.chain.proto.ProtoMessage;
 import dev.mallard.chain.proto.ProtoWriter;
 import java.io.IOException;
@@ -12,10 +34,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
 
 /**
  * One member of an etcd cluster. Reads are linearizable: they show all that any member has
- * confirmed before. Field numbers are those of etcd's {@code rpc.proto}. Calls block; thread-safe.
+ * confirmed before. Works with etcd 3.4 to 3.6. Calls block; thread-safe.
  */
 public final class EtcdClient implements AutoCloseable {
   /** In the place of a revision: the newest. */
@@ -27,10 +50,15 @@ public final class EtcdClient implements AutoCloseable {
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(8);
   private static final Duration MAINTENANCE_TIMEOUT = Duration.ofMinutes(10);
   private static final List<String> LOGIN_WANTED =
-      List.of("user name is empty", "invalid auth token", "revision of auth store is old");
+      List.of(
+          "user name is empty",
+          "invalid auth token",
+          "revision of auth store is old",
+          "revision in header is old");
 
   private final EtcdAccess access;
   private final GrpcChannel channel;
+  private final StatusReader status;
   private volatile String token = "";
 
   /**
@@ -42,6 +70,7 @@ public final class EtcdClient implements AutoCloseable {
   public EtcdClient(URI member) throws IOException {
     this.access = new EtcdAccess(member);
     this.channel = new GrpcChannel(member, access);
+    this.status = new StatusReader(channel, access);
   }
 
   /** Where it is, without credentials. */
@@ -80,9 +109,9 @@ public final class EtcdClient implements AutoCloseable {
   /** The first keys of a range; fewer than {@code keysMax} if they are long. */
   public Reading range(KeyRange keys, int keysMax, long revision) throws IOException {
     try {
-      ProtoMessage answer =
-          call("KV/Range", keys.toRequest().number(3, keysMax).number(4, revision));
-      return reading(answer, List.of(answer));
+      RangeResponse answer =
+          call(EtcdMethod.RANGE, request(keys, revision).setLimit(keysMax).build());
+      return reading(answer.getHeader(), List.of(answer));
     } catch (EtcdException e) {
       if (!e.says(EtcdException.TOO_LONG)) {
         throw e;
@@ -103,15 +132,15 @@ public final class EtcdClient implements AutoCloseable {
    */
   public Reading read(Collection<Key> keys, Collection<Key> bare, long revision)
       throws IOException {
-    ProtoWriter request = new ProtoWriter();
+    TxnRequest.Builder request = TxnRequest.newBuilder();
     Stream.concat(
-            keys.stream().map(key -> KeyRange.of(key).toRequest().number(4, revision)),
-            bare.stream()
-                .map(key -> KeyRange.of(key).toRequest().number(4, revision).flag(8, true)))
-        .forEach(range -> request.message(2, new ProtoWriter().message(1, range)));
-    ProtoMessage answer = call("KV/Txn", request);
+            keys.stream().map(key -> request(KeyRange.of(key), revision)),
+            bare.stream().map(key -> request(KeyRange.of(key), revision).setKeysOnly(true)))
+        .forEach(range -> request.addSuccess(RequestOp.newBuilder().setRequestRange(range)));
+    TxnResponse answer = call(EtcdMethod.TXN, request.build());
     return reading(
-        answer, answer.messages(3, REPEATED_MAX).stream().map(each -> each.message(1)).toList());
+        answer.getHeader(),
+        answer.getResponsesList().stream().map(ResponseOp::getResponseRange).toList());
   }
 
   /** A few short keys as they are now. */
@@ -119,16 +148,24 @@ public final class EtcdClient implements AutoCloseable {
     return read(List.of(keys), List.of(), NOW);
   }
 
-  private static Reading reading(ProtoMessage answer, List<ProtoMessage> ranges) {
+  private static RangeRequest.Builder request(KeyRange keys, long revision) {
+    return RangeRequest.newBuilder()
+        .setKey(keys.wireKey())
+        .setRangeEnd(keys.wireEnd())
+        .setRevision(revision);
+  }
+
+  private static Reading reading(ResponseHeader header, List<RangeResponse> ranges) {
     NavigableMap<Key, KeyValue> found = new TreeMap<>();
     long count = 0;
-    for (ProtoMessage range : ranges) {
-      range.messages(2, REPEATED_MAX).stream()
-          .map(KeyValue::read)
-          .forEach(pair -> found.put(pair.key(), pair));
-      count += range.number(4);
+    for (RangeResponse range : ranges) {
+      for (StoredKey stored : range.getKvsList()) {
+        KeyValue pair = KeyValue.read(stored);
+        found.put(pair.key(), pair);
+      }
+      count += range.getCount();
     }
-    return new Reading(answer.message(1).number(3), found, count);
+    return new Reading(header.getRevision(), found, count);
   }
 
   /**
@@ -138,8 +175,10 @@ public final class EtcdClient implements AutoCloseable {
    * @throws IOException if it is not known whether they were made
    */
   public OptionalLong commit(Transaction transaction) throws IOException {
-    ProtoMessage answer = call("KV/Txn", transaction.toRequest());
-    return answer.flag(2) ? OptionalLong.of(answer.message(1).number(3)) : OptionalLong.empty();
+    TxnResponse answer = call(EtcdMethod.TXN, transaction.toRequest());
+    return answer.getSucceeded()
+        ? OptionalLong.of(answer.getHeader().getRevision())
+        : OptionalLong.empty();
   }
 
   /**
@@ -148,46 +187,45 @@ public final class EtcdClient implements AutoCloseable {
    */
   public EtcdWatch watch(KeyRange keys, long revision) throws IOException {
     get(Key.EMPTY.next()); // logs in, if that is due
-    ProtoWriter create = keys.toRequest().number(3, revision);
+    WatchRequest request =
+        WatchRequest.newBuilder()
+            .setCreateRequest(
+                WatchCreateRequest.newBuilder()
+                    .setKey(keys.wireKey())
+                    .setRangeEnd(keys.wireEnd())
+                    .setStartRevision(revision))
+            .build();
     return new EtcdWatch(
-        channel.call("Watch/Watch", new ProtoWriter().message(1, create), token, Duration.ZERO));
+        channel.stream(EtcdMethod.WATCH.name(), request.toByteArray(), token, ANSWER_TIMEOUT));
   }
 
   /** Makes a lease, and returns its id; with an id of 0 etcd chooses one. */
   public long grant(long id, long seconds) throws IOException {
-    return call("Lease/LeaseGrant", new ProtoWriter().number(1, seconds).number(2, id)).number(2);
+    return call(
+            EtcdMethod.LEASE_GRANT,
+            LeaseGrantRequest.newBuilder().setTtl(seconds).setId(id).build())
+        .getId();
   }
 
   /** Lets a lease begin anew; false if it has ended. */
   public boolean keepAlive(long lease) throws IOException {
-    return call("Lease/LeaseKeepAlive", new ProtoWriter().number(1, lease)).number(3) > 0;
+    return call(
+                EtcdMethod.LEASE_KEEP_ALIVE,
+                LeaseKeepAliveRequest.newBuilder().setId(lease).build())
+            .getTtl()
+        > 0;
   }
 
   /** The seconds that a lease was granted for; 0 if it has ended. */
   public long leaseSeconds(long lease) throws IOException {
-    return call("Lease/LeaseTimeToLive", new ProtoWriter().number(1, lease)).number(4);
+    return call(
+            EtcdMethod.LEASE_TIME_TO_LIVE, LeaseTimeToLiveRequest.newBuilder().setId(lease).build())
+        .getGrantedTtl();
   }
 
   /** The member's size and quota, and the cluster's alarms. */
   public EtcdStatus status() throws IOException {
-    ProtoMessage status = call("Maintenance/Status", new ProtoWriter());
-    long quota = status.number(12);
-    if (quota == 0) {
-      quota = MemberMetrics.fetch(name(), access).gauge("etcd_server_quota_backend_bytes");
-    }
-    return new EtcdStatus(
-        status.text(2),
-        status.message(1).number(2),
-        status.message(1).number(3),
-        status.number(3),
-        status.number(9),
-        quota < 0 ? Long.MAX_VALUE : quota,
-        status.messages(8, REPEATED_MAX).stream()
-            .map(ProtoMessage::toText)
-            .filter(error -> error.contains("alarm:"))
-            .map(error -> error.substring(error.indexOf("alarm:") + "alarm:".length()).strip())
-            .distinct()
-            .toList());
+    return status.read(this);
   }
 
   /**
@@ -197,7 +235,10 @@ public final class EtcdClient implements AutoCloseable {
    */
   public void compact(long revision) throws IOException {
     try {
-      call("KV/Compact", new ProtoWriter().number(1, revision).flag(2, true), MAINTENANCE_TIMEOUT);
+      call(
+          EtcdMethod.COMPACT,
+          CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build(),
+          MAINTENANCE_TIMEOUT);
     } catch (EtcdException e) {
       if (!e.isCompacted()) {
         throw e;
@@ -210,7 +251,7 @@ public final class EtcdClient implements AutoCloseable {
    * Needs role {@code root}.
    */
   public void defragment() throws IOException {
-    call("Maintenance/Defragment", new ProtoWriter(), MAINTENANCE_TIMEOUT);
+    call(EtcdMethod.DEFRAGMENT, DefragmentRequest.getDefaultInstance(), MAINTENANCE_TIMEOUT);
   }
 
   /**
@@ -219,8 +260,21 @@ public final class EtcdClient implements AutoCloseable {
    */
   public void disarmNoSpace() throws IOException {
     call(
-        "Maintenance/Alarm",
-        new ProtoWriter().number(1, 2).number(2, status().memberId()).number(3, 1));
+        EtcdMethod.ALARM,
+        AlarmRequest.newBuilder()
+            .setAction(AlarmRequest.Action.DEACTIVATE)
+            .setMemberId(status().memberId())
+            .setAlarm(AlarmType.NOSPACE)
+            .build());
+  }
+
+  /**
+   * Any method with one answer. Logs in when etcd asks for it.
+   *
+   * @throws EtcdException if it is refused
+   */
+  public <Q extends MessageLite, A> A call(EtcdMethod<Q, A> method, Q request) throws IOException {
+    return call(method, request, ANSWER_TIMEOUT);
   }
 
   /**
@@ -229,31 +283,45 @@ public final class EtcdClient implements AutoCloseable {
    * @throws EtcdException if it is refused
    */
   public ProtoMessage call(String method, ProtoWriter request) throws IOException {
-    return call(method, request, ANSWER_TIMEOUT);
+    return new ProtoMessage(
+        Bytes.wrap(exchange(method, request.toBytes().toArrayUnsafe(), ANSWER_TIMEOUT)));
   }
 
-  private ProtoMessage call(String method, ProtoWriter request, Duration timeout)
+  private <Q extends MessageLite, A> A call(EtcdMethod<Q, A> method, Q request, Duration timeout)
       throws IOException {
+    return parse(method, exchange(method.name(), request.toByteArray(), timeout));
+  }
+
+  private byte[] exchange(String method, byte[] request, Duration timeout) throws IOException {
     try {
-      return call(method, request, token, timeout);
+      return channel.call(method, request, token, timeout);
     } catch (EtcdException refused) {
       if (LOGIN_WANTED.stream().noneMatch(refused::says)) {
         throw refused;
       }
-      token =
-          call("Auth/Authenticate", access.login().orElseThrow(() -> refused), "", ANSWER_TIMEOUT)
-              .text(2);
-      return call(method, request, token, timeout);
+      token = logIn(access.login().orElseThrow(() -> refused));
+      return channel.call(method, request, token, timeout);
     }
   }
 
-  private ProtoMessage call(String method, ProtoWriter request, String withToken, Duration timeout)
-      throws IOException {
-    try (GrpcChannel.Answers answers = channel.call(method, request, withToken, timeout)) {
-      return answers.only();
+  private String logIn(AuthenticateRequest user) throws IOException {
+    byte[] answer =
+        channel.call(EtcdMethod.AUTHENTICATE.name(), user.toByteArray(), "", ANSWER_TIMEOUT);
+    return parse(EtcdMethod.AUTHENTICATE, answer).getToken();
+  }
+
+  /** Keys and values stay in the answer's array until they are taken out. */
+  private static <A> A parse(EtcdMethod<?, A> method, byte[] answer) throws IOException {
+    CodedInputStream in = UnsafeByteOperations.unsafeWrap(answer).newCodedInput();
+    in.enableAliasing(true);
+    try {
+      return method.answers().parseFrom(in);
+    } catch (InvalidProtocolBufferException e) {
+      throw new IOException("its answer to " + method.name() + " is malformed", e);
     }
   }
 
+  /** Ends all calls and watches. */
   @Override
   public void close() {
     channel.close();

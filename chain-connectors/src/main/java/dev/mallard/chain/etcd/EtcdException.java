@@ -8,6 +8,7 @@ public final class EtcdException extends IOException {
   private static final long serialVersionUID = 1L;
 
   private static final String COMPACTED = "required revision has been compacted";
+  static final String DENIED = "permission denied";
   static final String TOO_LONG = "a value in it has more than 6 MiB";
 
   private static final Map<String, String> REMEDIES =
@@ -16,8 +17,8 @@ public final class EtcdException extends IOException {
           "write a user into the address: http://USER@host:2379/mallard/?password-file=FILE",
           "authentication failed",
           "correct the user or its password-file in the address",
-          "permission denied",
-          "the user must be allowed to read and write all keys; on a copy, mirror start, promote and unshare need role root",
+          DENIED,
+          "the user must be allowed to read and write all keys; on a copy, mirror start, promote, unshare, compaction and defragmentation need role root",
           "database space exceeded",
           "compact and defragment it, then `etcdctl alarm disarm`",
           "too many operations",

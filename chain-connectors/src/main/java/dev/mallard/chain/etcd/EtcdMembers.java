@@ -1,8 +1,9 @@
 package dev.mallard.chain.etcd;
 
+import dev.mallard.chain.generated.etcd.Member;
+import dev.mallard.chain.generated.etcd.MemberListRequest;
+import dev.mallard.chain.generated.etcd.MemberListResponse;
 import dev.mallard.chain.ledger.LedgerDesk;
-import dev.mallard.chain.proto.ProtoMessage;
-import dev.mallard.chain.proto.ProtoWriter;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -87,9 +88,9 @@ public final class EtcdMembers {
     Map<Key, KeyValue> nodes = new HashMap<>(nodes().found());
     Map<BridgeAddress, String> validators = new HashMap<>();
     int voters = 0;
-    for (ProtoMessage each : list().messages(2, MEMBERS_MAX)) {
-      KeyValue node = nodes.remove(keyOf(each.number(1)));
-      boolean isVoter = !each.flag(5);
+    for (Member each : list().getMembersList()) {
+      KeyValue node = nodes.remove(keyOf(each.getId()));
+      boolean isVoter = !each.getIsLearner();
       voters += isVoter ? 1 : 0;
       if (isVoter && node != null) {
         String[] parts = node.text().split("@", 2);
@@ -119,11 +120,12 @@ public final class EtcdMembers {
   }
 
   private Key ownKey() throws IOException {
-    return keyOf(list().message(1).number(2));
+    return keyOf(list().getHeader().getMemberId());
   }
 
-  private ProtoMessage list() throws IOException {
-    return member.call("Cluster/MemberList", new ProtoWriter().flag(1, true));
+  private MemberListResponse list() throws IOException {
+    return member.call(
+        EtcdMethod.MEMBER_LIST, MemberListRequest.newBuilder().setLinearizable(true).build());
   }
 
   private EtcdClient.Reading nodes() throws IOException {

@@ -1,20 +1,31 @@
 package dev.mallard.chain.etcd;
 
-import dev.mallard.chain.proto.ProtoMessage;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.WireFormat;
+import dev.mallard.chain.generated.etcd.Event;
+import dev.mallard.chain.generated.etcd.WatchResponse;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes of keys in the order in which they were made. For one thread; an interrupt ends its
- * waiting.
+ * waiting. One answer of etcd can have any number of changes, so they are parsed one at a time.
  */
 public final class EtcdWatch implements AutoCloseable {
-  private final GrpcChannel.Answers answers;
-  private final Deque<KeyValue> changes = new ArrayDeque<>();
+  private final GrpcStream answers;
+  private final CodedInputStream in;
 
-  EtcdWatch(GrpcChannel.Answers answers) {
+  /** What {@link CodedInputStream#popLimit} needs at the end of an answer. */
+  private int outerLimit;
+
+  private @Nullable KeyValue next;
+  private @Nullable EtcdException cancellation;
+
+  EtcdWatch(GrpcStream answers) {
     this.answers = answers;
+    this.in = CodedInputStream.newInstance(answers);
+    this.outerLimit = Integer.MAX_VALUE;
   }
 
   /**
@@ -23,30 +34,70 @@ public final class EtcdWatch implements AutoCloseable {
    * @throws EtcdException if etcd has compacted it, or ends the watch
    */
   public KeyValue peek() throws IOException {
-    while (changes.isEmpty()) {
-      ProtoMessage answer = answers.nextPart();
-      if (answer.flag(4)) {
-        throw answer.number(5) > 0
-            ? EtcdException.compacted()
-            : new EtcdException("it has ended a watch: " + answer.text(6));
+    while (next == null) {
+      if (isWithinAnswer()) {
+        readField();
+      } else if (cancellation != null) {
+        throw cancellation;
+      } else {
+        beginAnswer();
       }
-
-      answer
-          .messages(11, EtcdClient.REPEATED_MAX)
-          .forEach(event -> changes.add(KeyValue.read(event.message(2))));
     }
-    return changes.getFirst();
+    return next;
   }
 
   /** The same, and takes it. */
   public KeyValue take() throws IOException {
-    peek();
-    return changes.removeFirst();
+    KeyValue change = peek();
+    next = null;
+    return change;
   }
 
   /** Whether the revision of the change that was taken last has another one. */
   public boolean hasMoreOf(long revision) throws IOException {
-    return (answers.isWithin() || !changes.isEmpty()) && peek().revision() == revision;
+    while (next == null && isWithinAnswer()) {
+      readField();
+    }
+    return next != null && next.revision() == revision;
+  }
+
+  private boolean isWithinAnswer() {
+    return in.getBytesUntilLimit() > 0;
+  }
+
+  private void beginAnswer() throws IOException {
+    in.popLimit(outerLimit);
+    in.resetSizeCounter();
+    in.readRawByte(); // says whether it is compressed, which was not asked for
+    outerLimit = in.pushLimit(Integer.reverseBytes(in.readRawLittleEndian32()));
+  }
+
+  /** Why a watch is cancelled stands behind the flag that says so. */
+  private void readField() throws IOException {
+    int tag = in.readTag();
+    switch (WireFormat.getTagFieldNumber(tag)) {
+      case WatchResponse.EVENTS_FIELD_NUMBER ->
+          next = KeyValue.read(Event.parseFrom(readBounded()).getKv());
+      case WatchResponse.CANCELED_FIELD_NUMBER ->
+          cancellation = in.readBool() ? new EtcdException("it has ended a watch") : null;
+      case WatchResponse.COMPACT_REVISION_FIELD_NUMBER -> {
+        in.skipField(tag);
+        cancellation = EtcdException.compacted();
+      }
+      case WatchResponse.CANCEL_REASON_FIELD_NUMBER ->
+          cancellation =
+              new EtcdException(
+                  "it has ended a watch: " + new String(readBounded(), StandardCharsets.UTF_8));
+      default -> in.skipField(tag);
+    }
+  }
+
+  private byte[] readBounded() throws IOException {
+    int length = in.readRawVarint32();
+    if (length > GrpcConnection.ANSWER_BYTES_MAX) {
+      throw new EtcdException(EtcdException.TOO_LONG);
+    }
+    return in.readRawBytes(length);
   }
 
   @Override

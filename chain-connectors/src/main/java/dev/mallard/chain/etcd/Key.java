@@ -1,5 +1,6 @@
 package dev.mallard.chain.etcd;
 
+import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
@@ -25,6 +26,14 @@ public record Key(String chars) implements Comparable<Key> {
   /** Of bytes. */
   public static Key of(Bytes bytes) {
     return new Key(new String(bytes.toArrayUnsafe(), StandardCharsets.ISO_8859_1));
+  }
+
+  static Key read(ByteString bytes) {
+    return new Key(bytes.toString(StandardCharsets.ISO_8859_1));
+  }
+
+  ByteString toWire() {
+    return ByteString.copyFrom(chars, StandardCharsets.ISO_8859_1);
   }
 
   /** Its bytes. */

@@ -1,6 +1,6 @@
 package dev.mallard.chain.etcd;
 
-import dev.mallard.chain.proto.ProtoWriter;
+import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
@@ -8,7 +8,7 @@ import org.apache.tuweni.bytes.Bytes;
 /** The keys from one on, and before another. */
 public record KeyRange(Key from, Key to) {
   /** In requests it stands for "no limit", at either end. */
-  private static final Bytes OPEN = Bytes.of(0);
+  private static final Key OPEN = Key.EMPTY.next();
 
   /** A single key. */
   public static KeyRange of(Key key) {
@@ -24,7 +24,7 @@ public record KeyRange(Key from, Key to) {
   public static KeyRange read(Bytes key, Bytes end) {
     return end.isEmpty()
         ? of(Key.of(key))
-        : new KeyRange(Key.of(key), end.equals(OPEN) ? Key.END : Key.of(end));
+        : new KeyRange(Key.of(key), Key.of(end).equals(OPEN) ? Key.END : Key.of(end));
   }
 
   /** Whether no key can lie in it. None is empty, so none comes before a zero byte. */
@@ -51,14 +51,16 @@ public record KeyRange(Key from, Key to) {
     return parts.filter(part -> !part.isEmpty()).toList();
   }
 
-  /** As requests to read, delete and watch begin. */
-  ProtoWriter toRequest() {
+  /** The {@code key} of requests to read, delete and watch. */
+  ByteString wireKey() {
     if (isEmpty()) {
       throw new IllegalArgumentException("etcd would take " + this + " for other keys");
     }
-    ProtoWriter request = new ProtoWriter().bytes(1, from.size() == 0 ? OPEN : from.toBytes());
-    return to.equals(from.next())
-        ? request
-        : request.bytes(2, to.equals(Key.END) ? OPEN : to.toBytes());
+    return (from.size() == 0 ? OPEN : from).toWire();
+  }
+
+  /** Their {@code range_end}. */
+  ByteString wireEnd() {
+    return to.equals(from.next()) ? ByteString.EMPTY : (to.equals(Key.END) ? OPEN : to).toWire();
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.chain.etcd;
 
-import dev.mallard.chain.proto.ProtoMessage;
+import dev.mallard.chain.generated.etcd.StoredKey;
 import java.nio.charset.StandardCharsets;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -19,14 +19,15 @@ public record KeyValue(
     this(key, value, revision, version, lease, 0);
   }
 
-  static KeyValue read(ProtoMessage pair) {
+  /** Copies the value, so that it keeps no more in memory than itself. */
+  static KeyValue read(StoredKey pair) {
     return new KeyValue(
-        Key.of(pair.bytes(1)),
-        pair.bytes(5),
-        pair.number(3),
-        pair.number(4),
-        pair.number(6),
-        pair.number(2));
+        Key.read(pair.getKey()),
+        Bytes.wrap(pair.getValue().toByteArray()),
+        pair.getModRevision(),
+        pair.getVersion(),
+        pair.getLease(),
+        pair.getCreateRevision());
   }
 
   /** Whether a watch tells of its end. */

@@ -16,9 +16,12 @@ record MemberMetrics(String page) {
   private static final int PAGE_BYTES_MAX = 4 << 20;
 
   /** Has no metrics if the member serves the page on another port, or not in time. */
-  static MemberMetrics fetch(String origin, EtcdAccess access) {
+  static MemberMetrics fetch(String origin, EtcdAccess access) throws IOException {
     HttpClient.Builder client = HttpEndpoint.client(TIMEOUT).proxy(HttpClient.Builder.NO_PROXY);
-    try (HttpClient http = client.sslContext(access.tls().context()).build()) {
+    if (origin.startsWith("https:")) {
+      client.sslContext(access.tls().context());
+    }
+    try (HttpClient http = client.build()) {
       HttpEndpoint member = new HttpEndpoint(URI.create(origin), http, TIMEOUT, PAGE_BYTES_MAX);
       return new MemberMetrics(new String(member.get("/metrics"), StandardCharsets.UTF_8));
     } catch (IOException elsewhere) {

@@ -1,6 +1,11 @@
 package dev.mallard.chain.etcd;
 
-import dev.mallard.chain.proto.ProtoWriter;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.mallard.chain.generated.etcd.Compare;
+import dev.mallard.chain.generated.etcd.DeleteRangeRequest;
+import dev.mallard.chain.generated.etcd.PutRequest;
+import dev.mallard.chain.generated.etcd.RequestOp;
+import dev.mallard.chain.generated.etcd.TxnRequest;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
@@ -13,21 +18,29 @@ import org.apache.tuweni.bytes.Bytes;
 public final class Transaction {
 
   private static final int NESTED_MAX = 32;
-  private static final int MOD_REVISION = 2;
 
-  private final List<ProtoWriter> conditions = new ArrayList<>();
-  private final List<ProtoWriter> operations = new ArrayList<>();
+  private final List<Compare> conditions = new ArrayList<>();
+  private final List<RequestOp> operations = new ArrayList<>();
 
   /** Only if a key was last changed in this revision; 0 if it must not exist. */
   public Transaction ifUnchanged(Key key, long revision) {
     conditions.add(
-        new ProtoWriter().number(2, MOD_REVISION).bytes(3, key.toBytes()).number(6, revision));
+        Compare.newBuilder()
+            .setTarget(Compare.Target.MOD)
+            .setKey(key.toWire())
+            .setModRevision(revision)
+            .build());
     return this;
   }
 
   /** Only if a key was written so often; 0 if it must not exist. */
   Transaction ifVersion(Key key, long version) {
-    conditions.add(new ProtoWriter().bytes(3, key.toBytes()).number(4, version));
+    conditions.add(
+        Compare.newBuilder()
+            .setTarget(Compare.Target.VERSION)
+            .setKey(key.toWire())
+            .setVersion(version)
+            .build());
     return this;
   }
 
@@ -43,30 +56,44 @@ public final class Transaction {
 
   /** Writes a key that ends with a lease. */
   public Transaction put(Key key, Bytes value, long lease) {
-    return add(2, new ProtoWriter().bytes(1, key.toBytes()).bytes(2, value).number(3, lease));
+    return add(
+        RequestOp.newBuilder()
+            .setRequestPut(
+                PutRequest.newBuilder()
+                    .setKey(key.toWire())
+                    .setValue(UnsafeByteOperations.unsafeWrap(value.toArrayUnsafe()))
+                    .setLease(lease)));
   }
 
   /** Lets a key that exists end with a lease. */
   public Transaction attach(Key key, long lease) {
-    return add(2, new ProtoWriter().bytes(1, key.toBytes()).number(3, lease).flag(5, true));
+    return add(
+        RequestOp.newBuilder()
+            .setRequestPut(
+                PutRequest.newBuilder().setKey(key.toWire()).setLease(lease).setIgnoreValue(true)));
   }
 
   /** Deletes keys. */
   public Transaction delete(KeyRange keys) {
-    return add(3, keys.toRequest());
+    return add(
+        RequestOp.newBuilder()
+            .setRequestDeleteRange(
+                DeleteRangeRequest.newBuilder()
+                    .setKey(keys.wireKey())
+                    .setRangeEnd(keys.wireEnd())));
   }
 
   /** Another one within this one: its conditions are only for its own writes. */
   public Transaction nest(Transaction inner) {
-    return add(4, inner.toRequest());
+    return add(RequestOp.newBuilder().setRequestTxn(inner.toRequest()));
   }
 
-  private Transaction add(int kind, ProtoWriter request) {
-    operations.add(new ProtoWriter().message(kind, request));
+  private Transaction add(RequestOp.Builder operation) {
+    operations.add(operation.build());
     return this;
   }
 
-  ProtoWriter toRequest() {
+  TxnRequest toRequest() {
     if (operations.size() > NESTED_MAX) {
       Transaction outer = new Transaction();
       outer.conditions.addAll(conditions);
@@ -78,9 +105,6 @@ public final class Transaction {
       }
       return outer.toRequest();
     }
-    ProtoWriter request = new ProtoWriter();
-    conditions.forEach(condition -> request.message(1, condition));
-    operations.forEach(operation -> request.message(2, operation));
-    return request;
+    return TxnRequest.newBuilder().addAllCompare(conditions).addAllSuccess(operations).build();
   }
 }

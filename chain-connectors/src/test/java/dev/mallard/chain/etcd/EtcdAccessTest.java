@@ -1,5 +1,6 @@
 package dev.mallard.chain.etcd;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.time.Instant;
@@ -19,6 +21,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,40 +34,80 @@ final class EtcdAccessTest {
 
   @Test
   void bothEndsShowTheirCertificates() throws Exception {
-    KeyPair pair = KeyPairGenerator.getInstance("RSA").generateKeyPair();
-    X500Name name = new X500Name("CN=root");
-    Instant now = Instant.now();
-    Path key = pem("key", pair.getPrivate());
-    Path cert =
-        pem(
-            "cert",
-            new JcaX509v3CertificateBuilder(
-                    name,
-                    BigInteger.ONE,
-                    Date.from(now.minusSeconds(60)),
-                    Date.from(now.plusSeconds(3_600)),
-                    name,
-                    pair.getPublic())
-                .addExtension(
-                    Extension.subjectAlternativeName,
-                    false,
-                    new GeneralNames(new GeneralName(GeneralName.iPAddress, "127.0.0.1")))
-                .build(new JcaContentSignerBuilder("SHA256withRSA").build(pair.getPrivate())));
-    String own = "cert=" + cert + "&key=" + key;
-    try (EtcdMember member =
-        EtcdMember.start(
-            folder,
-            "https",
-            "?cacert=" + cert + "&" + own,
-            List.of(
-                "--cert-file=" + cert,
-                "--key-file=" + key,
-                "--trusted-ca-file=" + cert,
-                "--client-cert-auth"))) {
-      assertTrue(append(member.url()));
-      assertThrows(IOException.class, () -> append(member.url().resolve("?cacert=" + cert)));
-      assertThrows(IOException.class, () -> append(member.url().resolve("?" + own)));
+    Path files = issue("RSA");
+    try (EtcdMember member = EtcdMember.start(folder, "https", query(files), options(files))) {
+      URI url = member.url();
+      assertTrue(append(url));
+      Path cert = files.resolve("cert");
+      assertThrows(IOException.class, () -> append(url.resolve("?cacert=" + cert)));
+      assertThrows(
+          IOException.class,
+          () -> append(url.resolve("?cert=" + cert + "&key=" + files.resolve("key"))));
+      assertThrows(
+          IOException.class,
+          () -> append(URI.create(url.toString().replace("127.0.0.1", "localhost"))),
+          "the certificate does not name this host");
     }
+  }
+
+  /** The files are reached through a link, which is swapped as in a volume of Kubernetes. */
+  @Test
+  void renewedCertificatesAreUsedWithoutARestart() throws Exception {
+    Path old = issue("RSA");
+    Path renewed = issue("EC");
+    Path link = Files.createSymbolicLink(folder.resolve("current"), old);
+    try (EtcdMember member = EtcdMember.start(folder, "https", query(link), options(link));
+        EtcdClient etcd = new EtcdClient(member.url())) {
+      long quota = etcd.status().quotaBytes();
+      assertEquals(2L << 30, quota);
+      Files.move(
+          Files.createSymbolicLink(folder.resolve("next"), renewed),
+          link,
+          StandardCopyOption.ATOMIC_MOVE);
+      member.restart();
+      assertEquals(quota, etcd.status().quotaBytes());
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try") // closing makes the next call connect anew
+  void whileFilesAreHalfReplacedThePreviousOnesStayInUse() throws Exception {
+    Path own = issue("EC");
+    Path members = Files.createDirectory(folder.resolve("members"));
+    for (String name : List.of("cert", "key")) {
+      Files.copy(own.resolve(name), members.resolve(name));
+    }
+    String cert = Files.readString(own.resolve("cert"));
+    String key = Files.readString(own.resolve("key"));
+    try (EtcdMember member = EtcdMember.start(folder, "https", query(own), options(members));
+        EtcdClient etcd = new EtcdClient(member.url())) {
+      for (List<String> half :
+          List.of(
+              List.of("", key),
+              List.of(cert.substring(0, cert.length() / 2), key),
+              List.of(cert, ""),
+              List.of(cert, key.substring(0, key.length() / 2)),
+              List.of(cert, Files.readString(issue("EC").resolve("key"))),
+              List.of(Files.readString(issue("RSA").resolve("cert")), key))) {
+        Files.writeString(own.resolve("cert"), half.getFirst());
+        Files.writeString(own.resolve("key"), half.getLast());
+        etcd.close();
+        assertEquals(1, etcd.read().revision());
+        assertThrows(IOException.class, () -> new EtcdClient(member.url()));
+      }
+    }
+  }
+
+  private static String query(Path files) {
+    return "?cacert=F/cert&cert=F/cert&key=F/key".replace("F", files.toString());
+  }
+
+  private static List<String> options(Path files) {
+    return List.of(
+        "--cert-file=" + files.resolve("cert"),
+        "--key-file=" + files.resolve("key"),
+        "--trusted-ca-file=" + files.resolve("cert"),
+        "--client-cert-auth");
   }
 
   private static boolean append(URI url) throws IOException {
@@ -73,11 +116,40 @@ final class EtcdAccessTest {
     }
   }
 
-  private Path pem(String name, Object content) throws IOException {
-    Path file = folder.resolve(name + ".pem");
+  /** A folder with a key, and a certificate that serves the authority and both ends. */
+  private Path issue(String algorithm) throws Exception {
+    boolean isRsa = algorithm.equals("RSA");
+    KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+    generator.initialize(isRsa ? 2048 : 256);
+    KeyPair pair = generator.generateKeyPair();
+    X500Name name = new X500Name("CN=root");
+    Instant now = Instant.now();
+    Path files = Files.createTempDirectory(folder, algorithm);
+    pem(
+        files.resolve("key"),
+        isRsa ? pair.getPrivate() : new JcaPKCS8Generator(pair.getPrivate(), null));
+    pem(
+        files.resolve("cert"),
+        new JcaX509v3CertificateBuilder(
+                name,
+                BigInteger.ONE,
+                Date.from(now.minusSeconds(60)),
+                Date.from(now.plusSeconds(3_600)),
+                name,
+                pair.getPublic())
+            .addExtension(
+                Extension.subjectAlternativeName,
+                false,
+                new GeneralNames(new GeneralName(GeneralName.iPAddress, "127.0.0.1")))
+            .build(
+                new JcaContentSignerBuilder(isRsa ? "SHA256withRSA" : "SHA256withECDSA")
+                    .build(pair.getPrivate())));
+    return files;
+  }
+
+  private static void pem(Path file, Object content) throws IOException {
     try (JcaPEMWriter out = new JcaPEMWriter(Files.newBufferedWriter(file))) {
       out.writeObject(content);
     }
-    return file;
   }
 }

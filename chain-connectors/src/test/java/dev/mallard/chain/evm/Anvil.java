@@ -1,16 +1,13 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.chain.TestPorts;
 import dev.mallard.chain.kit.Eventually;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +38,7 @@ final class Anvil implements TestNode, AutoCloseable {
   }
 
   static Anvil start(Path folder, long chainId) throws Exception {
-    Anvil anvil = new Anvil(folder, chainId, freePort());
+    Anvil anvil = new Anvil(folder, chainId, TestPorts.free());
     try {
       anvil.awaitUp();
     } catch (Exception | AssertionError e) {
@@ -165,20 +162,6 @@ final class Anvil implements TestNode, AutoCloseable {
         return false;
       }
       throw e;
-    }
-  }
-
-  /** Below the ephemeral ports, which an outgoing connection may take before anvil listens. */
-  static int freePort() throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      int port = new SecureRandom().nextInt(10_000, 20_000);
-      try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        return socket.getLocalPort();
-      } catch (BindException taken) {
-        if (attempt == 100) {
-          throw taken;
-        }
-      }
     }
   }
 

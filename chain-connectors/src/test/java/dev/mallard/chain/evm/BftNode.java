@@ -2,6 +2,7 @@ package dev.mallard.chain.evm;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.GoModule;
+import dev.mallard.chain.TestPorts;
 import dev.mallard.chain.kit.Eventually;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -182,9 +183,9 @@ final class BftNode implements TestNode, AutoCloseable {
 
   /** The first of as many ports in a row. */
   private static int freePorts() throws IOException {
-    int first = Anvil.freePort();
+    int first = TestPorts.free();
     while (!IntStream.range(first, first + PORTS).allMatch(BftNode::isFree)) {
-      first = Anvil.freePort();
+      first = TestPorts.free();
     }
     return first;
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.mallard.chain.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -91,7 +92,7 @@ final class GatheringServiceTest {
 
   @Test
   void aFailureIsToldWithoutAClassName() throws IOException {
-    String url = "http://127.0.0.1:" + Anvil.freePort();
+    String url = "http://127.0.0.1:" + TestPorts.free();
     Web3j web3j = new EvmNode(URI.create(url)).web3jForMany();
     try {
       assertEquals(

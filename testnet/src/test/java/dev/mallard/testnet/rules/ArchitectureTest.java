@@ -113,6 +113,8 @@ final class ArchitectureTest {
                     "dev.mallard.app..",
                     "dev.mallard.metrics..",
                     "dev.mallard.testnet.bench..")))
+        .and()
+        .haveNameNotMatching("dev\\.mallard\\.chain\\.etcd\\.Grpc(Connection|Loop|Stream)(\\$.*)?")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.vertx..")

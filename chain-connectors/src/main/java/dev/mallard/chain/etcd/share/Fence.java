@@ -1,13 +1,21 @@
 package dev.mallard.chain.etcd.share;
 
+import com.google.protobuf.MessageLite;
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdException;
+import dev.mallard.chain.etcd.EtcdMethod;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
-import dev.mallard.chain.proto.ProtoMessage;
-import dev.mallard.chain.proto.ProtoWriter;
+import dev.mallard.chain.generated.etcd.AuthRoleGetRequest;
+import dev.mallard.chain.generated.etcd.AuthRoleGrantPermissionRequest;
+import dev.mallard.chain.generated.etcd.AuthRoleListRequest;
+import dev.mallard.chain.generated.etcd.AuthRoleRevokePermissionRequest;
+import dev.mallard.chain.generated.etcd.AuthStatusRequest;
+import dev.mallard.chain.generated.etcd.AuthenticateRequest;
+import dev.mallard.chain.generated.etcd.Permission;
+import dev.mallard.chain.generated.fence.TakenPermissions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,26 +30,31 @@ import org.apache.tuweni.bytes.Bytes;
  */
 final class Fence {
   private static final Set<String> EXEMPT = Set.of("root", "mallard");
-  private static final int READ = 0;
-  private static final int READ_WRITE = 2;
 
   private final EtcdClient etcd;
   private final Key takenKey;
 
   /** A permission of a role, as etcd has it. */
-  private record Grant(String role, long type, Bytes key, Bytes end) {
-    static Grant read(String role, ProtoMessage permission) {
-      return new Grant(role, permission.number(1), permission.bytes(2), permission.bytes(3));
+  private record Grant(String role, Permission permission) {
+    Permission.Type type() {
+      return permission.getType();
+    }
+
+    KeyRange keys() {
+      return KeyRange.read(
+          Bytes.wrap(permission.getKey().toByteArray()),
+          Bytes.wrap(permission.getRangeEnd().toByteArray()));
     }
 
     Grant readOnly() {
-      return new Grant(role, READ, key, end);
+      return new Grant(role, permission.toBuilder().setType(Permission.Type.READ).build());
     }
 
-    ProtoWriter toRequest() {
-      return new ProtoWriter()
-          .text(1, role)
-          .message(2, new ProtoWriter().number(1, type).bytes(2, key).bytes(3, end));
+    AuthRoleGrantPermissionRequest toRequest() {
+      return AuthRoleGrantPermissionRequest.newBuilder()
+          .setRole(role)
+          .setPermission(permission)
+          .build();
     }
   }
 
@@ -52,23 +65,46 @@ final class Fence {
 
   /** Without authentication etcd lets everybody write. */
   boolean isPossible() throws IOException {
-    return etcd.call("Auth/AuthStatus", new ProtoWriter()).flag(2);
+    try {
+      return etcd.call(EtcdMethod.AUTH_STATUS, AuthStatusRequest.getDefaultInstance()).getEnabled();
+    } catch (EtcdException e) {
+      if (!e.says("unknown method")) {
+        throw e;
+      }
+      roles(); // throws for a user without role root, as later versions do above
+      return isLoginChecked();
+    }
+  }
+
+  /** etcd 3.4 tells whether authentication is on only by how it refuses a login without a name. */
+  private boolean isLoginChecked() throws IOException {
+    try {
+      etcd.call(EtcdMethod.AUTHENTICATE, AuthenticateRequest.getDefaultInstance());
+      return true;
+    } catch (EtcdException e) {
+      if (e.says("authentication is not enabled")) {
+        return false;
+      }
+      if (e.says("authentication failed")) {
+        return true;
+      }
+      throw e;
+    }
   }
 
   /** Returns the roles that may not write any more. */
   List<String> raise(List<Share> shares) throws IOException {
     List<Grant> writing =
         granted().stream()
-            .filter(grant -> grant.type() != READ && !EXEMPT.contains(grant.role()))
-            .filter(grant ->
-                shares.stream()
-                    .anyMatch(
-                        share -> share.keys().overlaps(KeyRange.read(grant.key(), grant.end()))))
+            .filter(grant -> grant.type() != Permission.Type.READ && !EXEMPT.contains(grant.role()))
+            .filter(grant -> shares.stream().anyMatch(share -> share.keys().overlaps(grant.keys())))
             .toList();
     List<Grant> taken = Stream.concat(taken().stream(), writing.stream()).distinct().toList();
-    ProtoWriter written = new ProtoWriter();
-    taken.forEach(grant -> written.message(1, grant.toRequest()));
-    etcd.commit(new Transaction().put(takenKey, written.toBytes()));
+    TakenPermissions written =
+        TakenPermissions.newBuilder()
+            .addAllGrants(taken.stream().map(Grant::toRequest).toList())
+            .build();
+    etcd.commit(new Transaction().put(takenKey, Bytes.wrap(written.toByteArray())));
     for (Grant grant : writing) {
       leaveReading(grant);
     }
@@ -82,8 +118,8 @@ final class Fence {
   }
 
   private void leaveReading(Grant grant) throws IOException {
-    if (grant.type() == READ_WRITE) {
-      change("Auth/RoleGrantPermission", grant.readOnly().toRequest());
+    if (grant.type() == Permission.Type.READWRITE) {
+      change(EtcdMethod.ROLE_GRANT, grant.readOnly().toRequest());
     }
   }
 
@@ -94,8 +130,8 @@ final class Fence {
     List<Grant> taken = taken();
     List<Grant> left = taken.isEmpty() ? List.of() : granted();
     for (Grant grant : taken) {
-      if (grant.type() != READ_WRITE || left.contains(grant.readOnly())) {
-        change("Auth/RoleGrantPermission", grant.toRequest());
+      if (grant.type() != Permission.Type.READWRITE || left.contains(grant.readOnly())) {
+        change(EtcdMethod.ROLE_GRANT, grant.toRequest());
       }
     }
     etcd.commit(new Transaction().delete(KeyRange.of(takenKey)));
@@ -104,11 +140,10 @@ final class Fence {
 
   private List<Grant> granted() throws IOException {
     List<Grant> all = new ArrayList<>();
-    for (ProtoMessage role :
-        etcd.call("Auth/RoleList", new ProtoWriter()).messages(2, EtcdClient.REPEATED_MAX)) {
-      etcd.call("Auth/RoleGet", new ProtoWriter().text(1, role.toText()))
-          .messages(2, EtcdClient.REPEATED_MAX)
-          .forEach(permission -> all.add(Grant.read(role.toText(), permission)));
+    for (String role : roles()) {
+      etcd.call(EtcdMethod.ROLE_GET, AuthRoleGetRequest.newBuilder().setRole(role).build())
+          .getPermissionsList()
+          .forEach(permission -> all.add(new Grant(role, permission)));
     }
     return all;
   }
@@ -116,25 +151,34 @@ final class Fence {
   /** Throws unless this user could {@link #lift} it. */
   void checkUser() throws IOException {
     if (!taken().isEmpty()) {
-      etcd.call("Auth/RoleList", new ProtoWriter());
+      roles();
     }
   }
 
+  private List<String> roles() throws IOException {
+    return etcd.call(EtcdMethod.ROLE_LIST, AuthRoleListRequest.getDefaultInstance()).getRolesList();
+  }
+
   private List<Grant> taken() throws IOException {
-    return new ProtoMessage(etcd.get(takenKey).map(KeyValue::value).orElse(Bytes.EMPTY))
-        .messages(1, EtcdClient.REPEATED_MAX).stream()
-            .map(grant -> Grant.read(grant.text(1), grant.message(2)))
-            .toList();
+    Bytes stored = etcd.get(takenKey).map(KeyValue::value).orElse(Bytes.EMPTY);
+    return TakenPermissions.parseFrom(stored.toArrayUnsafe()).getGrantsList().stream()
+        .map(grant -> new Grant(grant.getRole(), grant.getPermission()))
+        .toList();
   }
 
   private void revoke(Grant grant) throws IOException {
     change(
-        "Auth/RoleRevokePermission",
-        new ProtoWriter().text(1, grant.role()).bytes(2, grant.key()).bytes(3, grant.end()));
+        EtcdMethod.ROLE_REVOKE,
+        AuthRoleRevokePermissionRequest.newBuilder()
+            .setRole(grant.role())
+            .setKey(grant.permission().getKey())
+            .setRangeEnd(grant.permission().getRangeEnd())
+            .build());
   }
 
   /** A role or a permission may be gone meanwhile. */
-  private void change(String method, ProtoWriter request) throws IOException {
+  private <Q extends MessageLite> void change(EtcdMethod<Q, ?> method, Q request)
+      throws IOException {
     try {
       etcd.call(method, request);
     } catch (EtcdException e) {

@@ -5,20 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.EtcdMethod;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.chain.generated.etcd.AuthRoleGetRequest;
+import dev.mallard.chain.generated.etcd.AuthRoleGetResponse;
+import dev.mallard.chain.generated.etcd.AuthRoleGrantPermissionRequest;
+import dev.mallard.chain.generated.etcd.AuthRoleRevokePermissionRequest;
+import dev.mallard.chain.generated.etcd.Permission;
 import dev.mallard.chain.ledger.LedgerConnector;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LedgerPruner;
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.chain.proto.ProtoWriter;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
@@ -295,28 +301,39 @@ final class MirrorTest extends TwoClusters {
         .declare(
             Rules.of(
                 Rules.Kind.MIRROR, List.of(new Share(Key.of("c/"), Key.of("c/"), Share.Way.IN))));
-    ProtoWriter role = new ProtoWriter().text(1, "app");
-    two.etcd.call("Auth/RoleAdd", role);
+    AuthRoleGetRequest role = AuthRoleGetRequest.newBuilder().setRole("app").build();
+    // its request has the same fields
+    two.etcd.call(new EtcdMethod<>("Auth/RoleAdd", AuthRoleGetResponse.parser()), role);
+    ByteString from = ByteString.copyFromUtf8("b/");
     for (String end : List.of("b/kept", "b/revoked", "d")) {
       two.etcd.call(
-          "Auth/RoleGrantPermission",
-          new ProtoWriter()
-              .text(1, "app")
-              .message(2, new ProtoWriter().number(1, 2).text(2, "b/").text(3, end)));
+          EtcdMethod.ROLE_GRANT,
+          AuthRoleGrantPermissionRequest.newBuilder()
+              .setRole("app")
+              .setPermission(
+                  Permission.newBuilder()
+                      .setType(Permission.Type.READWRITE)
+                      .setKey(from)
+                      .setRangeEnd(ByteString.copyFromUtf8(end)))
+              .build());
     }
     new Fence(two.sharing).raise(two.sharing.rules().shares());
     assertEquals(List.of(), writableUpTo(role));
     two.etcd.call(
-        "Auth/RoleRevokePermission",
-        new ProtoWriter().text(1, "app").text(2, "b/").text(3, "b/revoked"));
+        EtcdMethod.ROLE_REVOKE,
+        AuthRoleRevokePermissionRequest.newBuilder()
+            .setRole("app")
+            .setKey(from)
+            .setRangeEnd(ByteString.copyFromUtf8("b/revoked"))
+            .build());
     Mirror.promote(two.sharing, true);
     assertEquals(List.of("b/kept"), writableUpTo(role));
   }
 
-  private List<String> writableUpTo(ProtoWriter role) throws IOException {
-    return two.etcd.call("Auth/RoleGet", role).messages(2, 100).stream()
-        .filter(permission -> permission.number(1) != 0)
-        .map(permission -> permission.text(3))
+  private List<String> writableUpTo(AuthRoleGetRequest role) throws IOException {
+    return two.etcd.call(EtcdMethod.ROLE_GET, role).getPermissionsList().stream()
+        .filter(permission -> permission.getType() != Permission.Type.READ)
+        .map(permission -> permission.getRangeEnd().toStringUtf8())
         .toList();
   }
 

@@ -1,0 +1,141 @@
+package dev.mallard.chain.etcd;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientConnection;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.grpc.common.GrpcError;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answers to a call as they arrive, each behind gRPC's prefix: a byte of flags, and its length
+ * in four. Vert.x gRPC would hold each answer whole, and one of a watch can be larger than the
+ * heap. etcd sends only as fast as this is read. It never returns -1, but throws why it has ended.
+ *
+ * <p>One thread reads, and an interrupt wakes it; any may close.
+ */
+final class GrpcStream extends InputStream {
+  private static final String GRPC = "application/grpc";
+
+  /** Of HTTP/2, each up to 16 KiB. */
+  private static final int FRAMES_MAX = 64;
+
+  /** Behind the last frame. */
+  private final Buffer end = Buffer.buffer(0);
+
+  private final BlockingQueue<Buffer> frames = new ArrayBlockingQueue<>(FRAMES_MAX + 1);
+  private final AtomicReference<@Nullable Throwable> ending = new AtomicReference<>();
+  private final CompletableFuture<HttpClientResponse> response = new CompletableFuture<>();
+  private final Promise<Void> givenUp = Promise.promise();
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+  private final Runnable onClosed;
+
+  private Buffer frame = Buffer.buffer(0);
+  private int position;
+  private int framesTaken;
+
+  GrpcStream(Runnable onClosed) {
+    this.onClosed = onClosed;
+  }
+
+  /** Sends the only request. The result is there when the answers begin. */
+  CompletableFuture<?> start(
+      HttpClientConnection http, String method, byte[] request, String token) {
+    Buffer body =
+        Buffer.buffer().appendByte((byte) 0).appendInt(request.length).appendBytes(request);
+    GrpcLoop.run(() ->
+        http.request()
+            .compose(call -> send(call, method, body, token))
+            .onFailure(response::completeExceptionally));
+    return response;
+  }
+
+  private Future<?> send(HttpClientRequest call, String method, Buffer body, String token) {
+    givenUp.future().onSuccess(_ -> call.reset(GrpcError.CANCELLED.http2ResetCode));
+    call.setMethod(HttpMethod.POST)
+        .setURI("/" + GrpcConnection.PACKAGE + method)
+        .putHeader(HttpHeaders.CONTENT_TYPE, GRPC)
+        .putHeader("te", "trailers")
+        .exceptionHandler(this::endWith);
+    GrpcConnection.addHeaders(call.headers(), token);
+    return call.send(body).onSuccess(this::receive);
+  }
+
+  private void receive(HttpClientResponse answers) {
+    if (!String.valueOf(answers.getHeader(HttpHeaders.CONTENT_TYPE)).startsWith(GRPC)) {
+      response.completeExceptionally(new IOException("it does not speak gRPC"));
+      return;
+    }
+    answers
+        .pause()
+        .handler(frames::add)
+        .exceptionHandler(this::endWith)
+        .endHandler(_ -> endWith(GrpcConnection.refusal(answers.headers(), answers.trailers())))
+        .fetch(FRAMES_MAX);
+    response.complete(answers);
+  }
+
+  private void endWith(Throwable reason) {
+    if (ending.compareAndSet(null, reason)) {
+      frames.add(end);
+    }
+  }
+
+  @Override
+  public int read() throws IOException {
+    awaitBytes();
+    return frame.getUnsignedByte(position++);
+  }
+
+  @Override
+  public int read(byte[] to, int offset, int lengthMax) throws IOException {
+    if (lengthMax == 0) {
+      return 0;
+    }
+    awaitBytes();
+    int length = Math.min(lengthMax, frame.length() - position);
+    frame.getBytes(position, position + length, to, offset);
+    position += length;
+    return length;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a frame may be empty too
+  private void awaitBytes() throws IOException {
+    while (position == frame.length()) {
+      Throwable reason = ending.get();
+      if (reason != null && frame == end) {
+        throw GrpcLoop.explained(reason);
+      }
+      try {
+        frame = frames.take();
+      } catch (InterruptedException e) {
+        throw GrpcLoop.interrupted();
+      }
+      position = 0;
+      if (frame != end && ++framesTaken == FRAMES_MAX / 2) {
+        framesTaken = 0;
+        GrpcLoop.run(() -> response.resultNow().fetch(FRAMES_MAX / 2));
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    if (!isClosed.getAndSet(true)) {
+      endWith(new EtcdException("the watch is closed"));
+      GrpcLoop.run(givenUp::complete);
+      onClosed.run();
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package dev.mallard.chain.etcd;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.kit.Eventually;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The client against a real member. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("system")
+final class EtcdClientTest {
+  private static final int MIB = 1 << 20;
+  private static final int BACKLOG_MIB = 64;
+
+  @AutoClose private EtcdMember member;
+  @AutoClose private EtcdClient etcd;
+
+  @BeforeAll
+  void startMember(@TempDir Path folder) throws Exception {
+    member = EtcdMember.start(folder, "http", "", List.of("--max-request-bytes=" + 8 * MIB));
+    etcd = new EtcdClient(member.url());
+  }
+
+  private static long put(EtcdClient etcd, String key, int bytes) throws IOException {
+    return etcd.commit(new Transaction().put(Key.of(key), Bytes.wrap(new byte[bytes])))
+        .orElseThrow();
+  }
+
+  private static void assertFails(String words, Executable call) {
+    String message = assertThrows(IOException.class, call).getMessage();
+    assertTrue(message.contains(words), message);
+  }
+
+  @Test
+  void readsAndWatchesTellWhenAKeyWasMade() throws IOException {
+    long made = put(etcd, "made", 1);
+    long changed = put(etcd, "made", 2);
+    KeyValue expected = new KeyValue(Key.of("made"), Bytes.of(0, 0), changed, 2, 0, made);
+    assertEquals(expected, etcd.get(Key.of("made")).orElseThrow());
+    try (EtcdWatch watch = etcd.watch(KeyRange.of(Key.of("made")), changed)) {
+      assertEquals(expected, watch.take());
+      assertFalse(watch.hasMoreOf(changed));
+    }
+  }
+
+  @Test
+  void noAnswerAndNoChangeIsLongerThanSixMiB() throws IOException {
+    long first = put(etcd, "long/a", 4 * MIB);
+    put(etcd, "long/b", 7 * MIB);
+    KeyRange both = KeyRange.below(Key.of("long/"));
+    assertEquals(
+        List.of(Key.of("long/a")),
+        List.copyOf(etcd.range(both, 2, EtcdClient.NOW).found().keySet()));
+    assertFails("long/b on has more than 6 MiB", () -> etcd.get(Key.of("long/b")));
+    try (EtcdWatch watch = etcd.watch(both, first)) {
+      assertEquals(4 * MIB, watch.take().value().size());
+      assertFails("more than 6 MiB", watch::take);
+    }
+  }
+
+  /** etcd sends the whole backlog as one answer. */
+  @Test
+  void aBacklogLargerThanTheHeapIsReadAndTheProcessEnds(@TempDir Path folder) throws Exception {
+    long first = put(etcd, "backlog", MIB / 4);
+    for (int i = 1; i < 4 * BACKLOG_MIB; i++) {
+      put(etcd, "backlog", MIB / 4);
+    }
+    Path log = folder.resolve("reader.log");
+    Process reader =
+        new ProcessBuilder(
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-Xmx24m",
+                "-XX:MaxDirectMemorySize=16m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-cp",
+                System.getProperty("java.class.path"),
+                SlowReader.class.getName(),
+                member.url().toString(),
+                Long.toString(first))
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      assertTrue(reader.waitFor(2, TimeUnit.MINUTES), "it has not ended");
+      assertEquals(0, reader.exitValue(), Files.readString(log));
+    } finally {
+      reader.destroyForcibly();
+    }
+  }
+
+  /** Makes calls while its watch waits, and closes nothing. */
+  static final class SlowReader {
+    private SlowReader() {}
+
+    static void main(String[] args) throws IOException {
+      EtcdClient etcd = new EtcdClient(URI.create(args[0]));
+      long first = Long.parseLong(args[1]);
+      EtcdWatch watch = etcd.watch(KeyRange.of(Key.of("backlog")), first);
+      watch.peek();
+      for (int i = 0; i < 4 * BACKLOG_MIB; i++) {
+        assertTrue(etcd.get(Key.of("backlog")).isPresent());
+      }
+      for (int i = 0; i < 4 * BACKLOG_MIB; i++) {
+        assertEquals(first + i, watch.take().revision());
+      }
+    }
+  }
+
+  @Test
+  void anInterruptOrClosingTheClientEndsAWatch() throws IOException {
+    EtcdClient other = new EtcdClient(member.url());
+    try (EtcdWatch watch = other.watch(KeyRange.of(Key.of("quiet")), EtcdClient.NOW)) {
+      Thread.currentThread().interrupt();
+      assertThrows(InterruptedIOException.class, watch::take);
+      assertTrue(Thread.interrupted());
+      other.close();
+      assertThrows(IOException.class, watch::take);
+    }
+  }
+
+  @Test
+  void aFullMemberIsMadeWritableAgain(@TempDir Path folder) throws Exception {
+    try (EtcdMember small =
+            EtcdMember.start(folder, "http", "", List.of("--quota-backend-bytes=" + 4 * MIB));
+        EtcdClient client = new EtcdClient(small.url())) {
+      assertEquals(List.of(), client.status().alarms());
+      assertFails(
+          "database space exceeded",
+          () ->
+              Eventually.is(
+                  "a refusal", Duration.ofMinutes(1), () -> put(client, "k", MIB / 4) < 0));
+      EtcdStatus full = client.status();
+      assertEquals(List.of("NOSPACE"), full.alarms());
+      assertEquals(4 * MIB, full.quotaBytes());
+      assertNotEquals(0, full.memberId());
+      assertEquals(client.read().revision(), full.revision());
+      assertTrue(
+          full.dbBytes() >= full.inUseBytes() && full.inUseBytes() > 3 * MIB, full.toString());
+
+      client.compact(full.revision());
+      client.compact(full.revision());
+      try (EtcdWatch watch = client.watch(KeyRange.of(Key.of("k")), 2)) {
+        assertTrue(assertThrows(EtcdException.class, watch::take).isCompacted());
+      }
+      client.defragment();
+      assertTrue(client.status().dbBytes() < MIB);
+      client.disarmNoSpace();
+      assertEquals(List.of(), client.status().alarms());
+      assertEquals(full.revision() + 1, put(client, "k", 1));
+
+      small.restart("--quota-backend-bytes=-1");
+      assertEquals(Long.MAX_VALUE, client.status().quotaBytes());
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package dev.mallard.chain.etcd;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.mallard.chain.TestPorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import org.junit.jupiter.api.Test;
+
+/** A wrong address gets one sentence. */
+final class NotEtcdTest {
+  private static String failureAt(int port) throws IOException {
+    try (EtcdClient etcd = new EtcdClient(URI.create("http://127.0.0.1:" + port))) {
+      return assertThrows(IOException.class, () -> etcd.get(Key.of("k"))).getMessage();
+    }
+  }
+
+  @Test
+  void nobody() throws IOException {
+    assertEquals("nothing listens there", failureAt(TestPorts.free()));
+  }
+
+  @Test
+  void aWebServer() throws IOException {
+    HttpServer web =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    web.start();
+    try {
+      String failure = failureAt(web.getAddress().getPort());
+      assertTrue(failure.startsWith("no answer as from etcd's client port: "), failure);
+    } finally {
+      web.stop(0);
+    }
+  }
+}

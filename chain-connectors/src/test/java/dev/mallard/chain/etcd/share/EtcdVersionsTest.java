@@ -1,0 +1,112 @@
+package dev.mallard.chain.etcd.share;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.EtcdLedger;
+import dev.mallard.chain.etcd.EtcdMember;
+import dev.mallard.chain.etcd.EtcdStatus;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.Transaction;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A mirror whose copy has authentication and a fence, on the oldest and the newest etcd. */
+@Tag("system")
+final class EtcdVersionsTest {
+  private static final List<Share> SHARES =
+      List.of(new Share(Key.of("a/"), Key.of("b/"), Share.Way.OUT));
+  private static final String PLACE = "http://node:secret@127.0.0.1:PORT/mallard/";
+  private static final long QUOTA_BYTES = 64 << 20;
+  private static final List<String> OPTIONS =
+      List.of("--bcrypt-cost=4", "--quota-backend-bytes=" + QUOTA_BYTES);
+
+  @TempDir private Path here;
+  @TempDir private Path there;
+
+  @Test
+  void theOldest() throws Exception {
+    String version = mirrorAndPromote(EtcdMember.oldestProgram());
+    assertTrue(version.startsWith("3.4."), version);
+  }
+
+  @Test
+  void theNewest() throws Exception {
+    String version = mirrorAndPromote(EtcdMember.program());
+    assertTrue(version.matches("3\\.\\d+\\.\\d+"), version);
+  }
+
+  /** Returns the version that the copy tells its node. */
+  private String mirrorAndPromote(String program) throws Exception {
+    try (EtcdMember first = EtcdMember.start(program, here, PLACE, OPTIONS);
+        EtcdMember second = EtcdMember.start(program, there, PLACE, OPTIONS);
+        Side primary = new Side(first, 1, 2, here.resolve("node"));
+        Side copy = new Side(second, 2, 1, there.resolve("node"));
+        EtcdLedger root = new EtcdLedger(as("root", second));
+        EtcdClient app = new EtcdClient(as("app", second))) {
+      TwoClusters both = new TwoClusters() {};
+      both.one = primary;
+      both.two = copy;
+      Sharing copyAsRoot = new Sharing(root, copy.desk, primary.desk.rsm());
+      Transaction write = new Transaction().put(Key.of("b/own"), "x");
+
+      assertRefused("--unfenced", () -> start(primary, copyAsRoot));
+      enableAuthentication(second);
+      assertRefused("role root", () -> start(primary, copy.sharing));
+      primary.put("a/before", "1");
+      assertEquals(Optional.of(List.of("app")), start(primary, copyAsRoot));
+      both.settle();
+      primary.put("a/after", "2");
+      both.settle();
+      assertEquals(Map.of("before", "1", "after", "2"), copy.keys("b/"));
+      assertEquals("2", app.get(Key.of("b/after")).orElseThrow().text());
+      assertRefused("permission denied", () -> app.commit(write));
+
+      EtcdStatus status = copy.etcd.status();
+      assertEquals(QUOTA_BYTES, status.quotaBytes());
+      assertEquals(root.member().status().memberId(), status.memberId());
+      assertEquals(copy.etcd.read().revision(), status.revision());
+      assertTrue(status.inUseBytes() > 0 && status.dbBytes() >= status.inUseBytes());
+
+      assertRefused("role root", () -> Mirror.promote(copy.sharing, true));
+      Mirror.promote(copyAsRoot, true);
+      assertTrue(app.commit(write).isPresent());
+      return status.version();
+    }
+  }
+
+  private static Optional<List<String>> start(Side primary, Sharing copy) throws IOException {
+    return Mirror.start(primary.sharing, copy, SHARES, true, false);
+  }
+
+  private static void enableAuthentication(EtcdMember member) throws Exception {
+    for (Map.Entry<String, String> user :
+        Map.of("root", "root", "node", "mallard", "app", "app").entrySet()) {
+      member.ctl("role add " + user.getValue());
+      member.ctl("user add " + user.getKey() + ":secret");
+      member.ctl("user grant-role " + user.getKey() + " " + user.getValue());
+    }
+    member.ctl("role grant-permission mallard readwrite  --prefix"); // of the empty key
+    member.ctl("role grant-permission app readwrite b/ --prefix");
+    member.ctl("auth enable");
+  }
+
+  private static URI as(String user, EtcdMember member) {
+    return URI.create(member.url().toString().replace("//node:", "//" + user + ":"));
+  }
+
+  private static void assertRefused(String words, Executable call) {
+    String message = assertThrows(IOException.class, call).getMessage();
+    assertTrue(message.contains(words), message);
+  }
+}
