@@ -72,6 +72,7 @@ final class BridgeOptions {
   List<ChainFile> chains() throws IOException {
     List<ChainFile> chains = found();
     if (chains.size() < 2) {
+      refuseLocalNetwork("two chains");
       throw new IOException(
           files.isEmpty()
               ? folder().toAbsolutePath()
@@ -82,6 +83,15 @@ final class BridgeOptions {
               : "a bridge joins two chains: give --chain for each");
     }
     return chains;
+  }
+
+  /** A local network describes all its chains that have contracts. */
+  private void refuseLocalNetwork(String needed) throws IOException {
+    if (files.isEmpty() && Files.exists(folder().resolve(LOCAL_STATE))) {
+      throw new IOException(
+          ("this command needs contracts on " + needed + ", which the network in " + folder())
+              + " lacks; start one with `mallard testnet up --chains evm`");
+    }
   }
 
   /** Whatever chains are described there, each once: {@code init} copies their files. */
@@ -116,6 +126,7 @@ final class BridgeOptions {
   List<ChainFile> at(@Nullable Long id) throws IOException {
     List<ChainFile> chains = found();
     if (chains.isEmpty()) {
+      refuseLocalNetwork("a chain");
       throw new IOException("no chain is described here: name its file with --chain");
     }
     List<ChainFile> named =

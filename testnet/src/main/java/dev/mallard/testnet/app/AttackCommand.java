@@ -116,7 +116,7 @@ final class AttackCommand implements Callable<Integer> {
 
   private boolean run(List<Attack> attacks, List<AttackResult> results, PrintWriter out)
       throws IOException, StartFailedException {
-    LocalNetwork network = LocalNetwork.adopt(folder.folder());
+    LocalNetwork network = LocalNetwork.adopt(folder.folder()).requireContracts();
     Duration time = Duration.ofSeconds(seconds);
     try (AttackRun run = new AttackRun(network, line -> print(out, line), RECOVERY)) {
       run.prepare();

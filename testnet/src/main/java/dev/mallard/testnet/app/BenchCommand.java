@@ -1,6 +1,5 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.certify.Protection;
 import dev.mallard.testnet.bench.Bench;
 import dev.mallard.testnet.bench.BenchComparison;
 import dev.mallard.testnet.bench.BenchFile;
@@ -10,8 +9,6 @@ import dev.mallard.testnet.bench.BenchReport;
 import dev.mallard.testnet.bench.BenchText;
 import dev.mallard.testnet.bench.Network;
 import dev.mallard.testnet.bench.parts.PartsBench;
-import dev.mallard.testnet.etcd.MirrorBench;
-import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +36,7 @@ import picocli.CommandLine.Spec;
       BenchCommand.Quick.class,
       BenchCommand.Full.class,
       ScaleCommand.class,
-      BenchCommand.Etcd.class,
+      EtcdBenchCommand.class,
       BenchCommand.Show.class,
       BenchCommand.Compare.class,
       BenchCommand.Parts.class
@@ -74,36 +71,6 @@ final class BenchCommand {
       if (html != null) {
         Files.writeString(html, BenchPage.of(report));
       }
-    }
-  }
-
-  /** {@code mallard bench etcd}. */
-  @Command(
-      name = "etcd",
-      description =
-          "The mirror between two etcd clusters, beside etcd's own make-mirror: three minutes. Needs Go 1.26.",
-      mixinStandardHelpOptions = true)
-  static final class Etcd implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
-    @Option(
-        names = "--protection",
-        paramLabel = "KIND",
-        description = "signed, encrypted (default) or plain.")
-    private Protection protection = Protection.ENCRYPTED;
-
-    @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures as JSON.")
-    private @Nullable Path json;
-
-    @Override
-    public Integer call() throws IOException, StartFailedException {
-      return EtcdDemo.play(
-          network -> new MirrorBench(network, protection).run(),
-          EtcdDemo.MEMBERS,
-          NetworkFolder.temporary(),
-          json,
-          /* isKept= */ false,
-          spec);
     }
   }
 

@@ -65,7 +65,7 @@ final class BurstCommand implements Callable<Integer> {
           "--transfers " + transfers + " is not between 1 and " + TRANSFERS_MAX);
     }
     PrintWriter out = json.text();
-    LocalNetwork network = LocalNetwork.view(folder.folder());
+    LocalNetwork network = LocalNetwork.view(folder.folder()).requireContracts();
     Burst.Result result =
         Burst.run(
             network,

@@ -27,7 +27,7 @@ final class ChurnCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     try (Churn churn =
         new Churn(
-            LocalNetwork.view(folder.folder()),
+            LocalNetwork.view(folder.folder()).requireContracts(),
             line -> {
               out.println(line);
               out.flush();

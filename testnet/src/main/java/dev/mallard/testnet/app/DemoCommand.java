@@ -1,28 +1,21 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.testnet.demo.BridgeDesk;
-import dev.mallard.testnet.demo.DemoReport;
 import dev.mallard.testnet.demo.DemoScript;
 import dev.mallard.testnet.demo.DemoTraffic;
 import dev.mallard.testnet.demo.Order;
-import dev.mallard.testnet.demo.ProgressView;
-import dev.mallard.testnet.demo.ReportJson;
-import dev.mallard.testnet.demo.ReportText;
-import dev.mallard.testnet.etcd.EtcdScript;
-import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.etcd.ContractDemo;
+import dev.mallard.testnet.etcd.MirrorDemo;
+import dev.mallard.testnet.etcd.ReconcileDemo;
+import dev.mallard.testnet.localnet.ChainFamily;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkPlan;
-import dev.mallard.testnet.localnet.NetworkStarter;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.Console;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -91,44 +84,66 @@ final class DemoCommand implements Callable<Integer> {
       names = "--app",
       paramLabel = "APP",
       description = "What two etcd clusters do: mirror (default) or reconcile.")
-  private EtcdDemo.@Nullable App app;
+  private @Nullable App app;
 
-  @Option(
-      names = "--members",
-      paramLabel = "N",
-      description = "Of each etcd cluster: 3 (default) or 5.")
-  private int members = EtcdDemo.MEMBERS;
+  private enum App {
+    MIRROR,
+    RECONCILE
+  }
 
   @Override
   public Integer call() throws IOException, StartFailedException {
-    Optional<EtcdScript> script = EtcdDemo.script(start.chains(), app, spec);
-    if (script.isPresent()) {
-      return EtcdDemo.play(script.get(), members, folder(), json, keep, spec);
-    }
     NetworkPlan plan = start.plan(folder());
+    long clusters = plan.chains().stream().filter(ChainFamily.ETCD::equals).count();
+    require(app == null || clusters == 2, "--app goes with --chains etcd,etcd");
+    NetworkRun.Scenario scenario;
+    if (clusters == 0) {
+      scenario = transfers(plan);
+    } else {
+      checkEtcdOptions(plan);
+      if (clusters == 1) {
+        scenario = ContractDemo::play;
+      } else if (app == App.RECONCILE) {
+        scenario = ReconcileDemo::play;
+      } else {
+        scenario = MirrorDemo::play;
+        plan = plan.with(MirrorDemo.LEDGERS);
+      }
+    }
+    NetworkRun run = new NetworkRun(spec, json, keep);
+    return run.finish(run.play(plan, scenario));
+  }
+
+  private void checkEtcdOptions(NetworkPlan plan) {
+    for (String option : List.of("--transfers", "--halt", "--seed")) {
+      require(
+          !spec.commandLine().getParseResult().hasMatchedOption(option),
+          option + " is for chains that transfer tokens: leave it out with etcd");
+    }
+    require(
+        plan.stakes().chains().stream().allMatch(members -> members.size() > 1),
+        "--members 1 leaves the demo no member to kill: write 3 or 5");
+  }
+
+  private NetworkRun.Scenario transfers(NetworkPlan plan) {
     List<Order> orders = orders(plan.chains().size());
-    if (haltSeconds < 0 || haltSeconds > HALT_SECONDS_MAX) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "--halt " + haltSeconds + " is not between 0 and " + HALT_SECONDS_MAX);
-    }
-    OutputFile.check(spec, "--json", json);
-    PrintWriter out = spec.commandLine().getOut();
-    ProgressView view = new ProgressView(out, isTerminal(), System::currentTimeMillis);
-    NetworkHook hook = new NetworkHook(spec.commandLine().getErr());
+    require(
+        haltSeconds >= 0 && haltSeconds <= HALT_SECONDS_MAX,
+        "--halt " + haltSeconds + " is not between 0 and " + HALT_SECONDS_MAX);
     long begin = System.nanoTime();
-    LocalNetwork network;
-    try {
-      network = NetworkStarter.start(plan, view, hook::guard);
-    } catch (StartFailedException | IOException failed) {
-      hook.release();
-      throw failed;
+    return (network, view) -> {
+      long startMillis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
+      try (BridgeDesk desk = BridgeDesk.open(network.state())) {
+        Duration halt = Duration.ofSeconds(haltSeconds);
+        return new DemoScript(network, desk, desk, view, halt, startMillis).run(orders);
+      }
+    };
+  }
+
+  private void require(boolean isRight, String otherwise) {
+    if (!isRight) {
+      throw new ParameterException(spec.commandLine(), otherwise);
     }
-    long startMillis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
-    DemoReport report = play(network, view, orders, startMillis);
-    print(report, out);
-    end(network, report.isHeld(), hook, out);
-    return report.isHeld() ? Exit.OK : Exit.FAILED;
   }
 
   private List<Order> orders(int chains) {
@@ -151,49 +166,5 @@ final class DemoCommand implements Callable<Integer> {
       return new NetworkFolder(chosen);
     }
     return keep ? new NetworkFolder(Path.of(NetworkFolder.DEFAULT)) : NetworkFolder.temporary();
-  }
-
-  private DemoReport play(
-      LocalNetwork network, ProgressView view, List<Order> orders, long startMillis)
-      throws IOException, StartFailedException {
-    try (BridgeDesk desk = BridgeDesk.open(network.state())) {
-      Duration halt = Duration.ofSeconds(haltSeconds);
-      return new DemoScript(network, desk, desk, view, halt, startMillis).run(orders);
-    }
-  }
-
-  private void print(DemoReport report, PrintWriter out) throws IOException {
-    out.println();
-    ReportText.of(report).forEach(out::println);
-    out.println();
-    Path file = json;
-    if (file != null) {
-      Files.writeString(file, ReportJson.of(report), StandardCharsets.UTF_8);
-      out.println("written to " + file);
-    }
-    out.println(report.isHeld() ? "Every check held." : "NOT every check held.");
-    out.flush();
-  }
-
-  private void end(LocalNetwork network, boolean held, NetworkHook hook, PrintWriter out)
-      throws IOException {
-    String where = " --dir " + network.folder().root();
-    if (keep) {
-      hook.release();
-      out.println("The network runs on; stop it with ./mallard testnet down" + where);
-    } else {
-      network.close();
-      hook.release();
-      if (held) {
-        network.folder().remove();
-      } else {
-        out.println(
-            "Logs are in "
-                + network.folder().logs()
-                + "; remove them with ./mallard testnet down"
-                + where);
-      }
-    }
-    out.flush();
   }
 }

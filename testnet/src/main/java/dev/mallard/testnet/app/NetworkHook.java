@@ -2,7 +2,6 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -17,12 +16,10 @@ import java.util.concurrent.atomic.AtomicReference;
 final class NetworkHook {
   private static final Duration REMOVAL_PATIENCE = Duration.ofSeconds(2);
 
-  private final AtomicReference<Optional<Guarded>> guarded =
+  private final AtomicReference<Optional<LocalNetwork>> guarded =
       new AtomicReference<>(Optional.empty());
 
   private final PrintWriter err;
-
-  private record Guarded(NetworkFolder folder, Runnable stop) {}
 
   /** A hook that guards nothing yet, and says on {@code err} what it does. */
   NetworkHook(PrintWriter err) {
@@ -31,11 +28,7 @@ final class NetworkHook {
   }
 
   void guard(LocalNetwork network) {
-    guard(network.folder(), network::close);
-  }
-
-  void guard(NetworkFolder folder, Runnable stop) {
-    guarded.set(Optional.of(new Guarded(folder, stop)));
+    guarded.set(Optional.of(network));
   }
 
   void release() {
@@ -46,10 +39,10 @@ final class NetworkHook {
     guarded.getAndSet(Optional.empty()).ifPresent(this::end);
   }
 
-  private void end(Guarded network) {
+  private void end(LocalNetwork network) {
     err.println("stopping the network in " + network.folder().root());
     err.flush();
-    network.stop().run();
+    network.close();
     String[] problem = {""};
     // What was being written when the signal came may appear once more.
     Await.until(REMOVAL_PATIENCE, () -> isRemoved(network, problem));
@@ -59,7 +52,7 @@ final class NetworkHook {
     }
   }
 
-  private static boolean isRemoved(Guarded network, String[] problem) {
+  private static boolean isRemoved(LocalNetwork network, String[] problem) {
     try {
       network.folder().remove();
       problem[0] = "";

@@ -46,7 +46,7 @@ final class StakeCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "AMOUNT " + amount + " is below 0; write 0 to let the node leave");
     }
-    LocalNetwork network = LocalNetwork.view(folder.folder());
+    LocalNetwork network = LocalNetwork.view(folder.folder()).requireContracts();
     NetworkState.Node changed = network.state().node(node);
     NetworkState.Side side =
         network.state().sides().stream()

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code --chains} and {@code --stakes}, for commands that start a network. */
+/** {@code --chains}, {@code --stakes} and {@code --members}, for commands that start a network. */
 final class StartOptions {
   @Option(
       names = "--chains",
@@ -23,7 +23,8 @@ final class StartOptions {
         "evm: anvil, one process. bft: proof of stake with CometBFT and an EVM, a chain node for"
             + " each validator; built from Go sources on first use.",
         "eth: Ethereum's proof of stake with geth and Lodestar; built and installed on first use.",
-        "avalanche: an Avalanche L1 of four validators with avalanchego and subnet-evm; built on first use."
+        "avalanche: an Avalanche L1 of four validators with avalanchego and subnet-evm; built on first use.",
+        "etcd: a cluster without contracts, as etcd,etcd or etcd,evm; built on first use."
       })
   private String chains = ChainFamily.DEFAULT;
 
@@ -35,18 +36,29 @@ final class StartOptions {
               + " (default: 40,30,20,10/25,25,25,25, and 40,30,30 for further chains).")
   private @Nullable String stakes;
 
+  @Option(
+      names = "--members",
+      paramLabel = "N",
+      description = "Of each etcd cluster: 3 (default) or 5; testnet up also takes 1.")
+  private @Nullable Integer members;
+
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
-
-  /** As it was written. */
-  String chains() {
-    return chains;
-  }
 
   /** The network that was asked for. */
   NetworkPlan plan(NetworkFolder folder) {
     try {
       List<ChainFamily> families = ChainFamily.parse(chains);
+      if (families.contains(ChainFamily.ETCD)) {
+        if (stakes != null) {
+          throw new IllegalArgumentException(
+              "--stakes is for chains that transfer tokens: leave it out with etcd");
+        }
+        return NetworkPlan.ofMembers(folder, families, members == null ? 3 : members);
+      }
+      if (members != null) {
+        throw new IllegalArgumentException("--members is for etcd; other chains take --stakes");
+      }
       String written = stakes == null ? StakeSpec.usual(families.size()) : stakes;
       return new NetworkPlan(folder, StakeSpec.parse(written, families.size()), families);
     } catch (IllegalArgumentException wrong) {

@@ -1,11 +1,13 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.app.cli.JsonOption;
+import dev.mallard.testnet.localnet.EtcdChain;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkParts;
 import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkStarter;
+import dev.mallard.testnet.localnet.NetworkState;
 import dev.mallard.testnet.localnet.NetworkStop;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
@@ -64,12 +66,32 @@ final class TestnetCommand implements Runnable {
     }
     NetworkTable.lines(network, CpuSample.none()).forEach(out::println);
     out.println();
-    DappText.lines(network.state()).forEach(out::println);
-    out.println();
-    out.println("Send something across:  ./mallard transfer --wait" + folder.flag());
+    if (network.state().ledgers().isEmpty()) {
+      DappText.lines(network.state()).forEach(out::println);
+      out.println();
+      out.println("Send something across:  ./mallard transfer --wait" + folder.flag());
+    } else {
+      printLedgers(network.state().ledgers(), out);
+    }
     out.println("Stop it:                ./mallard testnet down" + folder.flag());
     out.flush();
     return Exit.OK;
+  }
+
+  private static void printLedgers(List<NetworkState.Side> ledgers, PrintWriter out) {
+    out.println("Ledgers (docs/ETCD.md):");
+    for (NetworkState.Side side : ledgers) {
+      out.println("  chain " + side.chainId() + "   " + side.rpcUrl());
+      out.println("    " + String.join(" ", EtcdChain.ctl(side.chainNodeOf(0), "put KEY VALUE")));
+    }
+    out.println();
+    String first = ledgers.getFirst().rpcUrl();
+    out.println(
+        ledgers.size() == 1
+            ? ("Publish keys:           ./mallard ledger publish " + first)
+                + " --contract ADDRESS --out out/ --in in/"
+            : ("Mirror the first:       ./mallard mirror start --primary " + first)
+                + (" --copy " + ledgers.getLast().rpcUrl() + " --unfenced"));
   }
 
   @Command(

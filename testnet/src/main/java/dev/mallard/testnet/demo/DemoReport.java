@@ -15,7 +15,8 @@ import java.util.function.Predicate;
  * @param phaseMillis how long each part of the script took, in order
  */
 public record DemoReport(
-    Evidence evidence, List<Check> checks, List<String> killed, Map<String, Long> phaseMillis) {
+    Evidence evidence, List<Check> checks, List<String> killed, Map<String, Long> phaseMillis)
+    implements Report {
   private static final Set<Phase> UNHARMED = EnumSet.of(Phase.FAULT_FREE, Phase.RECOVERED);
 
   /** How long the JVM of a node that was just started still translates its program. */
@@ -33,7 +34,17 @@ public record DemoReport(
     return new DemoReport(evidence, Checks.of(evidence), killed, phaseMillis);
   }
 
-  /** Whether every check held. */
+  @Override
+  public List<String> lines() {
+    return ReportText.of(this);
+  }
+
+  @Override
+  public String toJson() {
+    return ReportJson.of(this);
+  }
+
+  @Override
   public boolean isHeld() {
     return checks.stream().allMatch(Check::held);
   }

@@ -47,6 +47,12 @@ public final class ProgressView implements Progress {
     out.flush();
   }
 
+  /** A command of {@code mallard}, and what it has printed. */
+  public void onCommand(String command, String output) {
+    onStep("$ mallard " + command);
+    output.lines().forEach(line -> onStep("  " + line));
+  }
+
   /**
    * The figures of now.
    *

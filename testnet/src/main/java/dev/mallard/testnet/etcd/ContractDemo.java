@@ -1,8 +1,6 @@
 package dev.mallard.testnet.etcd;
 
-import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.Protection;
-import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.etcd.Key;
@@ -15,23 +13,19 @@ import dev.mallard.setup.ChainClient;
 import dev.mallard.setup.ChainFile;
 import dev.mallard.setup.Wallet;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.AnvilChain;
-import dev.mallard.testnet.localnet.ChainFamily;
-import dev.mallard.testnet.localnet.ChildProcess;
-import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.demo.ProgressView;
+import dev.mallard.testnet.demo.Report;
+import dev.mallard.testnet.demo.Scorecard;
+import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkPlan;
+import dev.mallard.testnet.localnet.NetworkState;
 import dev.mallard.testnet.localnet.StartFailedException;
-import dev.mallard.testnet.localnet.ValidatorKeys;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
@@ -45,133 +39,84 @@ import org.web3j.tx.gas.DefaultGasProvider;
  * messages to a contract, and back.
  */
 public final class ContractDemo {
-  private static final RsmId CHAIN = ChainFamily.EVM.id(1);
-  private static final BigInteger CLUSTER = BigInteger.valueOf(1_001);
-  private static final int VALIDATORS = 4;
   private static final int WRITES = 15;
   private static final BigInteger FEE_MAX = BigInteger.TEN.pow(17);
   private static final long GAS = 500_000;
 
-  private final EtcdNetwork network;
+  private final LocalNetwork network;
+  private final ProgressView view;
   private final EtcdCluster cluster;
-  private final AnvilChain anvil;
+  private final BigInteger clusterId;
   private final ChainClient chain;
-  private final Path chainFile;
+  private final ChainFile chainFile;
   private final Wallet user;
   private final Outbox outbox;
   private final SharedKeys keys;
-  private final List<ChildProcess> validators = new ArrayList<>();
   private final List<History.Write> sentBack = new ArrayList<>();
-  private final EtcdReport report = new EtcdReport();
+  private final Scorecard report = new Scorecard();
 
-  /** Starts both and their nodes, and connects them. */
-  public ContractDemo(EtcdNetwork network) throws IOException, StartFailedException {
+  /** Deploys the contract. */
+  private ContractDemo(
+      LocalNetwork network,
+      ProgressView view,
+      EtcdCluster cluster,
+      ChainFile chainFile,
+      ChainClient chain)
+      throws IOException {
     this.network = network;
-    this.cluster = new EtcdCluster(network, CLUSTER.longValue());
-    NetworkFolder folder = network.folder();
-    network.say("starting chain " + CHAIN + ", and deploying the contracts");
-    this.anvil =
-        AnvilChain.start(
-            CHAIN,
-            network.ports(1),
-            1,
-            2,
-            folder.chains(),
-            folder.log("chain-" + CHAIN),
-            network::own);
-    this.chain = ChainClient.open(CHAIN.value(), anvil.rpcUrl().toString());
-    network.atEnd(chain::close);
-    this.chainFile = folder.chainFile(CHAIN.value());
-    new ValidatorKeys(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0)))
-        .save(folder.chains(), new SecureRandom());
-    asAdmin("deploy", "--rpc", anvil.rpcUrl(), "--out", chainFile);
+    this.view = view;
+    this.cluster = cluster;
+    this.clusterId = BigInteger.valueOf(cluster.id());
+    this.chainFile = chainFile;
+    this.chain = chain;
     this.user = Wallet.open(chain, NetworkPlan.USER);
     this.outbox =
         Outbox.load(
-            ChainFile.read(chainFile).outbox().toHex(),
-            chain.web3j(),
-            chain.reader(),
-            new DefaultGasProvider());
+            chainFile.outbox().toHex(), chain.web3j(), chain.reader(), new DefaultGasProvider());
     String contract =
         chain.deploy(
             user,
             SharedKeys.BINARY,
-            List.of(new Address(outbox.getContractAddress()), new Uint64(CLUSTER)));
+            List.of(new Address(outbox.getContractAddress()), new Uint64(clusterId)));
     this.keys = SharedKeys.load(contract, chain.web3j(), chain.reader(), new DefaultGasProvider());
-    connect();
   }
 
-  private void connect() throws IOException, StartFailedException {
-    cluster.startNodes(chainFile.toString(), Protection.SIGNED);
-    Path clusterFile = cluster.describe();
-    network.say(VALIDATORS + " validators join chain " + CHAIN + ", and the two are connected");
-    List<String> names =
-        IntStream.range(0, VALIDATORS).mapToObj(i -> "node-" + CHAIN + "-" + i).toList();
-    for (String name : names) {
-      Path node = Files.createDirectories(network.folder().node(name));
-      int port = network.ports(2);
-      ValidatorKeys.generate(new SecureRandom()).save(node, new SecureRandom());
-      EtcdNetwork.mallard(
-          "init",
-          "--chain",
-          chainFile,
-          "--remote",
-          clusterFile,
-          "--endpoint=127.0.0.1:" + port,
-          "--listen-host=127.0.0.1",
-          "--api-port",
-          port + 1,
-          "--dir",
-          node);
-      anvil.fund(List.of(ValidatorKeys.load(node).address()));
-      asAdmin("validator", "join", "--config", node.resolve("node.toml"), "--bond=25");
+  /** Plays it on a network of a cluster and a chain, in either order. */
+  public static Report play(LocalNetwork network, ProgressView view)
+      throws IOException, StartFailedException {
+    List<NetworkState.Side> sides = network.state().sides();
+    int side = sides.indexOf(network.state().ledgers().getFirst());
+    ChainFile file = ChainFile.read(network.folder().chainFile(sides.get(1 - side).chainId()));
+    try (EtcdCluster cluster = new EtcdCluster(network, side);
+        ChainClient chain = ChainClient.connect(file)) {
+      return new ContractDemo(network, view, cluster, file, chain).run();
     }
-    anvil.startClock();
-    asAdmin("connect", chainFile, clusterFile);
-    EtcdNetwork.mallard("ledger", "connect", cluster.ledger(), chainFile);
-    for (String name : names) {
-      validators.add(network.startNode(name));
-    }
-    network.show(
-        "ledger publish " + CLUSTER + " --contract SharedKeys --out out/ --in in/",
-        EtcdNetwork.mallard(
-            "ledger",
-            "publish",
-            cluster.ledger(),
-            "--contract",
-            keys.getContractAddress(),
-            "--out=out/",
-            "--in=in/"));
   }
 
-  private void asAdmin(Object... command) throws IOException {
-    Path admin = network.folder().chains();
-    EtcdNetwork.mallard(
-        Stream.concat(
-                Stream.of(command),
-                Stream.of(
-                    "--yes",
-                    "--key",
-                    admin.resolve("bridge-key.json"),
-                    "--password-file",
-                    admin.resolve("bridge-key.password")))
-            .toArray());
-  }
-
-  /** Plays it. */
-  public EtcdReport run() throws IOException, StartFailedException {
+  private Report run() throws IOException, StartFailedException {
+    view.onCommand(
+        "ledger publish " + clusterId + " --contract SharedKeys --out out/ --in in/",
+        Errand.mallard(
+                "ledger",
+                "publish",
+                cluster.ledger(),
+                "--contract",
+                keys.getContractAddress(),
+                "--out=out/",
+                "--in=in/")
+            .orThrow());
     cluster.put("out/first", "hello");
     network.await("the first key on chain", () -> changes().size() == 1);
     exchange("in calm");
-    EtcdCluster.Machine lost = cluster.machines().getLast();
-    network.say(
+    int lost = cluster.machines().getLast();
+    view.onStep(
         "kill -9: member and node "
-            + lost.name()
-            + ", and validator "
-            + validators.getLast().name());
-    lost.kill();
-    validators.getLast().killNow();
-    network.say("a new member replaces it; a third party on chain sends a key too");
+            + cluster.name(lost)
+            + ", and a validator of chain "
+            + chainFile.id());
+    cluster.kill(lost);
+    network.killNode(1 - cluster.side(), 0);
+    view.onStep("a new member replaces it; a third party on chain sends a key too");
     byte[] forged =
         Bytes.fromHexString(
                 FunctionEncoder.encodeConstructor(
@@ -183,7 +128,7 @@ public final class ContractDemo {
     String call =
         outbox
             .send(
-                CLUSTER,
+                clusterId,
                 new RsmId(cluster.id()).asAddress().toHex(),
                 BigInteger.valueOf(10_000),
                 BigInteger.valueOf(OutboxEntry.RECEIPT),
@@ -192,7 +137,7 @@ public final class ContractDemo {
                 FEE_MAX)
             .encodeFunctionCall();
     chain.send(user, outbox.getContractAddress(), FEE_MAX, call, GAS);
-    cluster.replace(lost);
+    network.replaceMember(cluster.side(), lost, cluster.machines().getFirst(), Protection.SIGNED);
     exchange("after the deaths");
     report.checkSame("etcd to chain", History.of(cluster, "out/", 1).writes(), changes());
     report.checkSame("chain to etcd", sentBack, History.of(cluster, "in/", 1).writes());
@@ -201,7 +146,7 @@ public final class ContractDemo {
   }
 
   private void exchange(String when) throws IOException {
-    network.say(WRITES + " writes each way, " + when);
+    view.onStep(WRITES + " writes each way, " + when);
     int expected = changes().size() + WRITES + 1;
     long begin = System.nanoTime();
     for (int i = 0; i < WRITES; i++) {
@@ -232,9 +177,10 @@ public final class ContractDemo {
         () ->
             Bytes.fromHexString(
                     chain.call(
-                        outbox.getContractAddress(), outbox.feesHeld(CLUSTER).encodeFunctionCall()))
+                        outbox.getContractAddress(),
+                        outbox.feesHeld(clusterId).encodeFunctionCall()))
                 .isZero());
-    String inbox = ChainFile.read(chainFile).inbox().toHex();
+    String inbox = chainFile.inbox().toHex();
     long written =
         chain.logs(keys.getContractAddress(), SharedKeys.WRITTEN_EVENT, 0).stream()
             .filter(log ->
@@ -259,7 +205,7 @@ public final class ContractDemo {
             .longValue();
     report.check(
         "a change of members is an epoch",
-        epoch > 1 && epoch == cluster.ask(desk -> desk.table().table().epoch().number()),
+        epoch > 1 && epoch == cluster.desk().table().table().epoch().number(),
         "the Inbox trusts epoch " + epoch);
   }
 

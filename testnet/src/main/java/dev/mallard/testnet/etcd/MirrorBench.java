@@ -1,125 +1,176 @@
 package dev.mallard.testnet.etcd;
 
-import dev.mallard.certify.Protection;
+import dev.mallard.testnet.demo.ProcessUsage;
+import dev.mallard.testnet.demo.ProgressView;
+import dev.mallard.testnet.demo.Report;
+import dev.mallard.testnet.demo.Scorecard;
 import dev.mallard.testnet.localnet.ChildProcess;
+import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The mirror beside etcd's own {@code make-mirror}, and beside what a cluster takes from clients,
- * with values of 1 KB. Clients, six members and six nodes share this machine.
+ * The mirror's throughput beside that of etcd's own {@code make-mirror}, and beside what a cluster
+ * takes from clients, with values of 1 KB. Clients, members and nodes share this machine; the nodes
+ * run only while Mallard is measured.
  */
 public final class MirrorBench {
   private static final int VALUE_BYTES = 1_000;
   private static final int TOGETHER = 100;
   private static final int CLIENTS = 32;
-  private static final Duration EACH = Duration.ofSeconds(8);
 
-  private final EtcdNetwork network;
-  private final Protection protection;
+  /** Records in flight at the most: enough to fill either contender's pipeline. */
+  private static final int SINGLE_WINDOW = 6_000;
+
+  private static final int BULK_WINDOW = 24_000;
+
+  private static final Map<Integer, String> NODES = Map.of(1, "both", 3, "all six", 5, "all ten");
+
+  private final LocalNetwork network;
+  private final ProgressView view;
   private final EtcdCluster primary;
   private final EtcdCluster copy;
-  private final EtcdReport report = new EtcdReport();
+  private final Scorecard report;
 
-  /** Starts two clusters. */
-  public MirrorBench(EtcdNetwork network, Protection protection)
-      throws IOException, StartFailedException {
+  private MirrorBench(
+      LocalNetwork network,
+      ProgressView view,
+      EtcdCluster primary,
+      EtcdCluster copy,
+      Scorecard report) {
     this.network = network;
-    this.protection = protection;
-    this.primary = new EtcdCluster(network, 1);
-    this.copy = new EtcdCluster(network, 2);
+    this.view = view;
+    this.primary = primary;
+    this.copy = copy;
+    this.report = report;
   }
 
-  /** Records a second, where clients write one at a time, and many together. */
-  private record Rates(double single, double together) {}
-
-  /** Measures. */
-  public EtcdReport run() throws IOException, StartFailedException {
-    Rates direct = rates("one cluster alone", copy, "direct/");
-    ChildProcess makeMirror =
-        network.start(
-            "make-mirror", primary.ctl("make-mirror --prefix theirs/ " + copy.first().address()));
-    primary.flush("theirs/", copy, "theirs/");
-    Rates theirs = rates("make-mirror", primary, "theirs/records/");
-    makeMirror.killNow();
-    primary.startNodes(copy.contacts(), protection);
-    copy.startNodes(primary.contacts(), protection);
-    EtcdNetwork.mallard(
-        "mirror",
-        "start",
-        "--primary",
-        primary.ledger(),
-        "--copy",
-        copy.ledger(),
-        "--prefix=ours/",
-        "--unfenced");
-    primary.flush("ours/", copy, "ours/");
-    primary.awaitReady();
-    copy.awaitReady();
-    Rates ours = rates("Mallard", primary, "ours/records/");
-    report.figure("Mallard / make-mirror, single writes", ours.single() / theirs.single(), "");
-    report.figure("Mallard / make-mirror, transactions", ours.together() / theirs.together(), "");
-    report.figure(
-        "Mallard / one cluster alone, single writes", ours.single() / direct.single(), "");
-    report.figure(
-        "Mallard / one cluster alone, transactions", ours.together() / direct.together(), "");
-    strain(ours.together());
-    return report;
-  }
-
-  private Rates rates(String who, EtcdCluster from, String prefix) throws IOException {
-    network.say(who);
-    try (Traffic traffic = new Traffic(from, prefix, copy, prefix)) {
-      Rates rates = new Rates(flatOut(traffic, CLIENTS, 1), flatOut(traffic, 2, TOGETHER));
-      report.figure(who + ": " + CLIENTS + " clients, single writes", rates.single(), "records/s");
-      report.figure(who + ": transactions of " + TOGETHER, rates.together(), "records/s");
-      return rates;
+  /**
+   * Measures on a network of two clusters, and adds to a report.
+   *
+   * @param each how long one rate is measured, after a warm-up of half as long
+   */
+  public static Report play(
+      LocalNetwork network, ProgressView view, Scorecard report, Duration each)
+      throws IOException, StartFailedException {
+    try (EtcdCluster primary = new EtcdCluster(network, 0);
+        EtcdCluster copy = new EtcdCluster(network, 1)) {
+      new MirrorBench(network, view, primary, copy, report).run(each);
+      return report;
     }
   }
 
-  private double flatOut(Traffic traffic, int clients, int records) throws IOException {
-    traffic.write(clients, records, VALUE_BYTES, Traffic.FLAT_OUT);
-    traffic.measure(EACH.dividedBy(2));
-    double rate = traffic.measure(EACH).recordsASecond();
-    traffic.stop();
-    network.await("the changes in flight", traffic.caughtUp(0));
-    return rate;
+  /** Records a second, and the primary's WAL bytes for each. */
+  private record Load(double rate, double walBytes) {}
+
+  /** Where clients write one record at a time, and many together. */
+  private record Loads(Load single, Load bulk) {}
+
+  private void run(Duration each) throws IOException, StartFailedException {
+    report.section("Throughput, " + primary.size());
+    primary.killNodes();
+    copy.killNodes();
+    Loads alone = loads("one cluster alone", primary, "direct/", each.dividedBy(2));
+    ChildProcess makeMirror =
+        network.launch(
+            "make-mirror", primary.ctl("make-mirror --prefix theirs/ " + copy.address()));
+    primary.flush("theirs/", copy, "theirs/");
+    Loads theirs = loads("make-mirror", copy, "theirs/records/", each);
+    makeMirror.killNow();
+    warmUp(each);
+    Loads ours = loads("Mallard", copy, "ours/records/", each);
+    compare("Mallard / make-mirror", ours, theirs);
+    compare("Mallard / one cluster alone", ours, alone);
+    report.figure("primary's WAL in transactions, alone", alone.bulk().walBytes(), "B/record");
+    report.figure(
+        "primary's WAL in transactions, with Mallard", ours.bulk().walBytes(), "B/record");
+    report.figure(
+        "primary's WAL, with Mallard / alone",
+        ours.bulk().walBytes() / alone.bulk().walBytes(),
+        "");
+    strain(ours.bulk().rate(), each);
   }
 
-  private void strain(double full) throws IOException {
+  private void warmUp(Duration each) throws IOException, StartFailedException {
+    view.onStep("starting the nodes as `mallard run` does, and warming them up");
+    primary.startInstalledNodes();
+    copy.startInstalledNodes();
+    primary.awaitReady();
+    copy.awaitReady();
+    primary.mirror("ours/", copy);
+    primary.flush("ours/", copy, "ours/");
+    try (Traffic traffic = new Traffic(primary, "ours/warm/", copy, "ours/warm/")) {
+      flatOut(traffic, TOGETHER, each);
+      flatOut(traffic, 1, each.dividedBy(2));
+    }
+  }
+
+  private void compare(String what, Loads ours, Loads other) {
+    report.figure(what + ", single writes", ours.single().rate() / other.single().rate(), "");
+    report.figure(what + ", transactions", ours.bulk().rate() / other.bulk().rate(), "");
+  }
+
+  private Loads loads(String who, EtcdCluster to, String prefix, Duration each) throws IOException {
+    view.onStep(who);
+    try (Traffic traffic = new Traffic(primary, prefix, to, prefix)) {
+      Load single = flatOut(traffic, 1, each);
+      Load bulk = flatOut(traffic, TOGETHER, each);
+      report.figure(who + ": " + CLIENTS + " clients, single writes", single.rate(), "records/s");
+      report.figure(who + ": transactions of " + TOGETHER, bulk.rate(), "records/s");
+      return new Loads(single, bulk);
+    }
+  }
+
+  private Load flatOut(Traffic traffic, int records, Duration time) throws IOException {
+    double walBefore = primary.walBytes();
+    long before = traffic.written();
+    boolean isBulk = records > 1;
+    traffic.flatOut(
+        isBulk ? 2 : CLIENTS, records, VALUE_BYTES, isBulk ? BULK_WINDOW : SINGLE_WINDOW);
+    traffic.measure(time.dividedBy(2));
+    double rate = traffic.measure(time).recordsASecond();
+    traffic.stop();
+    network.await("the changes in flight", traffic.caughtUp(0));
+    return new Load(rate, (primary.walBytes() - walBefore) / (traffic.written() - before));
+  }
+
+  private void strain(double full, Duration each) throws IOException, StartFailedException {
     long primaryFrom = primary.revision();
     long copyFrom = copy.revision();
+    int members = primary.machines().size();
     try (Traffic traffic = new Traffic(primary, "ours/more/", copy, "ours/more/")) {
-      network.say("at half of that");
-      Duration before = nodesTime();
+      view.onStep("at half of that");
+      double before = nodesSeconds();
       traffic.write(1, TOGETHER, VALUE_BYTES, Math.max(1, (int) full / 2));
-      report.lag("at half of Mallard's transactions", traffic.measure(EACH).lag());
+      report.lag("at half of Mallard's transactions", traffic.measure(each).lag());
       report.figure(
-          "processor time of all six nodes then",
-          nodesTime().minus(before).toNanos() / 1e3 / traffic.arrived(),
+          "processor time of " + NODES.get(members) + " nodes then",
+          (nodesSeconds() - before) * 1e6 / traffic.arrived(),
           "us/record");
-      network.say("kill -9: a member and its node on each side");
-      primary.machines().getLast().kill();
-      copy.machines().getLast().kill();
-      network.await("records without them", traffic.caughtUp(TOGETHER));
-      report.figure(
-          "with a member and a node dead on each side / with all",
-          flatOut(traffic, 2, TOGETHER) / full,
-          "");
+      if (members > 1) {
+        view.onStep("kill -9: a member and its node on each side");
+        primary.kill(primary.victim());
+        copy.kill(copy.victim());
+        network.await("records without them", traffic.caughtUp(TOGETHER));
+        report.figure(
+            "with a member and a node dead on each side / with all",
+            flatOut(traffic, TOGETHER, each).rate() / full,
+            "");
+      }
     }
     primary.flush("ours/", copy, "ours/");
     report.checkSame(
-        "while they died",
+        members > 1 ? "while they died" : "at half load",
         History.of(primary, "ours/", primaryFrom).writes(),
         History.of(copy, "ours/", copyFrom).writes());
   }
 
-  private Duration nodesTime() {
-    return Stream.of(primary, copy)
-        .flatMap(cluster -> cluster.machines().stream())
-        .map(EtcdCluster.Machine::nodeTime)
-        .reduce(Duration.ZERO, Duration::plus);
+  private double nodesSeconds() {
+    return Stream.concat(primary.nodeUsage(), copy.nodeUsage())
+        .mapToDouble(ProcessUsage::cpuSeconds)
+        .sum();
   }
 }

@@ -3,18 +3,22 @@ package dev.mallard.testnet.etcd;
 import dev.mallard.certify.Protection;
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdException;
-import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
-import dev.mallard.chain.etcd.share.Sharing;
-import dev.mallard.chain.etcd.share.SharingStatus;
 import dev.mallard.client.NodeFigures;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.demo.ProgressView;
+import dev.mallard.testnet.demo.Report;
+import dev.mallard.testnet.demo.Scorecard;
+import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -26,44 +30,58 @@ import org.apache.tuweni.bytes.Bytes;
  * return.
  */
 public final class MirrorDemo {
+  /** Its network has authentication, so that the copy can be fenced. */
+  public static final NetworkPlan.LedgerOptions LEDGERS =
+      new NetworkPlan.LedgerOptions(Protection.ENCRYPTED, /* hasLogin= */ true);
+
   private static final String HERE = "app/";
   private static final String THERE = "backup/app/";
   private static final int RECORDS_A_SECOND = 500;
   private static final int MANY_KEYS = 3_000;
   private static final long LEASE_SECONDS = 3_600;
 
-  private final EtcdNetwork network;
+  private final LocalNetwork network;
+  private final ProgressView view;
   private final EtcdCluster primary;
   private final EtcdCluster copy;
-  private final EtcdReport report = new EtcdReport();
+  private final Scorecard report = new Scorecard();
 
-  /** Starts two clusters and their nodes. */
-  public MirrorDemo(EtcdNetwork network) throws IOException, StartFailedException {
+  private MirrorDemo(
+      LocalNetwork network, ProgressView view, EtcdCluster primary, EtcdCluster copy) {
     this.network = network;
-    this.primary = new EtcdCluster(network, 1);
-    this.copy = new EtcdCluster(network, 2);
-    primary.enableAuth(HERE);
-    copy.enableAuth(THERE);
-    primary.startNodes(copy.contacts(), Protection.ENCRYPTED);
-    copy.startNodes(primary.contacts(), Protection.ENCRYPTED);
+    this.view = view;
+    this.primary = primary;
+    this.copy = copy;
   }
 
-  /** Plays it. */
-  public EtcdReport run() throws IOException, StartFailedException {
+  /** Plays it on a network of two clusters. */
+  public static Report play(LocalNetwork network, ProgressView view)
+      throws IOException, StartFailedException {
+    try (EtcdCluster primary = new EtcdCluster(network, 0);
+        EtcdCluster copy = new EtcdCluster(network, 1)) {
+      return new MirrorDemo(network, view, primary, copy).run();
+    }
+  }
+
+  private Report run() throws IOException, StartFailedException {
+    addUser(primary, HERE);
+    addUser(copy, THERE);
     primary.client().commit(many("old/"));
-    network.show(
+    view.onCommand(
         "mirror start --primary 1 --copy 2 --prefix " + HERE + "=" + THERE,
-        EtcdNetwork.mallard(
-            "mirror",
-            "start",
-            "--primary",
-            primary.ledger(),
-            "--copy",
-            copy.ledger(),
-            "--prefix",
-            HERE + "=" + THERE));
+        Errand.mallard(
+                "mirror",
+                "start",
+                "--primary",
+                primary.ledger(),
+                "--copy",
+                copy.ledger(),
+                "--prefix",
+                HERE + "=" + THERE)
+            .orThrow());
     primary.awaitReady();
     copy.awaitReady();
+    network.await("a whole snapshot", () -> copy.isCopyOf(primary));
     primary.flush(HERE, copy, THERE);
     checkSameKeys("what was there before is copied");
     report.check("the copy refuses writes", !mayWrite(copy, THERE), "of user app");
@@ -71,7 +89,7 @@ public final class MirrorDemo {
     long copyFrom = copy.revision();
     long lease;
     try (Traffic traffic = new Traffic(primary, HERE + "records/", copy, THERE + "records/")) {
-      network.say("writing " + RECORDS_A_SECOND + " records of 1 KB a second");
+      view.onStep("writing " + RECORDS_A_SECOND + " records of 1 KB a second");
       traffic.write(1, 10, 1_000, RECORDS_A_SECOND);
       network.await("the first records", traffic.caughtUp(2 * RECORDS_A_SECOND));
       Traffic.Measured calm = traffic.measure(Duration.ofSeconds(3));
@@ -83,13 +101,31 @@ public final class MirrorDemo {
       report.figure(
           "longest lag while machines died", (double) traffic.measured().lag().max(), "ms");
       status();
-      network.say("kill -9: all that is left of the primary, while it is written to");
-      primary.machines().forEach(EtcdCluster.Machine::kill);
+      view.onStep("kill -9: all that is left of the primary, while it is written to");
+      for (int machine : primary.machines()) {
+        primary.kill(machine);
+      }
     }
     promote(lease);
     checkHistories(primaryFrom, copyFrom);
     failBack();
     return report;
+  }
+
+  /** User {@code app} may read and write below a prefix. */
+  private static void addUser(EtcdCluster cluster, String prefix) throws IOException {
+    for (String words :
+        List.of(
+            "user add " + asApp(cluster).getUserInfo(),
+            "role add app",
+            "role grant-permission app --prefix readwrite " + prefix,
+            "user grant-role app app")) {
+      Errand.run(cluster.ctl(words)).orThrow();
+    }
+  }
+
+  private static URI asApp(EtcdCluster cluster) {
+    return URI.create(cluster.ledger().replace("//root:", "//app:"));
   }
 
   private static Transaction many(String folder) {
@@ -100,7 +136,7 @@ public final class MirrorDemo {
 
   /** Returns a lease that lasts. */
   private long writeUnusual() throws IOException {
-    network.say(
+    view.onStep(
         "also: a value of 1.5 MB, " + MANY_KEYS + " keys in one transaction, deletions, leases");
     EtcdClient client = primary.client();
     primary.put(HERE + "large", "x".repeat(1_500_000));
@@ -122,29 +158,33 @@ public final class MirrorDemo {
    * first blocks.
    */
   private void killMachines(Traffic traffic) throws IOException, StartFailedException {
-    EtcdCluster.Machine lost = primary.machines().getLast();
-    EtcdCluster.Machine away = copy.machines().getLast();
-    network.say("kill -9: members " + lost.name() + " and " + away.name());
-    lost.killMember();
-    away.killMember();
+    int lost = primary.machines().getLast();
+    int down = copy.machines().getLast();
+    view.onStep("kill -9: members " + primary.name(lost) + " and " + copy.name(down));
+    network.killChainNode(primary.side(), lost);
+    network.killChainNode(copy.side(), down);
     network.await("records without them", traffic.caughtUp(2 * RECORDS_A_SECOND));
-    network.say("kill -9: their nodes too");
-    lost.kill();
-    away.kill();
-    network.say(away.name() + " comes back; a new member with a new key replaces " + lost.name());
-    away.restart();
-    primary.replace(lost);
+    view.onStep("kill -9: their nodes too");
+    primary.kill(lost);
+    copy.kill(down);
+    view.onStep(
+        copy.name(down)
+            + " comes back; a new member with a new key replaces "
+            + primary.name(lost));
+    network.restartChainNode(copy.side(), down);
+    network.restartNode(copy.side(), down);
+    network.replaceMember(
+        primary.side(), lost, primary.machines().getFirst(), LEDGERS.protection());
     primary.awaitReady();
-    Epoch epoch = primary.ask(desk -> desk.table().table().epoch());
+    Epoch epoch = primary.desk().table().table().epoch();
     network.await("records of the new epoch", traffic.caughtUp(RECORDS_A_SECOND));
     report.check(
         "a change of members is an epoch",
         epoch.number() > 1
-            && copy.ask(desk -> desk.link(new RsmId(primary.id())).believed().epoch())
-                .equals(epoch),
+            && copy.desk().link(new RsmId(primary.id())).believed().epoch().equals(epoch),
         "the copy trusts epoch " + epoch);
-    network.say("kill -9: member and node " + primary.machines().get(1).name());
-    primary.machines().get(1).kill();
+    view.onStep("kill -9: member and node " + primary.name(primary.machines().get(1)));
+    primary.kill(primary.machines().get(1));
     network.await("records by way of the newcomer", traffic.caughtUp(RECORDS_A_SECOND));
     network.await("a lease to end", () -> primary.get(HERE + "brief").isEmpty());
     network.await("the mirror to catch up", traffic.caughtUp(RECORDS_A_SECOND));
@@ -152,17 +192,17 @@ public final class MirrorDemo {
 
   private void promote(long lease) throws IOException {
     long begin = System.nanoTime();
-    String said = EtcdNetwork.mallard("mirror", "promote", copy.ledger());
+    String said = Errand.mallard("mirror", "promote", copy.ledger()).orThrow();
     report.check("the promoted copy takes writes", mayWrite(copy, THERE), "of user app");
     report.figure(
         "recovery time: from the command to the first write",
         (System.nanoTime() - begin) / 1e9,
         "s");
-    network.show("mirror promote 2", said);
-    long applied = copy.ask(desk -> desk.link(new RsmId(primary.id())).accepted().bundles());
+    view.onCommand("mirror promote 2", said);
+    long applied = copy.desk().link(new RsmId(primary.id())).accepted().bundles();
     long held =
-        copy.machines().stream()
-            .flatMap(machine -> machine.api().figures().stream())
+        copy.state().nodes().stream()
+            .flatMap(node -> network.api(node).figures().stream())
             .flatMap(node -> node.destinations().stream())
             .mapToLong(NodeFigures.Destination::held)
             .max()
@@ -181,8 +221,8 @@ public final class MirrorDemo {
   /** The last two writes of the copy are its own: the lease's, and the first of a client. */
   private void checkHistories(long primaryFrom, long copyFrom)
       throws IOException, StartFailedException {
-    network.say("the primary's disks are found: comparing both histories");
-    primary.startMembers();
+    view.onStep("the primary's disks are found: comparing both histories");
+    network.resumeChain(primary.side());
     History made = History.of(primary, HERE, primaryFrom);
     History arrived = History.of(copy, THERE, copyFrom);
     int copied = arrived.writes().size() - 2;
@@ -203,36 +243,30 @@ public final class MirrorDemo {
   }
 
   private void failBack() throws IOException, StartFailedException {
-    for (EtcdCluster.Machine machine : primary.machines()) {
-      machine.startNode();
+    for (int machine : primary.machines()) {
+      network.restartNode(primary.side(), machine);
     }
-    network.show(
+    view.onCommand(
         "mirror start --primary 2 --copy 1 --overwrite",
-        EtcdNetwork.mallard(
-            "mirror",
-            "start",
-            "--primary",
-            copy.ledger(),
-            "--copy",
-            primary.ledger(),
-            "--overwrite"));
+        Errand.mallard(
+                "mirror",
+                "start",
+                "--primary",
+                copy.ledger(),
+                "--copy",
+                primary.ledger(),
+                "--overwrite")
+            .orThrow());
     primary.awaitReady();
-    network.await(
-        "a whole snapshot",
-        () ->
-            primary.ask(desk ->
-                SharingStatus.of(
-                        new Sharing((EtcdLedger) desk.ledger(), desk, new RsmId(copy.id())), 1)
-                    .trouble()
-                    .isEmpty()));
+    network.await("a whole snapshot", () -> primary.isCopyOf(copy));
     copy.flush(THERE, primary, HERE);
     checkSameKeys("the old primary is back as the copy");
     report.check("it refuses writes", !mayWrite(primary, HERE), "of user app");
   }
 
   private String status() {
-    String said = EtcdNetwork.attempt("mirror", "status", primary.ledger(), copy.ledger()).output();
-    network.show("mirror status 1 2", said);
+    String said = Errand.mallard("mirror", "status", primary.ledger(), copy.ledger()).output();
+    view.onCommand("mirror status 1 2", said);
     return said;
   }
 
@@ -245,12 +279,8 @@ public final class MirrorDemo {
   }
 
   private static boolean mayWrite(EtcdCluster cluster, String prefix) throws IOException {
-    try {
-      return cluster
-          .first()
-          .login("app")
-          .commit(new Transaction().put(Key.of(prefix + "client"), "hello"))
-          .isPresent();
+    try (EtcdClient app = new EtcdClient(asApp(cluster))) {
+      return app.commit(new Transaction().put(Key.of(prefix + "client"), "hello")).isPresent();
     } catch (EtcdException refused) {
       if (!refused.says("permission denied")) {
         throw refused;

@@ -1,10 +1,14 @@
 package dev.mallard.testnet.etcd;
 
-import dev.mallard.certify.Protection;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.testnet.demo.ProgressView;
+import dev.mallard.testnet.demo.Report;
+import dev.mallard.testnet.demo.Scorecard;
 import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,24 +24,33 @@ public final class ReconcileDemo {
   private static final List<Integer> RECORD_BYTES = List.of(245, 1_000, 4_000, 14_000);
 
   private static final Duration EACH = Duration.ofSeconds(2);
+  private static final int IN_FLIGHT_MAX = 6_000;
+  private static final int IN_FLIGHT_BYTES_MAX = 6 << 20;
 
-  private final EtcdNetwork network;
+  private final LocalNetwork network;
+  private final ProgressView view;
   private final EtcdCluster one;
   private final EtcdCluster two;
-  private final EtcdReport report = new EtcdReport();
+  private final Scorecard report = new Scorecard();
 
-  /** Starts two clusters and their nodes. */
-  public ReconcileDemo(EtcdNetwork network) throws IOException, StartFailedException {
+  private ReconcileDemo(LocalNetwork network, ProgressView view, EtcdCluster one, EtcdCluster two) {
     this.network = network;
-    this.one = new EtcdCluster(network, 1);
-    this.two = new EtcdCluster(network, 2);
-    one.startNodes(two.contacts(), Protection.SIGNED);
-    two.startNodes(one.contacts(), Protection.SIGNED);
+    this.view = view;
+    this.one = one;
+    this.two = two;
   }
 
-  /** Plays it. */
-  public EtcdReport run() throws IOException, StartFailedException {
-    network.say("both have key both/price already, with different values");
+  /** Plays it on a network of two clusters. */
+  public static Report play(LocalNetwork network, ProgressView view)
+      throws IOException, StartFailedException {
+    try (EtcdCluster one = new EtcdCluster(network, 0);
+        EtcdCluster two = new EtcdCluster(network, 1)) {
+      return new ReconcileDemo(network, view, one, two).run();
+    }
+  }
+
+  private Report run() throws IOException, StartFailedException {
+    view.onStep("both have key both/price already, with different values");
     one.put("both/price", "10");
     two.put("both/price", "12");
     declare(one, two);
@@ -58,7 +71,7 @@ public final class ReconcileDemo {
     report.checkSame(
         "2 to 1", History.of(two, "2/", twoFrom).writes(), History.of(one, "2/", oneFrom).writes());
     report.check("other keys stay at home", two.get("private/secret").isEmpty(), "private/secret");
-    network.say("2 writes a key that belongs to 1");
+    view.onStep("2 writes a key that belongs to 1");
     two.put("1/forged", "theirs");
     flush();
     report.check(
@@ -69,23 +82,24 @@ public final class ReconcileDemo {
   }
 
   private void declare(EtcdCluster here, EtcdCluster there) throws IOException {
-    EtcdNetwork.mallard("ledger", "connect", here.ledger(), there.describe());
     String ours = "--ours=" + here.id() + "/";
     String theirs = "--theirs=" + there.id() + "/";
-    network.show(
+    view.onCommand(
         "reconcile start " + here.id() + " " + ours + " " + theirs + " --both=both/",
-        EtcdNetwork.mallard("reconcile", "start", here.ledger(), ours, theirs, "--both=both/"));
+        Errand.mallard("reconcile", "start", here.ledger(), ours, theirs, "--both=both/")
+            .orThrow());
   }
 
-  private void exchange() throws IOException {
+  private void exchange() throws IOException, StartFailedException {
     try (Traffic out = new Traffic(one, "1/records/", two, "1/records/");
         Traffic back = new Traffic(two, "2/records/", one, "2/records/")) {
       List<Traffic> both = List.of(out, back);
       for (int bytes : RECORD_BYTES) {
-        network.say("records of " + bytes + " bytes, both ways, as many as arrive");
+        view.onStep("records of " + bytes + " bytes, both ways, as many as arrive");
+        int inFlightMax = Math.min(IN_FLIGHT_MAX, IN_FLIGHT_BYTES_MAX / bytes);
         both.forEach(Traffic::measured);
         both.forEach(
-            traffic -> traffic.write(1, Math.min(100, 100_000 / bytes), bytes, Traffic.FLAT_OUT));
+            traffic -> traffic.flatOut(1, Math.min(100, 100_000 / bytes), bytes, inFlightMax));
         Await.until(EACH, () -> false);
         both.forEach(Traffic::stop);
         await(both, 0);
@@ -97,8 +111,8 @@ public final class ReconcileDemo {
       both.forEach(traffic -> traffic.write(1, 10, 1_000, 200));
       report.lag("at 200 records/s each way", out.measure(EACH).lag());
       for (EtcdCluster cluster : List.of(one, two)) {
-        network.say("kill -9: member and node " + cluster.machines().getLast().name());
-        cluster.machines().getLast().kill();
+        view.onStep("kill -9: member and node " + cluster.name(cluster.machines().getLast()));
+        cluster.kill(cluster.machines().getLast());
       }
       await(both, 200);
       report.figure("longest lag while machines died", (double) out.measured().lag().max(), "ms");
@@ -112,7 +126,7 @@ public final class ReconcileDemo {
   }
 
   private void contend() throws IOException {
-    network.say("both write and delete the same keys at the same time");
+    view.onStep("both write and delete the same keys at the same time");
     SplittableRandom random = new SplittableRandom(1);
     for (int i = 0; i < 200; i++) {
       Key key = Key.of("both/stock-" + random.nextInt(3));
@@ -140,9 +154,8 @@ public final class ReconcileDemo {
   }
 
   private String status(EtcdCluster cluster) {
-    String said =
-        EtcdNetwork.attempt("reconcile", "status", cluster.ledger(), "--dismiss").output();
-    network.show("reconcile status " + cluster.id() + " --dismiss", said);
+    String said = Errand.mallard("reconcile", "status", cluster.ledger(), "--dismiss").output();
+    view.onCommand("reconcile status " + cluster.id() + " --dismiss", said);
     return said;
   }
 }

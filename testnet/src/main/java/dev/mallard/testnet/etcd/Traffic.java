@@ -8,6 +8,7 @@ import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.testnet.demo.Latencies;
 import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.LocalNetwork;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -23,18 +25,17 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Clients that write records below a prefix of one cluster, and one that watches them arrive in
- * another. Each record has a key of its own, and says when it was written.
+ * another. Each record has a key of its own. Only the last one of each transaction is watched,
+ * which keeps the watch cheap: it says when the transaction was written, and how many records it
+ * has.
  */
 final class Traffic implements AutoCloseable {
-  /** As a rate: as many as arrive. */
-  static final int FLAT_OUT = Integer.MAX_VALUE;
-
   private static final Duration PAUSE = Duration.ofMillis(5);
 
-  /** Flat out, so many records may be under way, or so many bytes. */
-  private static final int AHEAD_MAX = 6_000;
+  private static final long WINDOW_WAIT_MILLIS = 100;
 
-  private static final int AHEAD_BYTES_MAX = 6 << 20;
+  /** Sorts behind the other records' keys, which are hexadecimal. */
+  private static final String LAST = "last/";
 
   private final EtcdClient from;
   private final String prefix;
@@ -42,6 +43,7 @@ final class Traffic implements AutoCloseable {
   private final AtomicLong written = new AtomicLong();
   private final Thread watcher;
   private final List<Thread> writers = new ArrayList<>();
+  private volatile Semaphore window = new Semaphore(0);
   private volatile boolean isWriting;
   private volatile boolean isClosed;
   private long arrived;
@@ -61,31 +63,43 @@ final class Traffic implements AutoCloseable {
     this.watcher =
         Thread.ofPlatform()
             .daemon()
-            .unstarted(() -> watch(watched, KeyRange.below(Key.of(there)), revision));
+            .unstarted(() -> watch(watched, KeyRange.below(Key.of(there + LAST)), revision));
     watcher.start();
   }
 
   /** Lets so many clients write transactions of so many records, in the place of those before. */
   void write(int clients, int records, int valueBytes, int recordsASecond) {
+    long pauseNanos = TimeUnit.SECONDS.toNanos(1) * clients * records / recordsASecond;
+    start(clients, records, valueBytes, pauseNanos, Integer.MAX_VALUE / 2);
+  }
+
+  /** The same as fast as they arrive, with so many records in flight at the most. */
+  void flatOut(int clients, int records, int valueBytes, int inFlightMax) {
+    start(clients, records, valueBytes, 0, inFlightMax);
+  }
+
+  private void start(int clients, int records, int valueBytes, long pauseNanos, int inFlightMax) {
     stop();
     isWriting = true;
-    long pauseNanos = TimeUnit.SECONDS.toNanos(1) * clients * records / recordsASecond;
-    long aheadMax =
-        recordsASecond == FLAT_OUT
-            ? Math.min(AHEAD_MAX, AHEAD_BYTES_MAX / valueBytes)
-            : Long.MAX_VALUE;
+    window = new Semaphore(inFlightMax - (int) (written() - arrived()));
     for (int client = 0; client < clients; client++) {
       writers.add(
-          Thread.ofPlatform()
-              .daemon()
-              .start(() -> {
-                for (long due = System.nanoTime(); isWriting; due += pauseNanos) {
-                  LockSupport.parkNanos(due - System.nanoTime());
-                  if (written.get() - arrived() >= aheadMax || !tryWrite(records, valueBytes)) {
-                    due = System.nanoTime() + PAUSE.toNanos();
-                  }
-                }
-              }));
+          Thread.ofPlatform().daemon().start(() -> keepWriting(records, valueBytes, pauseNanos)));
+    }
+  }
+
+  private void keepWriting(int records, int valueBytes, long pauseNanos) {
+    try {
+      for (long due = System.nanoTime(); isWriting; due += pauseNanos) {
+        LockSupport.parkNanos(due - System.nanoTime());
+        if (window.tryAcquire(records, WINDOW_WAIT_MILLIS, TimeUnit.MILLISECONDS)
+            && !tryWrite(records, valueBytes)) {
+          window.release(records);
+          due = System.nanoTime() + PAUSE.toNanos();
+        }
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -97,8 +111,12 @@ final class Traffic implements AutoCloseable {
     for (int i = 0; i < records; i++) {
       byte[] value = new byte[valueBytes];
       random.nextBytes(value);
-      ByteBuffer.wrap(value).putLong(System.nanoTime());
-      writes.put(Key.of(prefix + HexFormat.of().toHexDigits(first + i)), Bytes.wrap(value));
+      String folder = prefix;
+      if (i == records - 1) {
+        folder += LAST;
+        ByteBuffer.wrap(value).putLong(System.nanoTime()).putInt(records);
+      }
+      writes.put(Key.of(folder + HexFormat.of().toHexDigits(first + i)), Bytes.wrap(value));
     }
     try {
       from.commit(writes);
@@ -116,7 +134,7 @@ final class Traffic implements AutoCloseable {
           KeyValue record = watch.take();
           seen = record.revision();
           if (!record.isDeleted()) {
-            onArrived(record.value().getLong(0));
+            onArrived(record.value().getLong(0), record.value().getInt(Long.BYTES));
           }
         }
       } catch (IOException away) {
@@ -125,8 +143,9 @@ final class Traffic implements AutoCloseable {
     }
   }
 
-  private synchronized void onArrived(long writtenNanos) {
-    arrived++;
+  private synchronized void onArrived(long writtenNanos, int records) {
+    arrived += records;
+    window.release(records);
     lags.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - writtenNanos));
   }
 
@@ -158,7 +177,7 @@ final class Traffic implements AutoCloseable {
   }
 
   /** Holds when all has arrived that is written by now, and so many records more. */
-  EtcdNetwork.Condition caughtUp(int more) {
+  LocalNetwork.Condition caughtUp(int more) {
     long wanted = written() + more;
     return () -> arrived() >= wanted;
   }

@@ -1,7 +1,4 @@
-/**
- * Real etcd clusters with a bridge node process beside each member, and the demos and the
- * measurement that run on them. They are set up by the commands that operators use.
- */
+/** The demos and benchmarks that run on local networks with etcd clusters. */
 @NullMarked
 package dev.mallard.testnet.etcd;
 

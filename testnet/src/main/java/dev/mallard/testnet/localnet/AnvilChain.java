@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** A real EVM chain on this machine: anvil, one-second blocks, finality a few blocks deep. */
-public final class AnvilChain implements LocalChain, AutoCloseable {
+public final class AnvilChain implements ContractChain, AutoCloseable {
   private static final Duration START_PATIENCE = Duration.ofSeconds(30);
 
   /**

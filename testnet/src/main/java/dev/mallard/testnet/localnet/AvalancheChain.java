@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * machine. It makes a block only for a transaction, and a block is final once accepted. Its
  * validators have equal weights; the bridge's stakes are bonds in the StakeRegistry.
  */
-final class AvalancheChain implements LocalChain {
+final class AvalancheChain implements ContractChain {
   /** The fewest of which one may fail: a poll needs 3/4 of the weight. */
   static final int VALIDATORS = 4;
 

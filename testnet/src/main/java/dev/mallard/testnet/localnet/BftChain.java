@@ -16,7 +16,7 @@ import java.util.Optional;
  * A real BFT chain on this machine, with stake and an EVM: a chain node for each validator, whose
  * power is its stake. Two thirds of the power make a block, and each block is final at once.
  */
-final class BftChain implements LocalChain {
+final class BftChain implements ContractChain {
   static final GoProgram.Recipe PROGRAM =
       new GoProgram.Recipe("chain", "the BFT chain", "1 to 8 minutes");
 
@@ -171,7 +171,7 @@ final class BftChain implements LocalChain {
   }
 
   /** By plain transfers, on any chain whose test accounts own coins. */
-  static void fund(LocalChain local, List<String> accounts) throws IOException {
+  static void fund(ContractChain local, List<String> accounts) throws IOException {
     try (ChainClient chain = local.client()) {
       Wallet payer = Wallet.open(chain, FUNDER);
       List<String> transactions = new ArrayList<>();

@@ -2,7 +2,6 @@ package dev.mallard.testnet.localnet;
 
 import dev.mallard.client.NodeApi;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,65 +17,44 @@ final class BridgeNodeStarter {
   private static final int STARTING_MAX = 4;
 
   private final LocalNetwork network;
-  private final List<Planned> planned;
   private final Progress progress;
+  private final Duration patience;
   private final List<Started> started = new ArrayList<>();
 
-  BridgeNodeStarter(LocalNetwork network, List<Planned> planned, Progress progress) {
+  BridgeNodeStarter(LocalNetwork network, Progress progress) {
     this.network = network;
-    this.planned = List.copyOf(planned);
     this.progress = progress;
+    int nodes = network.state().sides().stream().mapToInt(side -> side.nodes().size()).sum();
+    this.patience = Duration.ofSeconds(60 + 5L * nodes);
   }
 
-  /** A node whose folder is written. */
-  record Planned(
-      int side,
-      int index,
-      String name,
-      String stake,
-      String key,
-      int peerPort,
-      int restPort,
-      Path config,
-      Duration patience) {}
+  private record Started(ChildProcess process, NodeApi api) {}
 
-  private record Started(Planned planned, ChildProcess process, NodeApi api) {}
-
-  void run() throws StartFailedException, IOException {
-    progress.onStep("starting " + planned.size() + " bridge nodes");
-    for (Planned node : planned) {
-      awaitRoom(node.patience());
-      start(node);
+  /** Starts the nodes of some sides, whose folders are written, and returns when all answer. */
+  void start(List<NetworkState.Side> sides) throws StartFailedException, IOException {
+    if (sides.isEmpty()) {
+      return;
     }
-    awaitReady();
+    progress.onStep(
+        "starting " + sides.stream().mapToInt(side -> side.nodes().size()).sum() + " bridge nodes");
+    for (NetworkState.Side side : sides) {
+      int place = network.state().sides().indexOf(side);
+      for (NetworkState.Node node : side.nodes()) {
+        awaitFewerStarting(STARTING_MAX);
+        network.restartNode(place, node.index());
+        started.add(new Started(network.process(place, node.index()), network.api(node)));
+      }
+    }
+    awaitFewerStarting(1);
   }
 
-  private void start(Planned node) throws StartFailedException, IOException {
-    ChildProcess process =
-        NodeStart.process(JavaCommand.MAIN, node.name(), node.config(), network.folder());
-    network.onStarted(process);
-    NetworkState.Node saved =
-        new NetworkState.Node(
-            node.index(),
-            node.stake(),
-            node.key(),
-            node.restPort(),
-            node.peerPort(),
-            node.config().toString(),
-            NetworkState.Running.of(process));
-    NetworkState.Side side = network.state().sides().get(node.side());
-    network.saveSide(node.side(), side.withNode(node.index(), saved));
-    started.add(new Started(node, process, network.api(saved)));
-  }
-
-  private void awaitRoom(Duration patience) throws StartFailedException {
+  private void awaitFewerStarting(int limit) throws StartFailedException {
     boolean room =
         Await.until(
-            patience,
-            () -> anyDead() || started.stream().filter(this::isStarting).count() < STARTING_MAX);
+            patience, () -> anyDead() || started.stream().filter(this::isStarting).count() < limit);
     refuseDead();
     if (!room) {
-      throw late(started.stream().filter(this::isStarting).toList(), patience);
+      throw late(started.stream().filter(this::isStarting).toList());
     }
   }
 
@@ -84,11 +62,7 @@ final class BridgeNodeStarter {
     return !node.api().isLive();
   }
 
-  private void awaitReady() throws StartFailedException {
-    if (started.isEmpty()) {
-      return;
-    }
-    Duration patience = started.getFirst().planned().patience();
+  void awaitReady() throws StartFailedException {
     int[] shown = {-1};
     boolean ready =
         Await.until(
@@ -103,7 +77,7 @@ final class BridgeNodeStarter {
             });
     refuseDead();
     if (!ready) {
-      throw late(started.stream().filter(node -> !node.api().isReady()).toList(), patience);
+      throw late(started.stream().filter(node -> !node.api().isReady()).toList());
     }
   }
 
@@ -121,21 +95,21 @@ final class BridgeNodeStarter {
             String.format(
                 Locale.ROOT,
                 "%s ended while starting; its log is %s, which ends:\n%s",
-                node.planned().name(),
+                node.process().name(),
                 node.process().log(),
                 node.process().logTail()));
       }
     }
   }
 
-  private static StartFailedException late(List<Started> nodes, Duration patience) {
+  private StartFailedException late(List<Started> nodes) {
     StringBuilder message = new StringBuilder();
     for (Started node : nodes) {
       message.append(
           String.format(
               Locale.ROOT,
               "%s is not ready after %d s: %s; its log is %s%n",
-              node.planned().name(),
+              node.process().name(),
               patience.toSeconds(),
               node.api().unready(),
               node.process().log()));

@@ -80,6 +80,14 @@ final class BridgeSetup implements Deployment {
   @Override
   public List<NetworkState.Contracts> deploy(List<Place> places)
       throws IOException, StartFailedException {
+    return deploy(places, /* isHandedOver= */ true);
+  }
+
+  /**
+   * @param isHandedOver false if the administrator has further chains to connect
+   */
+  List<NetworkState.Contracts> deploy(List<Place> places, boolean isHandedOver)
+      throws IOException, StartFailedException {
     progress.onStep("deploying contracts");
     List<Callable<ChainEnd>> deployments = new ArrayList<>();
     places.forEach(place -> deployments.add(() -> deploy(place)));
@@ -107,8 +115,10 @@ final class BridgeSetup implements Deployment {
       connections.add(() -> connect(here, others(here, ends)));
     }
     List<NetworkState.Contracts> connected = SideBySide.run(connections);
-    for (ChainEnd end : ends) {
-      carryOut(CouncilDesk.handOver(end));
+    if (isHandedOver) {
+      for (ChainEnd end : ends) {
+        carryOut(CouncilDesk.handOver(end));
+      }
     }
     return connected;
   }

@@ -20,7 +20,10 @@ public enum ChainFamily {
   ETH(81_001, "Ethereum", "Ether", "ETH"),
 
   /** An Avalanche L1, by avalanchego and subnet-evm: a block only for a transaction. */
-  AVALANCHE(91_001, "Avalanche", "AVAX", "AVAX");
+  AVALANCHE(91_001, "Avalanche", "AVAX", "AVAX"),
+
+  /** An etcd cluster: no contracts and no native token; a bridge node beside each member. */
+  ETCD(1, "etcd", "", "");
 
   /** What a network has unless told otherwise. */
   public static final String DEFAULT = "evm";
@@ -37,10 +40,20 @@ public enum ChainFamily {
     this.nativeSymbol = nativeSymbol;
   }
 
+  /** Without them the bridge keeps its records in a ledger. */
+  public boolean hasContracts() {
+    return this != ETCD;
+  }
+
+  /** That of a chain of a local network, by its id. */
+  static Optional<ChainFamily> of(long chainId) {
+    return Arrays.stream(values()).filter(family -> family.has(chainId)).findFirst();
+  }
+
   /** The names of a local chain and its native token, which end with its side's letter. */
   static ChainListing listing(long chainId) {
     for (ChainFamily family : values()) {
-      if (family.has(chainId)) {
+      if (family.has(chainId) && family.hasContracts()) {
         char side = (char) ('A' + chainId - family.firstId);
         return new ChainListing(
             Optional.empty(),
@@ -81,7 +94,7 @@ public enum ChainFamily {
   }
 
   private static String choice() {
-    return "write avalanche, eth, evm or bft for two of a kind, or a word for each of 2 to "
+    return "write avalanche, etcd, eth, evm or bft for two of a kind, or a word for each of 2 to "
         + NetworkPlan.CHAINS_MAX
         + " chains, as in bft,bft,evm";
   }

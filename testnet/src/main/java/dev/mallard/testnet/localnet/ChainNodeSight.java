@@ -1,6 +1,7 @@
 package dev.mallard.testnet.localnet;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -15,14 +16,14 @@ public record ChainNodeSight(NetworkState.ChainNode node, String condition, Opti
   /** Looks at all of a network at once: a node that hangs takes seconds. */
   public static List<ChainNodeSight> of(NetworkState state) {
     return state.sides().stream()
-        .flatMap(side -> side.chainNodes().stream())
+        .flatMap(side -> side.chainNodes().stream().map(node -> Map.entry(side, node)))
         .toList()
         .parallelStream()
-        .map(ChainNodeSight::of)
+        .map(each -> of(each.getKey(), each.getValue()))
         .toList();
   }
 
-  private static ChainNodeSight of(NetworkState.ChainNode node) {
+  private static ChainNodeSight of(NetworkState.Side side, NetworkState.ChainNode node) {
     Optional<ChildProcess> process = node.process().attach();
     if (process.isEmpty()) {
       return new ChainNodeSight(node, "DOWN", OptionalLong.empty());
@@ -30,7 +31,7 @@ public record ChainNodeSight(NetworkState.ChainNode node, String condition, Opti
     if (process.get().isPaused()) {
       return new ChainNodeSight(node, "HALTED", OptionalLong.empty());
     }
-    OptionalLong block = node.blockNumber();
+    OptionalLong block = side.height(node);
     return new ChainNodeSight(node, block.isPresent() ? "runs" : "SILENT", block);
   }
 }

@@ -41,6 +41,10 @@ final class ChainStarter {
     if (plan.chains().contains(ChainFamily.AVALANCHE)) {
       avalanche = Optional.of(AvalanchePrograms.ready(progress, network::onStarted));
     }
+    Optional<Path> etcd = Optional.empty();
+    if (plan.chains().contains(ChainFamily.ETCD)) {
+      etcd = Optional.of(EtcdChain.program(progress, network::onStarted));
+    }
     progress.onStep(
         "starting chains "
             + IntStream.range(0, plan.chains().size())
@@ -51,6 +55,7 @@ final class ChainStarter {
       LocalChain chain =
           switch (plan.chains().get(side)) {
             case EVM -> launchAnvil(plan.id(side));
+            case ETCD -> EtcdChain.launch(etcd.orElseThrow(), plan, side, network::onStarted);
             case ETH ->
                 EthChain.launch(
                     ethereum.orElseThrow(), plan.id(side), plan.folder(), network::onStarted);

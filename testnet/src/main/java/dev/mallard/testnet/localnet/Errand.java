@@ -1,8 +1,12 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.app.Mallard;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A program that ran to its end, soon.
@@ -37,5 +41,22 @@ public record Errand(boolean isDone, String output) {
     if (!errand.isDone()) {
       throw new IOException(String.join(" ", command) + ": " + errand.output());
     }
+  }
+
+  /** Runs a command of {@code mallard} in this process. */
+  public static Errand mallard(Object... arguments) {
+    StringWriter said = new StringWriter();
+    PrintWriter out = new PrintWriter(said);
+    String[] words = Stream.of(arguments).map(String::valueOf).toArray(String[]::new);
+    int code = Mallard.commandLineFor(words).setOut(out).setErr(out).execute(words);
+    return new Errand(code == 0, said.toString());
+  }
+
+  /** The output of one that has succeeded; otherwise that is the exception's message. */
+  public String orThrow() throws IOException {
+    if (!isDone) {
+      throw new IOException(output.strip());
+    }
+    return output;
   }
 }

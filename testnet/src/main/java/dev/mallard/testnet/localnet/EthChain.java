@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
  * <p>geth and the beacon node can be halted but not killed. They have no peer that could give them
  * their newest blocks again.
  */
-final class EthChain implements LocalChain {
+final class EthChain implements ContractChain {
   /** After so long without a new final block, its bridge nodes say so. Usual are 8 to 16 s. */
   static final int WAIT_SECONDS_MAX = 60;
 

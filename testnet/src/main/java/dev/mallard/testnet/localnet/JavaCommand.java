@@ -1,5 +1,6 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.app.Mallard;
 import dev.mallard.app.MallardNode;
 import java.io.File;
 import java.io.IOException;
@@ -10,11 +11,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** How this very program is started again, as a node: same Java, same classes. */
 public final class JavaCommand {
   /** The program that nodes are. */
   static final String MAIN = LocalNode.class.getName();
+
+  /**
+   * The program that operators run. It gets the installed launcher's JVM options, and no others.
+   */
+  public static final String INSTALLED = Mallard.class.getName();
 
   private JavaCommand() {}
 
@@ -25,9 +32,14 @@ public final class JavaCommand {
    * @param temporary where it unpacks libraries and the like
    */
   public static List<String> node(String main, Path config, Path temporary) {
-    List<String> command = shippedJvm(temporary, isOfTests(main));
-    // Many nodes share a machine and few live long, so the optimizing compiler would not pay.
-    command.add("-XX:TieredStopAtLevel=1");
+    List<String> command = shippedJvm(temporary, isBare(main));
+    if (main.equals(INSTALLED)) {
+      String extra = System.getenv().getOrDefault("MALLARD_JAVA_OPTIONS", "");
+      Stream.of(extra.split("\\s+", -1)).filter(word -> !word.isEmpty()).forEach(command::add);
+    } else {
+      // Many nodes share a machine and few live long, so the optimizing compiler would not pay.
+      command.add("-XX:TieredStopAtLevel=1");
+    }
     command.addAll(List.of(main, "node", "--config", config.toString()));
     return command;
   }
@@ -37,11 +49,11 @@ public final class JavaCommand {
     return shippedJvm(temporary, false);
   }
 
-  private static List<String> shippedJvm(Path temporary, boolean isOfTests) {
+  private static List<String> shippedJvm(Path temporary, boolean isBare) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     String launched = System.getProperty("mallard.args", "");
-    if (launched.isEmpty() || isOfTests) {
+    if (launched.isEmpty() || isBare) {
       command.add("--enable-native-access=ALL-UNNAMED");
       command.add("--sun-misc-unsafe-memory-access=allow");
       command.add("-XX:+UseSerialGC");
@@ -58,8 +70,8 @@ public final class JavaCommand {
     return command;
   }
 
-  /** The launcher's class path lacks the tests' classes. */
-  private static boolean isOfTests(String main) {
+  /** The checkout's launcher lacks the tests' classes, and an installed one its AOT cache. */
+  private static boolean isBare(String main) {
     return !main.equals(MAIN);
   }
 

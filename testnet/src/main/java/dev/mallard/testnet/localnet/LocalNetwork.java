@@ -1,7 +1,8 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.certify.Protection;
+import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.client.NodeApi;
-import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.NetworkState.ChainNode;
 import dev.mallard.testnet.localnet.NetworkState.Node;
 import dev.mallard.testnet.localnet.NetworkState.Running;
@@ -25,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class LocalNetwork implements AutoCloseable {
   private static final Duration RESUME_PATIENCE = Duration.ofMinutes(1);
+  private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(3);
 
   private final NetworkFolder folder;
   private final HttpClient http = NodeApi.newHttpClient();
@@ -78,6 +80,21 @@ public final class LocalNetwork implements AutoCloseable {
     return network;
   }
 
+  /**
+   * This network, for a command that needs contracts.
+   *
+   * @throws IOException if one of its chains has none
+   */
+  public LocalNetwork requireContracts() throws IOException {
+    List<Side> ledgers = state().ledgers();
+    if (!ledgers.isEmpty()) {
+      throw new IOException(
+          ("this command needs contracts, and chain " + ledgers.getFirst().chainId())
+              + " has none; start a network with `mallard testnet up --chains evm`");
+    }
+    return this;
+  }
+
   /** Where it lives. */
   public NetworkFolder folder() {
     return folder;
@@ -90,6 +107,38 @@ public final class LocalNetwork implements AutoCloseable {
 
   private synchronized Side side(int side) {
     return state.sides().get(side);
+  }
+
+  /** Something that is asked of a network; it does not hold while the request fails. */
+  @FunctionalInterface
+  public interface Condition {
+    /** Asks once. */
+    boolean holds() throws IOException;
+  }
+
+  /** Waits for up to three minutes; the exception names what for, and the last failure. */
+  public void await(String what, Condition condition) throws IOException {
+    await(what, WAIT_TIMEOUT, condition);
+  }
+
+  /** The same with another timeout. */
+  public void await(String what, Duration timeout, Condition condition) throws IOException {
+    StringBuilder failure = new StringBuilder();
+    boolean isMet =
+        Await.until(
+            timeout,
+            () -> {
+              failure.setLength(0);
+              try {
+                return isClosed() || condition.holds();
+              } catch (IOException notYet) {
+                failure.append(": ").append(notYet.getMessage());
+                return false;
+              }
+            });
+    if (!isMet || isClosed()) {
+      throw new IOException(isClosed() ? "stopped" : "timed out waiting for " + what + failure);
+    }
   }
 
   // --- bridge nodes ---
@@ -130,26 +179,10 @@ public final class LocalNetwork implements AutoCloseable {
   public synchronized Node addNode(int side, BigInteger stake) throws IOException {
     Side here = side(side);
     int index = here.nodes().size();
-    List<NodeConfigText.Remote> remotes = new ArrayList<>();
-    for (Side other : state.others(here)) {
-      int port = other.nodes().getFirst().peerPort(); // later ones may not be validators yet
-      remotes.add(new NodeConfigText.Remote(other, new Endpoint("127.0.0.1", port)));
-    }
-    SecureRandom random = new SecureRandom();
-    ValidatorKeys keys = ValidatorKeys.generate(random);
-    List<Integer> ports = FreePorts.pick(2);
-    NodeFiles files = new NodeFiles(folder, random);
-    files.write(here, index, keys, remotes, ports.getFirst(), ports.getLast());
-    String name = NodeFiles.name(here.chainId(), index);
-    Node added =
-        new Node(
-            index,
-            stake.toString(),
-            keys.address(),
-            ports.getLast(),
-            ports.getFirst(),
-            files.config(here.chainId(), index).toString(),
-            Running.none(name, folder.log(name)));
+    NodeFiles files = new NodeFiles(folder, new SecureRandom());
+    ValidatorKeys keys = ValidatorKeys.generate(files.random());
+    Node added = files.plan(here, index, stake, keys, FreePorts.pick(2));
+    files.write(here, state.others(here), added, keys, 0); // later ones may not be validators yet
     saveSide(side, here.withNode(index, added));
     return added;
   }
@@ -190,10 +223,7 @@ public final class LocalNetwork implements AutoCloseable {
       throws StartFailedException, IOException {
     ChainNode node = restartable(side, index);
     end(node.process());
-    String name = node.process().name();
-    ChildProcess process =
-        ChildProcess.start(name, node.command(), folder.chains(), folder.log(name));
-    onStarted(process);
+    ChildProcess process = launch(node.process().name(), node.command());
     saveSide(side, side(side).withChainNode(index, node.withProcess(process)));
   }
 
@@ -202,6 +232,34 @@ public final class LocalNetwork implements AutoCloseable {
     Side here = side(side);
     ChainNode added = BftNewcomer.start(here, folder, this::onStarted);
     saveSide(side, here.withChainNode(here.chainNodes().size(), added));
+  }
+
+  /**
+   * Replaces a dead member of an etcd cluster and its dead node by ones with empty disks, new ports
+   * and a new key. Returns when an epoch has begun with them.
+   *
+   * @param living index of a member that runs
+   */
+  public void replaceMember(int side, int index, int living, Protection protection)
+      throws StartFailedException, IOException {
+    Side before = side(side);
+    ChainNode member =
+        EtcdChain.replace(this, before.chainNodeOf(index), before.chainNodeOf(living));
+    NodeFiles files = new NodeFiles(folder, new SecureRandom());
+    ValidatorKeys keys = ValidatorKeys.generate(files.random());
+    Node node = files.plan(before, index, BigInteger.ONE, keys, FreePorts.pick(2));
+    Side after = before.withChainNode(index, member).withNode(index, node);
+    saveSide(side, after);
+    NetworkFolder.deleteTree(folder.node(node.process().name()));
+    files.write(after, state().others(after), node, keys, protection);
+    restartNode(side, index);
+    try (LedgerDesk desk = after.openLedger(living)) {
+      await(
+          "an epoch with the new " + node.process().name(),
+          () ->
+              desk.validators().read().entries().stream()
+                  .anyMatch(entry -> entry.endpoint().equals(node.endpoint().toString())));
+    }
   }
 
   private ChainNode restartable(int side, int index) throws StartFailedException {
@@ -242,7 +300,9 @@ public final class LocalNetwork implements AutoCloseable {
         restartChainNode(side, index);
       }
     }
-    if (!Await.until(RESUME_PATIENCE, () -> nodes.stream().allMatch(LocalNetwork::answers))) {
+    Side resumed = side(side);
+    if (!Await.until(
+        RESUME_PATIENCE, () -> nodes.stream().allMatch(node -> resumed.height(node).isPresent()))) {
       throw new StartFailedException(
           "chain "
               + side(side).chainId()
@@ -253,11 +313,14 @@ public final class LocalNetwork implements AutoCloseable {
     }
   }
 
-  private static boolean answers(ChainNode node) {
-    return node.blockNumber().isPresent();
-  }
-
   // --- processes ---
+
+  /** Starts a program that ends with the network at the latest. */
+  public ChildProcess launch(String name, List<String> command) throws StartFailedException {
+    ChildProcess process = ChildProcess.start(name, command, folder.chains(), folder.log(name));
+    onStarted(process);
+    return process;
+  }
 
   private static void kill(Running process) {
     process.attach().ifPresent(ChildProcess::killNow);
@@ -314,7 +377,7 @@ public final class LocalNetwork implements AutoCloseable {
       }
       started.values().forEach(process -> all.put(process.pid(), process));
     }
-    NetworkStop.stop(List.copyOf(all.values()));
+    NetworkStop.stop(state(), List.copyOf(all.values()));
     http.close();
   }
 }

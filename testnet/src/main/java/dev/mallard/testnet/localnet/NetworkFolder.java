@@ -119,7 +119,7 @@ public record NetworkFolder(Path root) {
    */
   public void remove() throws IOException {
     for (ChainFamily family : ChainFamily.values()) {
-      for (int side = 0; side < NetworkPlan.CHAINS_MAX; side++) {
+      for (int side = 0; family.hasContracts() && side < NetworkPlan.CHAINS_MAX; side++) {
         Files.deleteIfExists(chainFile(family.id(side).value()));
       }
     }

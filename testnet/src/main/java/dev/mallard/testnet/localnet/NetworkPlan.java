@@ -1,9 +1,11 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.certify.Protection;
 import dev.mallard.setup.Safeguards;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -11,18 +13,38 @@ import java.util.List;
  *
  * @param chains the kind of each
  * @param notice before a validator set is replaced
+ * @param ledgers how the chains without contracts are set up
  */
 public record NetworkPlan(
-    NetworkFolder folder, StakeSpec stakes, List<ChainFamily> chains, Duration notice) {
+    NetworkFolder folder,
+    StakeSpec stakes,
+    List<ChainFamily> chains,
+    Duration notice,
+    LedgerOptions ledgers) {
   /** Chains of a network at the most: this machine runs them all. */
   static final int CHAINS_MAX = 4;
 
   /** The test account that users send from; the first one is the administrator. */
   public static final int USER = 1;
 
-  /** IllegalArgumentException says which stakes a chain cannot have. */
+  /**
+   * Options of chains without contracts.
+   *
+   * @param protection of their nodes' streams
+   * @param hasLogin whether their clients must authenticate
+   */
+  public record LedgerOptions(Protection protection, boolean hasLogin) {
+    /** Those of {@code mallard testnet up}. */
+    public static final LedgerOptions DEFAULT = new LedgerOptions(Protection.SIGNED, false);
+  }
+
+  /** IllegalArgumentException says which stakes a chain cannot have, or which chains don't fit. */
   public NetworkPlan {
     chains = List.copyOf(chains);
+    if (chains.contains(ChainFamily.ETCD)
+        && (chains.size() > 2 || !List.of(ChainFamily.ETCD, ChainFamily.EVM).containsAll(chains))) {
+      throw new IllegalArgumentException("--chains: with etcd write etcd,etcd or etcd,evm");
+    }
     for (int side = 0; side < chains.size(); side++) {
       if (chains.get(side) == ChainFamily.BFT) {
         BftChain.checkStakes(stakes.chains().get(side));
@@ -32,12 +54,30 @@ public record NetworkPlan(
 
   /** With the default notice. */
   public NetworkPlan(NetworkFolder folder, StakeSpec stakes, List<ChainFamily> chains) {
-    this(folder, stakes, chains, Safeguards.DEFAULT.notice());
+    this(folder, stakes, chains, Safeguards.DEFAULT.notice(), LedgerOptions.DEFAULT);
   }
 
   /** The same network with another notice. */
   public NetworkPlan withNotice(Duration other) {
-    return new NetworkPlan(folder, stakes, chains, other);
+    return new NetworkPlan(folder, stakes, chains, other, ledgers);
+  }
+
+  /** The same network with other options for its chains without contracts. */
+  public NetworkPlan with(LedgerOptions other) {
+    return new NetworkPlan(folder, stakes, chains, notice, other);
+  }
+
+  /** Each chain without contracts has so many members, any other four validators of equal stake. */
+  public static NetworkPlan ofMembers(NetworkFolder folder, List<ChainFamily> chains, int members) {
+    if (!List.of(1, 3, 5).contains(members)) {
+      throw new IllegalArgumentException("--members " + members + " is not 1, 3 or 5");
+    }
+    List<BigInteger> cluster = Collections.nCopies(members, BigInteger.ONE);
+    List<BigInteger> validators = Collections.nCopies(4, BigInteger.valueOf(25));
+    StakeSpec stakes =
+        new StakeSpec(
+            chains.stream().map(family -> family.hasContracts() ? validators : cluster).toList());
+    return new NetworkPlan(folder, stakes, chains);
   }
 
   /** Two EVM chains with stakes as in {@code 1,1/1}. */

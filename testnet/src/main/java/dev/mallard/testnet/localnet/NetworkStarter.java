@@ -8,7 +8,8 @@ import dev.mallard.setup.SecretFile;
 import dev.mallard.setup.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.localnet.NetworkState.Node;
+import dev.mallard.testnet.localnet.NetworkState.Side;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -16,28 +17,27 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
 /** Starts networks, part by part; the first that fails is named and what was started is stopped. */
 public final class NetworkStarter {
   private final NetworkPlan plan;
-  private final Deployment deployment;
   private final Progress progress;
   private final SecureRandom random = new SecureRandom();
   private final LocalNetwork network;
   private final List<LocalChain> chains = new ArrayList<>();
   private final List<List<Deployment.Member>> validators = new ArrayList<>();
-  private final List<List<Integer>> restPorts = new ArrayList<>();
 
-  private NetworkStarter(NetworkPlan plan, Deployment deployment, Progress progress) {
+  private NetworkStarter(NetworkPlan plan, Progress progress) {
     this.plan = plan;
-    this.deployment = deployment;
     this.progress = progress;
     String stakes = plan.stakes().toString();
     this.network =
@@ -54,8 +54,7 @@ public final class NetworkStarter {
   public static LocalNetwork start(
       NetworkPlan plan, Progress progress, Consumer<LocalNetwork> onBegun)
       throws StartFailedException, IOException {
-    NetworkStarter starter =
-        new NetworkStarter(plan, new BridgeSetup(progress, plan.notice()), progress);
+    NetworkStarter starter = new NetworkStarter(plan, progress);
     onBegun.accept(starter.network);
     try {
       starter.run();
@@ -73,13 +72,13 @@ public final class NetworkStarter {
     chains.addAll(new ChainStarter(plan, network, progress).run());
     prepareValidators();
     deploy();
-    writeNodeFolders();
     writeForUsers();
-    List<BridgeNodeStarter.Planned> planned = new ArrayList<>();
-    for (int side = 0; side < validators.size(); side++) {
-      planned.addAll(plannedNodes(side));
-    }
-    new BridgeNodeStarter(network, planned, progress).run();
+    writeNodeFolders();
+    BridgeNodeStarter nodes = new BridgeNodeStarter(network, progress);
+    nodes.start(network.state().ledgers());
+    new LedgerSetup(network).connect();
+    nodes.start(withContracts());
+    nodes.awaitReady();
     network.saveReady();
   }
 
@@ -107,44 +106,59 @@ public final class NetworkStarter {
     plan.folder().remove();
   }
 
+  private List<Side> withContracts() {
+    return network.state().sides().stream().filter(Side::hasContracts).toList();
+  }
+
   private void prepareValidators() throws IOException {
-    int nodes = plan.stakes().chains().stream().mapToInt(List::size).sum();
-    List<Integer> ports = FreePorts.pick(2 * nodes);
+    List<Integer> ports =
+        FreePorts.pick(2 * plan.stakes().chains().stream().mapToInt(List::size).sum());
     int next = 0;
     for (int number = 0; number < chains.size(); number++) {
-      List<BigInteger> side = plan.stakes(number);
-      List<Deployment.Member> registrations = new ArrayList<>();
-      List<ValidatorKeys> keys = ValidatorKeys.generate(side.size(), random);
-      for (int i = 0; i < side.size(); i++) {
-        Endpoint endpoint = new Endpoint("127.0.0.1", ports.get(next + i));
-        registrations.add(new Deployment.Member(keys.get(i), side.get(i), endpoint));
+      Side side = network.state().sides().get(number);
+      List<BigInteger> stakes = plan.stakes(number);
+      List<Deployment.Member> members = new ArrayList<>();
+      List<ValidatorKeys> keys = ValidatorKeys.generate(stakes.size(), random);
+      for (int i = 0; i < stakes.size(); i++, next += 2) {
+        Node node =
+            files().plan(side, i, stakes.get(i), keys.get(i), ports.subList(next, next + 2));
+        side = side.withNode(i, node);
+        members.add(new Deployment.Member(keys.get(i), stakes.get(i), node.endpoint()));
       }
-      validators.add(registrations);
-      restPorts.add(ports.subList(nodes + next, nodes + next + side.size()));
-      next += side.size();
+      validators.add(members);
+      network.saveSide(number, side);
     }
   }
 
   private void deploy() throws StartFailedException, IOException {
+    Map<Integer, ContractChain> targets = new TreeMap<>();
     List<Deployment.Place> places = new ArrayList<>();
     try {
       for (int side = 0; side < chains.size(); side++) {
-        LocalChain chain = chains.get(side);
-        chain.fund(
-            validators.get(side).stream().map(validator -> validator.keys().address()).toList());
-        places.add(
-            new Deployment.Place(
-                chain.client(),
-                chain.rpcUrl(),
-                chain::makeFinal,
-                validators.get(side),
-                chain.nodes().stream().flatMap(node -> node.home().stream()).toList()));
+        if (chains.get(side) instanceof ContractChain chain) {
+          targets.put(side, chain);
+          chain.fund(
+              validators.get(side).stream().map(validator -> validator.keys().address()).toList());
+          places.add(
+              new Deployment.Place(
+                  chain.client(),
+                  chain.rpcUrl(),
+                  chain::makeFinal,
+                  validators.get(side),
+                  chain.nodes().stream().flatMap(node -> node.home().stream()).toList()));
+        }
       }
-      List<NetworkState.Contracts> contracts = deployment.deploy(places);
-      for (int side = 0; side < chains.size(); side++) {
-        network.saveSide(
-            side, network.state().sides().get(side).withContracts(contracts.get(side)));
-        chains.get(side).startClock();
+      if (places.isEmpty()) {
+        return;
+      }
+      Iterator<NetworkState.Contracts> contracts =
+          new BridgeSetup(progress, plan.notice())
+              .deploy(places, /* isHandedOver= */ places.size() == chains.size())
+              .iterator();
+      for (Map.Entry<Integer, ContractChain> target : targets.entrySet()) {
+        int side = target.getKey();
+        network.saveSide(side, network.state().sides().get(side).withContracts(contracts.next()));
+        target.getValue().startClock();
       }
     } catch (IOException e) {
       throw new StartFailedException(
@@ -160,24 +174,29 @@ public final class NetworkStarter {
   }
 
   private void writeNodeFolders() throws IOException, StartFailedException {
-    progress.onStep("writing keys and configuration of " + nodeCount() + " nodes");
+    List<Side> sides = network.state().sides();
     List<Callable<Boolean>> writes = new ArrayList<>();
-    for (int side = 0; side < validators.size(); side++) {
-      for (int index = 0; index < validators.get(side).size(); index++) {
-        int ofSide = side;
-        int ofIndex = index;
+    for (Side side : sides) {
+      List<Side> others = sides.stream().filter(other -> !other.equals(side)).toList();
+      for (Node node : side.nodes()) {
+        ValidatorKeys keys = validators.get(sides.indexOf(side)).get(node.index()).keys();
         writes.add(() -> {
-          writeNodeFolder(ofSide, ofIndex);
+          if (side.hasContracts()) {
+            files().write(side, others, node, keys, node.index());
+          } else {
+            files().write(side, others, node, keys, plan.ledgers().protection());
+          }
           return true;
         });
       }
     }
+    progress.onStep("writing keys and configuration of " + writes.size() + " nodes");
     SideBySide.run(writes);
   }
 
   /** What users' commands need: the chains' files, and an account that owns something. */
   private void writeForUsers() throws IOException {
-    for (NetworkState.Side side : network.state().sides()) {
+    for (Side side : withContracts()) {
       Files.writeString(
           plan.folder().chainFile(side.chainId()),
           chainFile(side).toToml(),
@@ -191,7 +210,7 @@ public final class NetworkStarter {
         BridgeKeystore.encrypt(user, password, ValidatorKeys.KEYSTORE_WORK, random));
   }
 
-  static ChainFile chainFile(NetworkState.Side side) {
+  static ChainFile chainFile(Side side) {
     ChainFile file = withoutGateway(side);
     return side.contracts()
         .orElseThrow()
@@ -201,7 +220,7 @@ public final class NetworkStarter {
         .orElse(file);
   }
 
-  private static ChainFile withoutGateway(NetworkState.Side side) {
+  private static ChainFile withoutGateway(Side side) {
     NetworkState.Contracts contracts = side.contracts().orElseThrow();
     return new ChainFile(
             new RsmId(side.chainId()),
@@ -215,61 +234,7 @@ public final class NetworkStarter {
         .with(ChainFamily.listing(side.chainId()));
   }
 
-  private int nodeCount() {
-    return validators.stream().mapToInt(List::size).sum();
-  }
-
-  private void writeNodeFolder(int side, int index) throws IOException {
-    NetworkState state = network.state();
-    Deployment.Member validator = validators.get(side).get(index);
-    List<NodeConfigText.Remote> remotes = new ArrayList<>();
-    for (int other = 0; other < validators.size(); other++) {
-      if (other != side) {
-        List<Deployment.Member> there = validators.get(other);
-        remotes.add(
-            new NodeConfigText.Remote(
-                state.sides().get(other), there.get(index % there.size()).endpoint()));
-      }
-    }
-    files()
-        .write(
-            state.sides().get(side),
-            index,
-            validator.keys(),
-            remotes,
-            peerPort(validator),
-            restPorts.get(side).get(index));
-  }
-
   private NodeFiles files() {
     return new NodeFiles(plan.folder(), random);
-  }
-
-  private static int peerPort(Deployment.Member validator) {
-    return validator.endpoint().port();
-  }
-
-  private List<BridgeNodeStarter.Planned> plannedNodes(int side) {
-    List<BridgeNodeStarter.Planned> planned = new ArrayList<>();
-    for (int index = 0; index < validators.get(side).size(); index++) {
-      Deployment.Member validator = validators.get(side).get(index);
-      long chainId = chains.get(side).id().value();
-      planned.add(
-          new BridgeNodeStarter.Planned(
-              side,
-              index,
-              NodeFiles.name(chainId, index),
-              validator.stake().toString(),
-              validator.keys().address(),
-              peerPort(validator),
-              restPorts.get(side).get(index),
-              files().config(chainId, index),
-              readyPatience()));
-    }
-    return planned;
-  }
-
-  private Duration readyPatience() {
-    return Duration.ofSeconds(60 + 5L * nodeCount());
   }
 }

@@ -1,9 +1,15 @@
 package dev.mallard.testnet.localnet;
 
 import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.ledger.Ledger;
+import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.setup.Ledgers;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +37,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
    * One chain, its contracts and its nodes.
    *
    * @param chainNodes the chain's processes: one for all validators, or one beside each
-   * @param contracts empty until they are deployed
+   * @param contracts empty until they are deployed, and for a chain without any
    * @param nodes the bridge nodes
    */
   public record Side(
@@ -44,6 +50,22 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     /** Where the chain is reached by who has no node of its own. */
     public String rpcUrl() {
       return chainNodes.getFirst().rpcUrl();
+    }
+
+    /** Whether its family has contracts; if not, its chain nodes' URLs name a ledger. */
+    public boolean hasContracts() {
+      return ChainFamily.of(chainId).map(ChainFamily::hasContracts).orElse(true);
+    }
+
+    /** The ledger of a chain without contracts, through one chain node; to be closed. */
+    public LedgerDesk openLedger(int index) throws IOException {
+      URI url = URI.create(chainNodes.get(index).rpcUrl());
+      return new LedgerDesk(new RsmId(chainId), Ledgers.open(url), InstantSource.system());
+    }
+
+    /** The newest block of one of its chain nodes; empty if that does not answer. */
+    OptionalLong height(ChainNode node) {
+      return hasContracts() ? node.blockNumber() : node.ledgerHeight();
     }
 
     /** The chain node that a validator's bridge node talks to. */
@@ -105,11 +127,19 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
           : Optional.empty();
     }
 
-    /** Number of its newest block; empty if it does not answer. */
+    /** Number of its newest EVM block; empty if it does not answer. */
     public OptionalLong blockNumber() {
       try {
         return OptionalLong.of(new EvmNode(URI.create(rpcUrl)).blockNumber());
       } catch (IOException away) {
+        return OptionalLong.empty();
+      }
+    }
+
+    OptionalLong ledgerHeight() {
+      try (Ledger ledger = Ledgers.open(URI.create(rpcUrl))) {
+        return OptionalLong.of(ledger.newest());
+      } catch (IOException unreachable) {
         return OptionalLong.empty();
       }
     }
@@ -192,6 +222,11 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       return "http://127.0.0.1:" + restPort;
     }
 
+    /** Where its peers reach it. */
+    public Endpoint endpoint() {
+      return new Endpoint("127.0.0.1", peerPort);
+    }
+
     Node withProcess(ChildProcess started) {
       return new Node(index, stake, key, restPort, peerPort, config, Running.of(started));
     }
@@ -203,6 +238,11 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
             sides.stream().flatMap(side -> side.nodes().stream()).map(Node::process),
             sides.stream().flatMap(side -> side.chainNodes().stream()).map(ChainNode::process))
         .toList();
+  }
+
+  /** The sides without contracts. */
+  public List<Side> ledgers() {
+    return sides.stream().filter(side -> !side.hasContracts()).toList();
   }
 
   /** The side of a chain; IllegalArgumentException names the chains there are. */

@@ -14,6 +14,14 @@ public final class NetworkStop {
     processes.forEach(ChildProcess::close);
   }
 
+  /** Kills a network's etcd members first: a leader would wait 7 s for a successor. */
+  static void stop(NetworkState state, List<ChildProcess> processes) {
+    state.ledgers().stream()
+        .flatMap(side -> side.chainNodes().stream())
+        .forEach(member -> member.process().attach().ifPresent(ChildProcess::killNow));
+    stop(processes);
+  }
+
   /**
    * Ends whatever still runs of the network in a folder and removes its files.
    *
@@ -26,7 +34,7 @@ public final class NetworkStop {
     }
     List<ChildProcess> running =
         state.get().processes().stream().flatMap(process -> process.attach().stream()).toList();
-    stop(running);
+    stop(state.get(), running);
     folder.remove();
     return Optional.of(running.size());
   }

@@ -1,5 +1,7 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.setup.NodeFolder;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,11 +90,16 @@ public final class NodeConfigText {
   /**
    * Another chain.
    *
-   * @param contact where one of its bridge nodes is: the only one that is told
+   * @param contact where one of its bridge nodes is: the only one that is told, if it has contracts
    */
   public record Remote(NetworkState.Side chain, Endpoint contact) {}
 
   private static String of(Remote remote) {
+    if (!remote.chain().hasContracts()) {
+      return NodeFolder.remoteOf(
+          new RsmId(remote.chain().chainId()),
+          remote.chain().nodes().stream().map(NetworkState.Node::endpoint).toList());
+    }
     NetworkState.Contracts there = remote.chain().contracts().orElseThrow();
     return String.format(
         Locale.ROOT,

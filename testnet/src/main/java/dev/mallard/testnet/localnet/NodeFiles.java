@@ -1,11 +1,17 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.certify.Protection;
+import dev.mallard.testnet.localnet.NetworkState.Node;
+import dev.mallard.testnet.localnet.NetworkState.Side;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the folders of bridge nodes: the key and the configuration of each. */
@@ -15,35 +21,73 @@ record NodeFiles(NetworkFolder folder, SecureRandom random) {
     return "node-" + chainId + "-" + index;
   }
 
-  /** Where its configuration is. */
-  Path config(long chainId, int index) {
-    return folder.node(name(chainId, index)).resolve("node.toml");
+  /** A node that has neither files nor a process yet; the ports are for peers and for REST. */
+  Node plan(Side side, int index, BigInteger stake, ValidatorKeys keys, List<Integer> ports) {
+    String name = name(side.chainId(), index);
+    return new Node(
+        index,
+        stake.toString(),
+        keys.address(),
+        ports.getLast(),
+        ports.getFirst(),
+        folder.node(name).resolve("node.toml").toString(),
+        NetworkState.Running.none(name, folder.log(name)));
   }
 
   /**
-   * Writes the folder of one node.
+   * Writes the folder of a node beside a chain with contracts.
    *
-   * @param remotes the other chains
+   * @param contact index of the one node of each other chain that it is told of
    */
-  void write(
-      NetworkState.Side side,
-      int index,
-      ValidatorKeys keys,
-      List<NodeConfigText.Remote> remotes,
-      int peerPort,
-      int restPort)
+  void write(Side side, List<Side> others, Node node, ValidatorKeys keys, int contact)
       throws IOException {
-    keys.save(Files.createDirectories(folder.node(name(side.chainId(), index))), random);
+    save(node, keys);
+    List<NodeConfigText.Remote> remotes = new ArrayList<>();
+    for (Side other : others) {
+      Node told = other.nodes().get(contact % other.nodes().size());
+      remotes.add(new NodeConfigText.Remote(other, told.endpoint()));
+    }
+    List<Path> chainFiles =
+        others.stream().allMatch(Side::hasContracts) // dapps need contracts at both ends
+            ? Stream.concat(Stream.of(side), others.stream())
+                .map(each -> folder.chainFile(each.chainId()))
+                .toList()
+            : List.of();
     Files.writeString(
-        config(side.chainId(), index),
-        NodeConfigText.of(side, index, remotes, chainFiles(side, remotes), peerPort, restPort),
+        Path.of(node.config()),
+        NodeConfigText.of(
+            side, node.index(), remotes, chainFiles, node.peerPort(), node.restPort()),
         StandardCharsets.UTF_8);
   }
 
-  private List<Path> chainFiles(NetworkState.Side side, List<NodeConfigText.Remote> remotes) {
-    return Stream.concat(
-            Stream.of(side.chainId()), remotes.stream().map(remote -> remote.chain().chainId()))
-        .map(folder::chainFile)
-        .toList();
+  /** The same beside a chain without contracts, by {@code mallard ledger init}. */
+  void write(Side side, List<Side> others, Node node, ValidatorKeys keys, Protection protection)
+      throws IOException {
+    Stream<String> own =
+        Stream.of(
+            "ledger",
+            "init",
+            side.chainNodeOf(node.index()).rpcUrl(),
+            "--id=" + side.chainId(),
+            "--endpoint=" + node.endpoint(),
+            "--protection=" + protection,
+            "--listen-host=127.0.0.1",
+            "--api-port=" + node.restPort(),
+            "--dir=" + save(node, keys));
+    Errand.mallard(Stream.concat(own, others.stream().map(this::remote)).toArray()).orThrow();
+  }
+
+  private String remote(Side other) {
+    return other.hasContracts()
+        ? "--remote=" + folder.chainFile(other.chainId())
+        : other.nodes().stream()
+            .map(node -> node.endpoint().toString())
+            .collect(Collectors.joining(",", "--remote=" + other.chainId() + "@", ""));
+  }
+
+  private Path save(Node node, ValidatorKeys keys) throws IOException {
+    Path home = Files.createDirectories(folder.node(node.process().name()));
+    keys.save(home, random);
+    return home;
   }
 }

@@ -20,8 +20,8 @@ public record ValidatorKeys(BridgeKey bridge) {
   /** scrypt's cost: these keys guard nothing but a test. */
   static final int KEYSTORE_WORK = 1 << 12;
 
-  private static final String KEYSTORE = "bridge-key.json";
-  private static final String PASSWORD = "bridge-key.password";
+  static final String KEYSTORE = "bridge-key.json";
+  static final String PASSWORD = "bridge-key.password";
 
   /** New keys. */
   public static ValidatorKeys generate(SecureRandom random) {

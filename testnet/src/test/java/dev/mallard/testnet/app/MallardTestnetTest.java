@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 final class MallardTestnetTest {
@@ -51,7 +53,7 @@ final class MallardTestnetTest {
         err.toString().contains("--stakes '1,2' has the stakes of 1 chain, and there are 2"),
         err::toString);
     assertEquals(2, run("demo", "--chains", "geth"));
-    assertTrue(err.toString().contains("write avalanche, eth, evm or bft"), err::toString);
+    assertTrue(err.toString().contains("write avalanche, etcd, eth, evm or bft"), err::toString);
     assertEquals(2, run("demo", "--chains", "etcd,bft"));
     assertTrue(err.toString().contains("write etcd,etcd or etcd,evm"), err::toString);
     assertEquals(2, run("demo", "--app", "reconcile"));
@@ -64,6 +66,27 @@ final class MallardTestnetTest {
     assertTrue(err.toString().contains("'7' is no message id"), err::toString);
     assertEquals(2, run("testnet", "status", "--seconds", "-1"));
     assertTrue(err.toString().contains("--seconds -1 is not between"), err::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          testnet up --chains etcd --members 2     | --members 2 is not 1, 3 or 5
+          testnet up --members 3                   | --members is for etcd
+          testnet up --chains etcd --stakes 1/1    | leave it out with etcd
+          testnet up --chains etcd,etcd,evm        | write etcd,etcd or etcd,evm
+          demo --chains etcd --members 1           | no member to kill
+          demo --chains etcd,evm --seed 2          | --seed is for chains that transfer tokens
+          demo --chains etcd,evm --app mirror      | --app goes with
+          bench etcd --members 4                   | --members 4 is not 1, 3 or 5
+          bench etcd --keys 10,0                   | --keys 0 is not between
+          bench etcd --part snapshot --seconds 2   | --seconds has no meaning
+          """)
+  void wrongArgumentsForEtcdAreNamedBeforeAnythingStarts(String command, String message) {
+    assertEquals(2, run(command.split(" ", -1)));
+    assertTrue(err.toString().contains(message), err::toString);
   }
 
   @Test

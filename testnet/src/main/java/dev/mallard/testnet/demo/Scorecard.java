@@ -1,7 +1,5 @@
-package dev.mallard.testnet.etcd;
+package dev.mallard.testnet.demo;
 
-import dev.mallard.testnet.demo.Check;
-import dev.mallard.testnet.demo.Latencies;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,28 +7,37 @@ import java.util.Locale;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a script has measured and checked. */
-public final class EtcdReport {
+/** A report of named figures and checks, which a scenario fills as it goes. */
+public final class Scorecard implements Report {
   private final List<Figure> figures = new ArrayList<>();
   private final List<Check> checks = new ArrayList<>();
+  private String section = "Figures";
 
-  private record Figure(String name, double value, String unit) {}
+  private record Figure(String name, double value, String unit, String section) {}
 
-  void figure(String name, double value, String unit) {
-    figures.add(new Figure(name, value, unit));
+  /** Sets the heading of the figures that follow. */
+  public void section(String heading) {
+    section = heading;
   }
 
-  void lag(String when, Latencies lag) {
+  /** Adds a figure. */
+  public void figure(String name, double value, String unit) {
+    figures.add(new Figure(name, value, unit, section));
+  }
+
+  /** Adds two percentiles. */
+  public void lag(String when, Latencies lag) {
     figure("lag " + when + ", p50", (double) lag.p50(), "ms");
     figure("lag " + when + ", p99", (double) lag.p99(), "ms");
   }
 
-  void check(String name, boolean isHeld, String detail) {
+  /** Adds a check. */
+  public void check(String name, boolean isHeld, String detail) {
     checks.add(new Check(name, isHeld, detail));
   }
 
   /** That the same changes were made on both sides, and that there were some. */
-  void checkSame(String which, List<History.Write> made, List<History.Write> arrived) {
+  public <T> void checkSame(String which, List<T> made, List<T> arrived) {
     int differs = Arrays.mismatch(made.toArray(), arrived.toArray());
     check(
         which + ": nothing lost, nothing twice, order kept",
@@ -45,15 +52,20 @@ public final class EtcdReport {
                 + " on");
   }
 
-  /** Whether every check has held. */
+  @Override
   public boolean isHeld() {
     return checks.stream().allMatch(Check::held);
   }
 
-  /** For people. */
+  @Override
   public List<String> lines() {
-    List<String> lines = new ArrayList<>(List.of("", "Figures"));
+    List<String> lines = new ArrayList<>();
+    String heading = "";
     for (Figure figure : figures) {
+      if (!figure.section().equals(heading)) {
+        heading = figure.section();
+        lines.addAll(lines.isEmpty() ? List.of(heading) : List.of("", heading));
+      }
       boolean isRound = figure.value() >= 100 || figure.value() == Math.rint(figure.value());
       lines.add(
           String.format(
@@ -65,11 +77,10 @@ public final class EtcdReport {
     }
     lines.addAll(List.of("", "Checks"));
     checks.forEach(check -> lines.add(check.line()));
-    lines.addAll(List.of("", isHeld() ? "Every check held." : "NOT every check held."));
     return lines;
   }
 
-  /** For programs. */
+  @Override
   public String toJson() {
     return new JsonMapper()
         .writerWithDefaultPrettyPrinter()

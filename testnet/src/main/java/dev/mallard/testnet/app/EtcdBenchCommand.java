@@ -1,0 +1,125 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.certify.Protection;
+import dev.mallard.testnet.demo.Scorecard;
+import dev.mallard.testnet.etcd.MirrorBench;
+import dev.mallard.testnet.etcd.SnapshotBench;
+import dev.mallard.testnet.localnet.ChainFamily;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.localnet.NetworkPlan;
+import dev.mallard.testnet.localnet.StartFailedException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code mallard bench etcd}. */
+@Command(
+    name = "etcd",
+    description = {
+      "Benchmark the etcd mirror: throughput beside etcd's own make-mirror, the primary's WAL, and"
+          + " how a snapshot scales. Needs Go 1.26."
+    },
+    mixinStandardHelpOptions = true)
+final class EtcdBenchCommand implements Callable<Integer> {
+  private static final int SECONDS_MAX = 30;
+  private static final int KEYS_MAX = 5_000_000;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Option(
+      names = "--protection",
+      paramLabel = "KIND",
+      description = "signed, encrypted (default) or plain.")
+  private Protection protection = Protection.ENCRYPTED;
+
+  @Option(
+      names = "--part",
+      paramLabel = "PART",
+      description = "throughput or snapshot (default: both).")
+  private @Nullable Part part;
+
+  @Option(
+      names = "--members",
+      paramLabel = "N",
+      description =
+          "Of each cluster: 1, 3 or 5 (default: throughput with 1 and with 3, snapshots with 1).")
+  private @Nullable Integer members;
+
+  @Option(
+      names = "--seconds",
+      paramLabel = "N",
+      defaultValue = "6",
+      description =
+          "How long each throughput is measured; warm-ups scale with it (default: ${DEFAULT-VALUE}).")
+  private int seconds;
+
+  @Option(
+      names = "--keys",
+      paramLabel = "N",
+      split = ",",
+      defaultValue = "100000,1000000",
+      description =
+          "Sizes of the snapshots; each is compared with the first (default: ${DEFAULT-VALUE}).")
+  private List<Integer> keys = List.of();
+
+  @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures as JSON.")
+  private @Nullable Path json;
+
+  private enum Part {
+    THROUGHPUT,
+    SNAPSHOT
+  }
+
+  @Override
+  public Integer call() throws IOException, StartFailedException {
+    check("--seconds", List.of(seconds), SECONDS_MAX, Part.SNAPSHOT);
+    check("--keys", keys, KEYS_MAX, Part.THROUGHPUT);
+    List<Integer> sizes = members == null ? List.of(1, 3) : List.of(members);
+    NetworkRun run = new NetworkRun(spec, json, /* isKept= */ false);
+    Scorecard report = new Scorecard();
+    if (part != Part.SNAPSHOT) {
+      Duration each = Duration.ofSeconds(seconds);
+      for (int size : sizes) {
+        run.play(plan(size), (network, view) -> MirrorBench.play(network, view, report, each));
+      }
+    }
+    if (part != Part.THROUGHPUT) {
+      run.play(
+          plan(sizes.getFirst()),
+          (network, view) -> SnapshotBench.play(network, view, report, keys));
+    }
+    return run.finish(report);
+  }
+
+  private void check(String option, List<Integer> values, int max, Part unusedBy) {
+    if (part == unusedBy && spec.commandLine().getParseResult().hasMatchedOption(option)) {
+      throw new ParameterException(spec.commandLine(), option + " has no meaning for this --part");
+    }
+    if (values.isEmpty()) {
+      throw new ParameterException(spec.commandLine(), option + " names no number");
+    }
+    for (int value : values) {
+      if (value < 1 || value > max) {
+        throw new ParameterException(
+            spec.commandLine(), option + " " + value + " is not between 1 and " + max);
+      }
+    }
+  }
+
+  private NetworkPlan plan(int size) {
+    try {
+      return NetworkPlan.ofMembers(NetworkFolder.temporary(), ChainFamily.parse("etcd"), size)
+          .with(new NetworkPlan.LedgerOptions(protection, /* hasLogin= */ false));
+    } catch (IllegalArgumentException wrong) {
+      throw new ParameterException(spec.commandLine(), String.valueOf(wrong.getMessage()), wrong);
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.testnet.demo.ProgressView;
+import dev.mallard.testnet.demo.Report;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkPlan;
+import dev.mallard.testnet.localnet.NetworkStarter;
+import dev.mallard.testnet.localnet.StartFailedException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Plays scenarios on networks of their own. A network's folder stays if something has failed. */
+final class NetworkRun {
+  private final PrintWriter out;
+  private final NetworkHook hook;
+  private final ProgressView view;
+  private final @Nullable Path json;
+  private final boolean isKept;
+  private String epilogue = "";
+
+  /** A demo or a benchmark, on a network that is ready. */
+  interface Scenario {
+    Report play(LocalNetwork network, ProgressView view) throws IOException, StartFailedException;
+  }
+
+  NetworkRun(CommandSpec spec, @Nullable Path json, boolean isKept) {
+    OutputFile.check(spec, "--json", json);
+    this.out = spec.commandLine().getOut();
+    this.hook = new NetworkHook(spec.commandLine().getErr());
+    this.view = new ProgressView(out, DemoCommand.isTerminal(), System::currentTimeMillis);
+    this.json = json;
+    this.isKept = isKept;
+  }
+
+  Report play(NetworkPlan plan, Scenario scenario) throws IOException, StartFailedException {
+    try {
+      LocalNetwork network = NetworkStarter.start(plan, view, hook::guard);
+      String down = " with ./mallard testnet down --dir " + plan.folder().root() + "\n";
+      String logs = "Logs are in " + plan.folder().logs() + "; remove them" + down;
+      Report report;
+      try {
+        report = scenario.play(network, view);
+      } catch (IOException | StartFailedException | RuntimeException failure) {
+        out.print(network.isClosed() ? "" : logs);
+        out.flush();
+        network.close();
+        throw failure;
+      }
+      if (isKept) {
+        epilogue += "The network runs on; stop it" + down;
+        return report;
+      }
+      network.close();
+      if (report.isHeld()) {
+        plan.folder().remove();
+      } else {
+        epilogue += logs;
+      }
+      return report;
+    } finally {
+      hook.release();
+    }
+  }
+
+  /** Prints and saves the report; the exit code. */
+  int finish(Report report) throws IOException {
+    out.println();
+    report.lines().forEach(out::println);
+    out.println();
+    if (json != null) {
+      Files.writeString(json, report.toJson(), StandardCharsets.UTF_8);
+      out.println("written to " + json);
+    }
+    out.println(report.isHeld() ? "Every check held." : "NOT every check held.");
+    out.print(epilogue);
+    out.flush();
+    return report.isHeld() ? Exit.OK : Exit.FAILED;
+  }
+}

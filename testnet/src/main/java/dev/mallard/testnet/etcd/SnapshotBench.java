@@ -1,0 +1,148 @@
+package dev.mallard.testnet.etcd;
+
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.testnet.demo.ProcessUsage;
+import dev.mallard.testnet.demo.ProgressView;
+import dev.mallard.testnet.demo.Report;
+import dev.mallard.testnet.demo.Scorecard;
+import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.StartFailedException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.LongAccumulator;
+import org.apache.tuweni.bytes.Bytes;
+
+/** How a mirror's first snapshot scales with the number of keys, in time and in memory. */
+public final class SnapshotBench {
+  private static final int VALUE_BYTES = 32;
+  private static final int TOGETHER = 1_000;
+
+  /** Snapshots of the first size that are not measured: the nodes compile their code. */
+  private static final int WARM_UPS = 2;
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
+
+  private final LocalNetwork network;
+  private final EtcdCluster primary;
+  private final EtcdCluster copy;
+
+  private SnapshotBench(LocalNetwork network, EtcdCluster primary, EtcdCluster copy) {
+    this.network = network;
+    this.primary = primary;
+    this.copy = copy;
+  }
+
+  /**
+   * Measures on a network of two clusters, and adds to a report.
+   *
+   * @param sizes numbers of keys; the later ones are compared with the first
+   */
+  public static Report play(
+      LocalNetwork network, ProgressView view, Scorecard report, List<Integer> sizes)
+      throws IOException, StartFailedException {
+    try (EtcdCluster primary = new EtcdCluster(network, 0);
+        EtcdCluster copy = new EtcdCluster(network, 1)) {
+      new SnapshotBench(network, primary, copy).run(view, report, sizes);
+      return report;
+    }
+  }
+
+  /** From {@code mirror start} until the copy is whole, with each side's largest resident node. */
+  private record Snapshot(double seconds, long primaryMiB, long copyMiB) {}
+
+  private void run(ProgressView view, Scorecard report, List<Integer> sizes)
+      throws IOException, StartFailedException {
+    report.section("Snapshot, " + primary.size());
+    primary.killNodes();
+    copy.killNodes();
+    view.onStep("writing the keys");
+    for (int round = -WARM_UPS; round < sizes.size(); round++) {
+      fill(round, sizes.get(Math.max(0, round)));
+    }
+    view.onStep("starting the nodes as `mallard run` does, and warming them up");
+    primary.startInstalledNodes();
+    copy.startInstalledNodes();
+    primary.awaitReady();
+    copy.awaitReady();
+    for (int round = -WARM_UPS; round < 0; round++) {
+      snapshot(round, sizes.getFirst());
+    }
+    Snapshot first = null;
+    for (int round = 0; round < sizes.size(); round++) {
+      String keys = keys(sizes.get(round));
+      view.onStep("a snapshot of " + keys);
+      Snapshot taken = snapshot(round, sizes.get(round));
+      report.figure(keys + ": until the copy is whole", taken.seconds(), "s");
+      report.figure(keys + ": peak memory of a primary's node", (double) taken.primaryMiB(), "MiB");
+      report.figure(keys + ": peak memory of a copy's node", (double) taken.copyMiB(), "MiB");
+      if (first == null) {
+        first = taken;
+      } else {
+        String ratio = keys + " / " + keys(sizes.getFirst());
+        report.figure(ratio + ", time", taken.seconds() / first.seconds(), "");
+        report.figure(ratio + ", peak memory", peak(taken) / peak(first), "");
+      }
+      long count =
+          copy.client().range(KeyRange.below(Key.of(prefix(round))), 1, EtcdClient.NOW).count();
+      report.check("the copy has all " + keys, count == sizes.get(round), keys(count));
+    }
+  }
+
+  private void fill(int round, int keys) throws IOException {
+    SplittableRandom random = new SplittableRandom(round);
+    for (int from = 0; from < keys; from += TOGETHER) {
+      Transaction writes = new Transaction();
+      for (int i = from; i < Math.min(keys, from + TOGETHER); i++) {
+        byte[] value = new byte[VALUE_BYTES];
+        random.nextBytes(value);
+        writes.put(key(round, i), Bytes.wrap(value));
+      }
+      primary.client().commit(writes);
+    }
+  }
+
+  /** Ends the mirror afterwards, so that the next snapshot is a first one too. */
+  private Snapshot snapshot(int round, int keys) throws IOException {
+    LongAccumulator primaryMiB = new LongAccumulator(Math::max, 0);
+    LongAccumulator copyMiB = new LongAccumulator(Math::max, 0);
+    long begin = System.nanoTime();
+    primary.mirror(prefix(round), copy);
+    network.await(
+        "a snapshot of " + keys(keys),
+        TIMEOUT,
+        () -> {
+          primary.nodeUsage().mapToLong(ProcessUsage::rssMiB).forEach(primaryMiB::accumulate);
+          copy.nodeUsage().mapToLong(ProcessUsage::rssMiB).forEach(copyMiB::accumulate);
+          return copy.client().get(key(round, keys - 1)).isPresent() && copy.isCopyOf(primary);
+        });
+    double seconds = (System.nanoTime() - begin) / 1e9;
+    for (EtcdCluster cluster : List.of(primary, copy)) {
+      Errand.mallard("ledger", "unshare", cluster.ledger()).orThrow();
+    }
+    return new Snapshot(seconds, primaryMiB.get(), copyMiB.get());
+  }
+
+  private static double peak(Snapshot snapshot) {
+    return (double) Math.max(snapshot.primaryMiB(), snapshot.copyMiB());
+  }
+
+  private static String prefix(int round) {
+    return "snapshot-" + (round + WARM_UPS) + "/";
+  }
+
+  private static Key key(int round, int number) {
+    return Key.of(prefix(round) + HexFormat.of().toHexDigits(number));
+  }
+
+  private static String keys(long count) {
+    return String.format(Locale.ROOT, "%,d keys", count);
+  }
+}

@@ -1,0 +1,108 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.JsonReport.assertHas;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.Errand;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code mallard testnet} with etcd clusters, by the commands that it prints. */
+@Tag("system")
+final class EtcdTestnetTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  @TempDir private Path temp = Path.of("");
+
+  @AfterEach
+  void stopWhatIsLeft() {
+    onNetwork(0, "testnet down");
+  }
+
+  @Test
+  void aMirrorSurvivesTheFaultsThatOtherNetworksTake() throws IOException {
+    String up = onNetwork(0, "testnet up --chains etcd,etcd --members 1");
+    List<String> etcdctl = found(up, "(\\S+ ctl \\S+) put KEY VALUE");
+    run(0, found(up, "\\./mallard (mirror start .*)").getFirst());
+    assertIsMirrored(etcdctl, "before");
+    assertTrue(onNetwork(0, "message 1-2-1").contains("executed"));
+
+    for (String command :
+        List.of(
+            "testnet burst",
+            "testnet churn",
+            "testnet attack",
+            "testnet stake node-1-0 2",
+            "transfer")) {
+      String refusal = onNetwork(1, command);
+      assertTrue(refusal.contains("this command needs contracts"), refusal);
+      assertEquals(1, refusal.lines().count(), refusal);
+    }
+
+    onNetwork(0, "testnet kill chain-1-0 node-2-0");
+    assertHas(
+        JsonReport.of(1, "testnet", "status", "--dir", folder().toString()),
+        "/chainNodes/0/state='down'",
+        "/chainNodes/1/state='runs'",
+        "/nodes/0/reachable=true",
+        "/nodes/1/reachable=false");
+    onNetwork(0, "testnet restart chain-1-0 node-2-0");
+    onNetwork(0, "testnet halt 2");
+    onNetwork(0, "testnet resume 2");
+    assertIsMirrored(etcdctl, "after");
+    assertTrue(
+        Await.until(
+            TIMEOUT, () -> execute("testnet status --dir " + folder(), new StringWriter()) == 0),
+        () -> onNetwork(0, "testnet status"));
+
+    assertTrue(onNetwork(0, "testnet down").contains("stopped 4 processes"));
+    assertFalse(Files.exists(folder()));
+  }
+
+  private static void assertIsMirrored(List<String> etcdctl, String value) throws IOException {
+    Errand.run(words(etcdctl.getFirst() + " put key " + value)).orThrow();
+    List<String> get = words(etcdctl.getLast() + " get key --print-value-only");
+    assertTrue(Await.until(TIMEOUT, () -> Errand.run(get).output().equals(value)), value);
+  }
+
+  private Path folder() {
+    return temp.resolve("network");
+  }
+
+  private String onNetwork(int expected, String command) {
+    return run(expected, command + " --dir " + folder());
+  }
+
+  private static String run(int expected, String command) {
+    StringWriter said = new StringWriter();
+    assertEquals(expected, execute(command, said), () -> command + ": " + said);
+    return said.toString();
+  }
+
+  private static int execute(String command, StringWriter said) {
+    PrintWriter out = new PrintWriter(said);
+    String[] arguments = words(command).toArray(String[]::new);
+    return MallardTestnet.commandLineFor(arguments).setOut(out).setErr(out).execute(arguments);
+  }
+
+  private static List<String> words(String command) {
+    return List.of(command.split(" ", -1));
+  }
+
+  private static List<String> found(String text, String pattern) {
+    return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1)).toList();
+  }
+}
