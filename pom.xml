@@ -184,6 +184,13 @@
         <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc-client</artifactId>
         <version>${vertx-grpc.version}</version>
+        <exclusions>
+          <!-- Declared, but never called. -->
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>guava</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>

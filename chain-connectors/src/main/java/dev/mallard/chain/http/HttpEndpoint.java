@@ -30,8 +30,11 @@ public final class HttpEndpoint {
   private static final int HTTP_OK = 200;
   private static final int KEY_CHARS_MIN = 6;
 
-  /** For all that bring none of their own: each has a thread. */
-  private static final HttpClient SHARED = client(CONNECT_TIMEOUT).build();
+  /** Made on first use, because it is slow to start. */
+  private static final class Shared {
+    /** For all that bring none of their own: each has a thread. */
+    static final HttpClient CLIENT = client(CONNECT_TIMEOUT).build();
+  }
 
   private final String name;
   private final HttpRequest template;
@@ -59,7 +62,7 @@ public final class HttpEndpoint {
 
   /** As above, with connections of a client that is shared. */
   public HttpEndpoint(URI url, Duration answerTimeout, int answerBytesMax) {
-    this(url, SHARED, answerTimeout, answerBytesMax);
+    this(url, Shared.CLIENT, answerTimeout, answerBytesMax);
   }
 
   /** A client as nodes are asked with. */
