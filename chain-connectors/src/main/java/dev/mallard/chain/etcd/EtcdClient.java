@@ -44,8 +44,12 @@ public final class EtcdClient implements AutoCloseable {
   /** In the place of a revision: the newest. */
   public static final long NOW = 0;
 
-  /** Of anything in an answer, which has a limit in bytes too. */
-  public static final int REPEATED_MAX = 1 << 20;
+  /**
+   * Of anything in an answer, which has a limit in bytes too.
+   *
+   * @deprecated only {@link ProtoMessage} needs it
+   */
+  @Deprecated public static final int REPEATED_MAX = 1 << 20;
 
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(8);
   private static final Duration MAINTENANCE_TIMEOUT = Duration.ofMinutes(10);
@@ -281,7 +285,9 @@ public final class EtcdClient implements AutoCloseable {
    * Any method with one answer, such as {@code Auth/RoleList}. Logs in when etcd asks for it.
    *
    * @throws EtcdException if it is refused
+   * @deprecated use {@link #call(EtcdMethod, MessageLite)}
    */
+  @Deprecated
   public ProtoMessage call(String method, ProtoWriter request) throws IOException {
     return new ProtoMessage(
         Bytes.wrap(exchange(method, request.toBytes().toArrayUnsafe(), ANSWER_TIMEOUT)));

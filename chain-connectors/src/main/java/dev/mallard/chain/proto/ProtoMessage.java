@@ -10,7 +10,10 @@ import org.apache.tuweni.bytes.Bytes;
  * A message of protocol buffers that nobody has checked. A field is looked for when it is asked
  * for, so nothing is allocated for what nobody wants. A field that is missing is zero or empty.
  * Every method throws an {@link IllegalArgumentException} for malformed bytes.
+ *
+ * @deprecated use the classes that protoc generates
  */
+@Deprecated
 public final class ProtoMessage {
   private final byte[] bytes;
   private final int from;

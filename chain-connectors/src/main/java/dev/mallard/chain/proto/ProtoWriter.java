@@ -7,7 +7,10 @@ import org.apache.tuweni.bytes.Bytes;
 /**
  * Writes a message of protocol buffers. Zeros and empty fields are left out, as the format wants
  * it; fields must be written in ascending order.
+ *
+ * @deprecated use the classes that protoc generates
  */
+@Deprecated
 public final class ProtoWriter {
   static final int VARINT = 0;
   static final int FIXED_64 = 1;

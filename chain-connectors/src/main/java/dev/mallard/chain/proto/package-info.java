@@ -1,4 +1,4 @@
-/** The wire format of protocol buffers, for the few messages that chains want in it. */
+/** Protocol buffers by hand; deprecated in favour of the classes that protoc generates. */
 @NullMarked
 package dev.mallard.chain.proto;
 
