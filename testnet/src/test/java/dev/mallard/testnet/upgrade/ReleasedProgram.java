@@ -14,26 +14,32 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /** The {@code mallard} command of release 1b2c32ae, from its committed jars. */
-final class ReleasedProgram {
+public final class ReleasedProgram {
   static final String VERSION = "0.1.0-SNAPSHOT";
 
   private ReleasedProgram() {}
 
   /** Runs a command, which must succeed. Nodes that it starts run the release too. */
-  static void run(String... arguments) throws IOException {
+  public static void run(String... arguments) throws IOException {
+    Errand done = Errand.run(command(arguments));
+    assertTrue(done.isDone(), done::output);
+  }
+
+  /** The command line that runs a command. */
+  public static List<String> command(String... arguments) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-Dmallard.home=" + Checkout.home(),
                 "-cp",
                 classPath(),
                 "dev.mallard.testnet.app.MallardTestnet"));
     command.addAll(List.of(arguments));
-    Errand done = Errand.run(command);
-    assertTrue(done.isDone(), done::output);
+    return command;
   }
 
   private static String classPath() throws IOException {

@@ -1,0 +1,135 @@
+package dev.mallard.testnet.mirror;
+
+import static dev.mallard.testnet.mirror.Operator.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.testnet.localnet.ChildProcess;
+import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.localnet.StartFailedException;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A real kube-apiserver on loopback, and an administrator's client for it. */
+final class KubeApiServer implements AutoCloseable {
+  private static final String PROGRAM = "kube-apiserver";
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private final NetworkFolder folder;
+  private final int port;
+  private final CertificateAuthority authority;
+  private final CertificateAuthority.Identity identity;
+  private final HttpClient http;
+  private Optional<ChildProcess> process = Optional.empty();
+
+  /** It does not run yet. */
+  KubeApiServer(NetworkFolder folder, int port) throws IOException, GeneralSecurityException {
+    assertTrue(
+        Errand.run(List.of(PROGRAM, "--version")).isDone(),
+        "kube-apiserver is not on the PATH: see CONTRIBUTING.md, or run .ci/run, which installs it");
+    this.folder = folder;
+    this.port = port;
+    this.authority = new CertificateAuthority(folder.chains().resolve("kubernetes-ca"));
+    this.identity = authority.issue("apiserver", "CN=kube-apiserver");
+    this.http =
+        HttpClient.newBuilder()
+            .sslContext(authority.context(authority.issue("admin", "O=system:masters,CN=admin")))
+            .version(HttpClient.Version.HTTP_1_1)
+            .build();
+  }
+
+  /** Starts it on an etcd cluster, and waits until it is ready. */
+  void start(Site storage, String... options) throws StartFailedException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                PROGRAM,
+                "--bind-address=127.0.0.1",
+                "--advertise-address=127.0.0.1",
+                "--secure-port=" + port,
+                "--endpoint-reconciler-type=none", // Endpoints must not be loopback addresses
+                "--tls-cert-file=" + identity.certificateFile(),
+                "--tls-private-key-file=" + identity.keyFile(),
+                "--client-ca-file=" + authority.file(),
+                "--anonymous-auth=false",
+                "--authorization-mode=RBAC",
+                "--service-account-issuer=" + uri(""),
+                "--service-account-key-file=" + identity.keyFile(),
+                "--service-account-signing-key-file=" + identity.keyFile(),
+                "--service-cluster-ip-range=10.96.0.0/16"));
+    command.addAll(storage.apiServerOptions());
+    command.addAll(List.of(options));
+    ChildProcess started =
+        ChildProcess.start(PROGRAM, command, folder.chains(), folder.log(PROGRAM));
+    process = Optional.of(started);
+    eventually(
+        "kube-apiserver is ready", () -> assertEquals(200, statusOf("/readyz"), started::logTail));
+  }
+
+  void kill() {
+    process.ifPresent(ChildProcess::killNow);
+  }
+
+  int statusOf(String path) throws IOException, InterruptedException {
+    return http.send(request(path).build(), HttpResponse.BodyHandlers.discarding()).statusCode();
+  }
+
+  JsonNode get(String path) throws IOException, InterruptedException {
+    return send(request(path), 200);
+  }
+
+  JsonNode create(String collection, String json) throws IOException, InterruptedException {
+    return send(
+        request(collection)
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(json)),
+        201);
+  }
+
+  void delete(String path) throws IOException, InterruptedException {
+    send(request(path).DELETE(), 200);
+  }
+
+  /** The events after a resource version. The server ends the stream after a minute. */
+  Stream<JsonNode> watch(String collection, long resourceVersion)
+      throws IOException, InterruptedException {
+    String query = "?watch=1&timeoutSeconds=60&resourceVersion=" + resourceVersion;
+    return http.send(request(collection + query).build(), HttpResponse.BodyHandlers.ofLines())
+        .body()
+        .map(JsonMapper.shared()::readTree);
+  }
+
+  @Override
+  public void close() {
+    kill();
+    http.shutdownNow();
+  }
+
+  private JsonNode send(HttpRequest.Builder request, int expectedStatus)
+      throws IOException, InterruptedException {
+    HttpResponse<String> response =
+        http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    assertEquals(expectedStatus, response.statusCode(), response::body);
+    return JsonMapper.shared().readTree(response.body());
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(uri(path)).timeout(TIMEOUT);
+  }
+
+  private URI uri(String path) {
+    return URI.create("https://127.0.0.1:" + port + path);
+  }
+}

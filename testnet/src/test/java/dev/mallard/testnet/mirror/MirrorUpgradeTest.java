@@ -1,0 +1,204 @@
+package dev.mallard.testnet.mirror;
+
+import static dev.mallard.testnet.mirror.Operator.eventually;
+import static dev.mallard.testnet.mirror.Operator.link;
+import static dev.mallard.testnet.mirror.Operator.mallard;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.etcd.EtcdWatch;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.KeyValue;
+import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.testnet.localnet.FreePorts;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.upgrade.ReleasedProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A mirror that the release has set up is upgraded node by node under writes. Then its primary
+ * loses its leader, one node's payloads, and all payloads.
+ */
+@Tag("system")
+final class MirrorUpgradeTest {
+  private static final String BLOCKS = "mallard/blocks/";
+  private static final String SWITCH = "digestsFromBlock";
+
+  /** They span several of the leader's rounds, in which it could switch too early. */
+  private static final int WRITES_PER_STATE = 30;
+
+  @Test
+  void theFormatSwitchesAfterTheLastNodeAndLostPayloadsAreRecovered(@TempDir Path temp)
+      throws Exception {
+    NetworkFolder folder = new NetworkFolder(temp);
+    int port = FreePorts.range(4 * Site.HOST_PORTS);
+    try (Site primary = new Site(folder, 1, 3, port);
+        Site copy = new Site(folder, 2, 1, port + 3 * Site.HOST_PORTS)) {
+      startReleasedMirror(primary, copy);
+      try (SteadyWriter writer = new SteadyWriter(primary.client())) {
+        upgrade(primary, copy, writer);
+        assertValuesLeaveTheLedger(primary);
+        killLeader(primary, copy, writer);
+        emptyOneDataFolder(primary, copy, writer);
+      }
+      awaitEqualValues(primary, copy);
+      assertEquals(
+          listing(primary, KeyValue::version),
+          listing(copy, KeyValue::version),
+          "each write is applied exactly once");
+      loseAllPayloads(primary, copy);
+    }
+  }
+
+  private static void startReleasedMirror(Site primary, Site copy) throws Exception {
+    for (Site site : List.of(primary, copy)) {
+      site.startMembers();
+      for (Site.Host host : site.hosts()) {
+        ReleasedProgram.run(host.initCommand(site.equals(primary) ? copy : primary));
+        host.startReleasedNode();
+      }
+    }
+    primary.awaitFirstEpoch();
+    copy.awaitFirstEpoch();
+    ReleasedProgram.run(
+        "mirror", "start", "--primary", primary.ledger(), "--copy", copy.ledger(), "--unfenced");
+    eventually(
+        "the snapshot is complete",
+        () -> assertTrue(link(copy).at("/sharing/receivedRevision").asLong(0) > 0));
+  }
+
+  private static void upgrade(Site primary, Site copy, SteadyWriter writer) throws Exception {
+    List<Site.Host> hosts = new ArrayList<>(primary.hosts());
+    hosts.addAll(copy.hosts());
+    for (Site.Host host : hosts) {
+      hosts.forEach(Site.Host::awaitReady);
+      awaitFurtherWrites(copy, writer);
+      for (Site site : List.of(primary, copy)) {
+        assertEquals(1, versionOf(site.keys(BLOCKS).lastEntry().getValue()));
+        assertEquals(0, link(site).path(SWITCH).asLong(0));
+      }
+      host.stopNode();
+      host.startNode();
+    }
+    for (Site site : List.of(primary, copy)) {
+      eventually("the ledger switches", () -> assertTrue(link(site).path(SWITCH).asLong(0) > 0));
+    }
+    awaitFurtherWrites(copy, writer);
+  }
+
+  /** Reads pruned blocks too, from etcd's history. */
+  private static void assertValuesLeaveTheLedger(Site primary) throws IOException {
+    long switchedAt = link(primary).path(SWITCH).asLong();
+    long newest = primary.get("mallard/newest").orElseThrow().version();
+    List<KeyValue> blocks = new ArrayList<>();
+    try (EtcdWatch watch = primary.client().watch(KeyRange.below(Key.of(BLOCKS)), 1)) {
+      while (blocks.size() < newest) {
+        KeyValue block = watch.take();
+        if (!block.isDeleted()) {
+          blocks.add(block);
+        }
+      }
+    }
+    List<KeyValue> before = blocks.subList(0, (int) switchedAt - 1);
+    List<KeyValue> after = blocks.subList(before.size(), blocks.size());
+    assertEquals(List.of(1), versionsOf(before));
+    assertEquals(List.of(2), versionsOf(after));
+    assertTrue(before.stream().anyMatch(block -> block.text().contains(SteadyWriter.MARKER)));
+    assertFalse(after.stream().anyMatch(block -> block.text().contains(SteadyWriter.MARKER)));
+  }
+
+  private static void killLeader(Site primary, Site copy, SteadyWriter writer) throws Exception {
+    Site.Host leader = awaitLeader(primary);
+    leader.killNode();
+    awaitFurtherWrites(copy, writer);
+    leader.startNode();
+    leader.awaitReady();
+  }
+
+  /** The leader's, because it is the first to have each payload. */
+  private static void emptyOneDataFolder(Site primary, Site copy, SteadyWriter writer)
+      throws Exception {
+    Site.Host leader = awaitLeader(primary);
+    leader.killNode();
+    NetworkFolder.deleteTree(leader.nodeData());
+    leader.startNode();
+    leader.awaitReady();
+    awaitFurtherWrites(copy, writer);
+  }
+
+  private static void loseAllPayloads(Site primary, Site copy) throws Exception {
+    copy.stopNodes();
+    long inFlight =
+        primary
+            .client()
+            .commit(
+                new Transaction()
+                    .put(Key.of(SteadyWriter.PREFIX + "in-flight"), "created")
+                    .put(Key.of(SteadyWriter.PREFIX + 1), "changed")
+                    .delete(KeyRange.of(Key.of(SteadyWriter.PREFIX + 2))))
+            .orElseThrow();
+    eventually(
+        "the ledger has the digest",
+        () -> assertTrue(link(primary).at("/sharing/sentRevision").asLong() >= inFlight));
+    primary.stopNodes();
+    assertTrue(
+        primary.hosts().stream().anyMatch(h -> Files.exists(h.nodeData().resolve("payloads"))));
+    for (Site.Host host : primary.hosts()) {
+      NetworkFolder.deleteTree(host.nodeData());
+    }
+    primary.startNodes();
+    copy.startNodes();
+
+    awaitEqualValues(primary, copy);
+    primary.client().commit(new Transaction().put(Key.of(SteadyWriter.PREFIX + "last"), "created"));
+    awaitEqualValues(primary, copy);
+    mallard("mirror", "verify", primary.ledger(), copy.ledger());
+    Stream.of(primary, copy).flatMap(site -> site.hosts().stream()).forEach(Site.Host::awaitReady);
+  }
+
+  private static Site.Host awaitLeader(Site site) {
+    AtomicReference<Site.Host> leader = new AtomicReference<>();
+    eventually("a node leads", () -> leader.set(site.leader().orElseThrow()));
+    return leader.get();
+  }
+
+  private static void awaitFurtherWrites(Site copy, SteadyWriter writer) {
+    String key = SteadyWriter.PREFIX + (writer.written() + WRITES_PER_STATE);
+    eventually(key + " arrives", () -> assertTrue(copy.get(key).isPresent()));
+  }
+
+  private static void awaitEqualValues(Site primary, Site copy) {
+    eventually(
+        "the copy converges",
+        () -> assertEquals(listing(primary, KeyValue::text), listing(copy, KeyValue::text)));
+  }
+
+  private static List<String> listing(Site site, Function<KeyValue, Object> property)
+      throws IOException {
+    return site.keys(SteadyWriter.PREFIX).values().stream()
+        .map(pair -> pair.key() + "=" + property.apply(pair))
+        .toList();
+  }
+
+  private static List<Integer> versionsOf(List<KeyValue> blocks) {
+    return blocks.stream().map(MirrorUpgradeTest::versionOf).distinct().toList();
+  }
+
+  /** A block begins with a JSON head and a tab. The release writes no version. */
+  private static int versionOf(KeyValue block) {
+    return JsonMapper.shared().readTree(block.text().split("\t", 2)[0]).path("version").asInt(1);
+  }
+}

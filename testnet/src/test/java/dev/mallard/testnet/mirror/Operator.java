@@ -1,0 +1,50 @@
+package dev.mallard.testnet.mirror;
+
+import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.Errand;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.function.Executable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs {@code mallard} commands in this process, and waits for their effects. */
+final class Operator {
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration POLL = Duration.ofMillis(200);
+
+  private Operator() {}
+
+  /** Runs a command that must succeed, and returns its output. */
+  static String mallard(String... arguments) throws IOException {
+    return Errand.mallard((Object[]) arguments).orThrow();
+  }
+
+  /** What {@code mirror status --json} reports about a site's only link. */
+  static JsonNode link(Site site) {
+    String status = Errand.mallard("mirror", "status", "--json", site.ledger()).output();
+    return JsonMapper.shared().readTree(status).requiredAt("/chains/0/links/0");
+  }
+
+  /** Repeats assertions until they pass; on a timeout their last failure is the cause. */
+  static void eventually(String what, Executable assertions) {
+    AtomicReference<Throwable> last = new AtomicReference<>();
+    boolean hasPassed =
+        Await.until(
+            TIMEOUT,
+            POLL,
+            () -> {
+              try {
+                assertions.execute();
+                return true;
+              } catch (Throwable notYet) {
+                last.set(notYet);
+                return false;
+              }
+            });
+    if (!hasPassed) {
+      throw new AssertionError("timed out: " + what, last.get());
+    }
+  }
+}

@@ -1,0 +1,313 @@
+package dev.mallard.testnet.mirror;
+
+import static dev.mallard.testnet.mirror.Operator.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.KeyValue;
+import dev.mallard.client.NodeApi;
+import dev.mallard.testnet.localnet.ChildProcess;
+import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.EtcdChain;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.localnet.NodeStart;
+import dev.mallard.testnet.localnet.StartFailedException;
+import dev.mallard.testnet.localnet.ValidatorKeys;
+import dev.mallard.testnet.upgrade.ReleasedProgram;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * An etcd cluster as kubeadm configures it, with mutual TLS and without etcd's authentication, and
+ * a node beside each member. Tests start and stop each process themselves.
+ */
+final class Site implements AutoCloseable {
+  /** A host's ports: etcd's clients, etcd's peers, the node's peers, its REST API. */
+  static final int HOST_PORTS = 4;
+
+  private static final int PAGE_KEYS = 1_000;
+
+  private final NetworkFolder folder;
+  private final int id;
+  private final Path etcd;
+  private final CertificateAuthority authority;
+  private final CertificateAuthority.Identity serverIdentity;
+  private final CertificateAuthority.Identity clientIdentity;
+  private final List<Host> hosts = new ArrayList<>();
+  private final Map<String, ChildProcess> processes = new HashMap<>();
+  private final HttpClient http = NodeApi.newHttpClient();
+  private final EtcdClient client;
+
+  /** Nothing runs yet. It takes {@link #HOST_PORTS} ports for each member, from the first on. */
+  Site(NetworkFolder folder, int id, int members, int firstPort)
+      throws IOException, GeneralSecurityException, StartFailedException {
+    this.folder = folder;
+    this.id = id;
+    this.etcd = EtcdChain.program(System.out::println, _ -> {});
+    folder.create();
+    this.authority = new CertificateAuthority(folder.chains().resolve("etcd-ca-" + id));
+    this.serverIdentity = authority.issue("server", "CN=member");
+    this.clientIdentity = authority.issue("client", "CN=kube-apiserver-etcd-client");
+    for (int index = 0; index < members; index++) {
+      hosts.add(new Host(id + "-" + index, firstPort + index * HOST_PORTS));
+    }
+    this.client = new EtcdClient(URI.create(ledger()));
+  }
+
+  /** One member and its node. */
+  final class Host {
+    private final String member;
+    private final String node;
+    private final int port;
+
+    private Host(String name, int port) {
+      this.member = "etcd-" + name;
+      this.node = "node-" + name;
+      this.port = port;
+    }
+
+    /** The arguments of {@code mallard ledger init}. A key that is cheap to decrypt is in place. */
+    String[] initCommand(Site other) throws IOException {
+      SecureRandom random = new SecureRandom();
+      ValidatorKeys.generate(random).save(Files.createDirectories(folder.node(node)), random);
+      return new String[] {
+        "ledger",
+        "init",
+        ledger(),
+        "--id=" + id,
+        "--endpoint=" + endpoint(),
+        "--remote=" + other.contacts(),
+        "--listen-host=127.0.0.1",
+        "--api-port=" + (port + 3),
+        "--dir=" + folder.node(node)
+      };
+    }
+
+    void startNode() throws StartFailedException {
+      processes.put(node, NodeStart.process(node, config(), folder));
+    }
+
+    void startReleasedNode() throws IOException, StartFailedException {
+      List<String> command = ReleasedProgram.command("run", "--config", config().toString());
+      processes.put(node, ChildProcess.start(node, command, folder.node(node), folder.log(node)));
+    }
+
+    void stopNode() {
+      processes.remove(node).close();
+    }
+
+    void killNode() {
+      processes.remove(node).killNow();
+    }
+
+    void awaitReady() {
+      NodeApi api = new NodeApi("http://127.0.0.1:" + (port + 3), http);
+      eventually(
+          node + " is ready", () -> assertEquals("", api.unready(), processes.get(node)::logTail));
+    }
+
+    /** The node's {@code data-folder}. */
+    Path nodeData() {
+      return folder.node(node).resolve("data");
+    }
+
+    /** Replaces the stopped member's data with a snapshot, as part of a new cluster. */
+    void restore(Path snapshot, List<String> options) throws IOException {
+      NetworkFolder.deleteTree(memberData());
+      List<String> command =
+          new ArrayList<>(
+              List.of(etcd.toString(), "utl", "snapshot", "restore", snapshot.toString()));
+      command.addAll(options);
+      command.add("--data-dir=" + memberData());
+      command.add("--name=" + member);
+      command.add("--initial-advertise-peer-urls=" + peerUrl());
+      command.add("--initial-cluster=" + initialCluster());
+      // The members get new ids, as those that joined a running cluster always do.
+      command.add("--initial-cluster-token=restored");
+      Errand.must(command.toArray(String[]::new));
+    }
+
+    private void startMember() throws StartFailedException {
+      List<String> command =
+          EtcdChain.memberCommand(etcd, member, clientUrl(), peerUrl(), initialCluster());
+      command.add("--data-dir=" + memberData());
+      for (String listener : List.of("--", "--peer-")) {
+        command.add(listener + "client-cert-auth");
+        command.add(listener + "trusted-ca-file=" + authority.file());
+        command.add(listener + "cert-file=" + serverIdentity.certificateFile());
+        command.add(listener + "key-file=" + serverIdentity.keyFile());
+      }
+      processes.put(
+          member, ChildProcess.start(member, command, folder.chains(), folder.log(member)));
+    }
+
+    private String ledger() {
+      return clientUrl()
+          + "/mallard/?cacert="
+          + authority.file()
+          + "&cert="
+          + clientIdentity.certificateFile()
+          + "&key="
+          + clientIdentity.keyFile();
+    }
+
+    private Path config() {
+      return folder.node(node).resolve("node.toml");
+    }
+
+    private Path memberData() {
+      return folder.chains().resolve(member);
+    }
+
+    private String clientUrl() {
+      return "https://127.0.0.1:" + port;
+    }
+
+    private String peerUrl() {
+      return "https://127.0.0.1:" + (port + 1);
+    }
+
+    private String endpoint() {
+      return "127.0.0.1:" + (port + 2);
+    }
+  }
+
+  List<Host> hosts() {
+    return hosts;
+  }
+
+  /** The URL that commands take. */
+  String ledger() {
+    return hosts.getFirst().ledger();
+  }
+
+  EtcdClient client() {
+    return client;
+  }
+
+  /** The options with which a kube-apiserver stores its objects here. */
+  List<String> apiServerOptions() {
+    return List.of(
+        "--etcd-servers=" + joined(hosts.stream().map(Host::clientUrl)),
+        "--etcd-cafile=" + authority.file(),
+        "--etcd-certfile=" + clientIdentity.certificateFile(),
+        "--etcd-keyfile=" + clientIdentity.keyFile());
+  }
+
+  void startMembers() throws StartFailedException {
+    for (Host host : hosts) {
+      host.startMember();
+    }
+    eventually("cluster " + id + " responds", () -> assertTrue(revision() > 0));
+  }
+
+  void stopMembers() {
+    hosts.forEach(host -> processes.get(host.member).requestStop());
+    hosts.forEach(host -> processes.remove(host.member).close());
+  }
+
+  void startNodes() throws StartFailedException {
+    for (Host host : hosts) {
+      host.startNode();
+    }
+  }
+
+  void stopNodes() {
+    hosts.forEach(host -> processes.get(host.node).requestStop());
+    hosts.forEach(Host::stopNode);
+  }
+
+  /** Returns when all nodes have registered, so that the first epoch has begun. */
+  void awaitFirstEpoch() {
+    eventually(
+        "cluster " + id + " has a block", () -> assertTrue(get("mallard/newest").isPresent()));
+  }
+
+  /** The host whose node holds the leader's lease. */
+  Optional<Host> leader() throws IOException {
+    String holder = get("mallard/clerk").map(KeyValue::text).orElse("");
+    return hosts.stream().filter(host -> host.endpoint().equals(holder)).findAny();
+  }
+
+  /** Runs {@code etcdctl snapshot save}. */
+  Path saveSnapshot() throws IOException {
+    Path file = folder.chains().resolve("snapshot-" + id + ".db");
+    Errand.must(
+        etcd.toString(),
+        "ctl",
+        "--endpoints=" + hosts.getFirst().clientUrl(),
+        "--dial-timeout=60s",
+        "--cacert=" + authority.file(),
+        "--cert=" + clientIdentity.certificateFile(),
+        "--key=" + clientIdentity.keyFile(),
+        "snapshot",
+        "save",
+        file.toString());
+    return file;
+  }
+
+  long revision() throws IOException {
+    return client.read(Key.of("any")).revision();
+  }
+
+  Optional<KeyValue> get(String key) throws IOException {
+    return client.get(Key.of(key));
+  }
+
+  /** All keys with a prefix, at one revision. */
+  NavigableMap<Key, KeyValue> keys(String prefix) throws IOException {
+    NavigableMap<Key, KeyValue> keys = new TreeMap<>();
+    KeyRange rest = KeyRange.below(Key.of(prefix));
+    long revision = revision();
+    while (true) {
+      EtcdClient.Reading page = client.range(rest, PAGE_KEYS, revision);
+      keys.putAll(page.found());
+      if (page.isAll()) {
+        return keys;
+      }
+      rest = new KeyRange(keys.lastKey().next(), rest.to());
+    }
+  }
+
+  /** Kills every process of the site. */
+  void kill() {
+    processes.values().forEach(ChildProcess::killNow);
+    processes.clear();
+  }
+
+  @Override
+  public void close() {
+    kill();
+    client.close();
+    http.shutdownNow();
+  }
+
+  private String initialCluster() {
+    return joined(hosts.stream().map(host -> host.member + "=" + host.peerUrl()));
+  }
+
+  private String contacts() {
+    return id + "@" + joined(hosts.stream().map(Host::endpoint));
+  }
+
+  private static String joined(Stream<String> parts) {
+    return parts.collect(Collectors.joining(","));
+  }
+}
