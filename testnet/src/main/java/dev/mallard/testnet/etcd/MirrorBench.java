@@ -22,6 +22,9 @@ public final class MirrorBench {
   private static final int TOGETHER = 100;
   private static final int CLIENTS = 32;
 
+  /** Until then the JIT compiler takes half of the nodes' CPU time. */
+  private static final int WARM_UP_ROUNDS = 4;
+
   /** Records in flight at the most: enough to fill either contender's pipeline. */
   private static final int SINGLE_WINDOW = 6_000;
 
@@ -73,6 +76,11 @@ public final class MirrorBench {
     report.section("Throughput, " + primary.size());
     primary.killNodes();
     copy.killNodes();
+    view.onStep("warming the clients up");
+    try (Traffic traffic = new Traffic(primary, "warm/", primary, "warm/")) {
+      flatOut(traffic, 1, each.multipliedBy(2));
+      flatOut(traffic, TOGETHER, each.dividedBy(2));
+    }
     Loads alone = loads("one cluster alone", primary, "direct/", each.dividedBy(2));
     ChildProcess makeMirror =
         network.launch(
@@ -103,8 +111,10 @@ public final class MirrorBench {
     primary.mirror("ours/", copy);
     primary.flush("ours/", copy, "ours/");
     try (Traffic traffic = new Traffic(primary, "ours/warm/", copy, "ours/warm/")) {
-      flatOut(traffic, TOGETHER, each);
-      flatOut(traffic, 1, each.dividedBy(2));
+      for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+        flatOut(traffic, TOGETHER, each);
+        flatOut(traffic, 1, each);
+      }
     }
   }
 

@@ -19,7 +19,7 @@ record Batch(List<Change> changes, boolean isSnapshot, long snapshotAt, Recovery
   static final int BYTES_MAX = LedgerMessage.PAYLOAD_BYTES_MAX - 100;
 
   /** With so many no further transaction is added. */
-  static final int BYTES_FULL = 384 << 10;
+  static final int BYTES_FULL = 1 << 20;
 
   /** Of changes as clients made them. */
   Batch(List<Change> changes, RecoveryPoint reached) {

@@ -22,10 +22,10 @@ final class Capture implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Capture.class);
 
   /** Between two batches that are not full: what is written meanwhile shares their cost. */
-  private static final Duration GATHERING = Duration.ofMillis(30);
+  private static final Duration GATHERING = Duration.ofMillis(100);
 
   /** It grows by as much with so many messages without a receipt, so that the window lasts long. */
-  private static final int GATHERING_MESSAGES = 32;
+  private static final int GATHERING_MESSAGES = 64;
 
   /** Without changes the bookmark moves this often, so that no compaction overtakes it. */
   private static final Duration HEARTBEAT = Duration.ofSeconds(15);
@@ -169,9 +169,10 @@ final class Capture implements AutoCloseable {
     if (feed == null) {
       feed = new ChangeFeed(sharing, state.rules(), from);
     }
-    List<Change> changes = feed.read(state.revision());
+    long until = feed.horizon(state, now);
+    List<Change> changes = feed.read(until);
     Bookmark at = feed.at();
-    boolean isAllSent = at.revision() >= state.revision();
+    boolean isAllSent = at.revision() >= until;
     long asOfMillis = 0;
     if (at.revision() >= awaitedRevision) {
       asOfMillis = isAllSent ? now : awaitedMillis;

@@ -1,5 +1,6 @@
 package dev.mallard.chain.etcd.share;
 
+import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdException;
 import dev.mallard.chain.etcd.EtcdWatch;
 import dev.mallard.chain.etcd.Key;
@@ -15,12 +16,29 @@ import java.util.List;
  * thread.
  */
 final class ChangeFeed implements AutoCloseable {
+  /** A copy is busy if so many changes have arrived between two steps. */
+  private static final int BUSY_CHANGES = 200;
+
+  private static final long BUSY_MILLIS = 10_000;
+
+  /** After a client's write, a copy watches all keys for this long. */
+  private static final long CLIENT_MILLIS = 60_000;
+
+  private final EtcdClient etcd;
   private final Rules rules;
   private final Key ownPrefix;
   private final Key appliedKey;
-  private final EtcdWatch watch;
   private final int changesMax;
+  private EtcdWatch watch;
   private Bookmark at;
+
+  /** Whether it watches only the bridge's own keys. */
+  private boolean isNarrow;
+
+  private long received = -1;
+  private long nowMillis;
+  private long narrowUntilMillis;
+  private long wideUntilMillis;
 
   // Of the revision behind the bookmark.
   private final List<Change> open = new ArrayList<>();
@@ -36,6 +54,7 @@ final class ChangeFeed implements AutoCloseable {
    * forget the deletions.
    */
   ChangeFeed(Sharing sharing, Rules rules, Bookmark at) throws IOException {
+    this.etcd = sharing.etcd();
     this.rules = rules;
     this.ownPrefix = sharing.ledger().prefix();
     this.appliedKey = sharing.appliedKey();
@@ -43,6 +62,28 @@ final class ChangeFeed implements AutoCloseable {
         rules.kind() == Rules.Kind.CONTRACT ? ContractCodec.CHANGES_MAX : Batch.CHANGES_MAX;
     this.at = at;
     this.watch = sharing.etcd().watch(KeyRange.below(Key.EMPTY), at.revision());
+  }
+
+  /**
+   * The revision to read to. A busy copy would get back every value that it writes, so it watches
+   * only the bridge's own keys, up to their last change. A client's write then shows as a gap.
+   */
+  long horizon(Sharing.State state, long now) throws IOException {
+    nowMillis = now;
+    if (rules.isCopy() && received >= 0 && state.applied().total() - received >= BUSY_CHANGES) {
+      narrowUntilMillis = now + BUSY_MILLIS;
+    }
+    received = state.applied().total();
+    if (changesSeen == 0 && isNarrow != (now < narrowUntilMillis && now >= wideUntilMillis)) {
+      watchAgain(!isNarrow);
+    }
+    return isNarrow ? state.appliedAt() : state.revision();
+  }
+
+  private void watchAgain(boolean narrow) throws IOException {
+    watch.close();
+    isNarrow = narrow;
+    watch = etcd.watch(KeyRange.below(narrow ? ownPrefix : Key.EMPTY), at.revision());
   }
 
   /** Behind all that was returned. */
@@ -95,6 +136,11 @@ final class ChangeFeed implements AutoCloseable {
   /** Reads the next revision to its end, or until a batch is full of it. */
   private void fill() throws IOException {
     awaitChange();
+    if (isNarrow && !isRead && watch.peek().revision() != at.revision() + 1) {
+      wideUntilMillis = nowMillis + CLIENT_MILLIS;
+      watchAgain(false);
+      awaitChange();
+    }
     while (!isRead) {
       KeyValue next = watch.peek();
       if (next.revision() != at.revision() + 1) {

@@ -212,6 +212,17 @@ final class MirrorTest extends TwoClusters {
   }
 
   @Test
+  void aWriteToABusyCopyIsReportedToo() throws IOException {
+    start("a/", "b/");
+    putMany("a/", 1_000);
+    exchange();
+    two.put("b/stray", "x");
+    one.put("a/next", "x");
+    exchange();
+    assertEquals(Set.of(Key.of("b/stray")), two.status().findings().keySet());
+  }
+
+  @Test
   @Tag("G-4")
   void theLedgerStaysSmallAndANewNodePassesOverWhatIsGone() throws IOException {
     two.downgrade();
