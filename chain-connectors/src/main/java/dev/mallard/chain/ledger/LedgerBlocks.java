@@ -28,6 +28,9 @@ final class LedgerBlocks {
   /** With each try somebody else's block went through: nobody loses as often but a broken clock. */
   private static final int RACES_MAX = 1_000;
 
+  /** For so long a block that was the newest is worth building on without asking again. */
+  private static final long RECENT_NANOS = 250_000_000;
+
   private final RsmId own;
   private final Ledger ledger;
 
@@ -44,6 +47,7 @@ final class LedgerBlocks {
   private long keptBytes;
   private long marks;
   private final AtomicLong known = new AtomicLong();
+  private long knownNanos;
   private long failures;
   private String lastError = "";
 
@@ -64,8 +68,27 @@ final class LedgerBlocks {
       throw unavailable(
           "it has " + newest + " blocks, and had " + before + ": was it restored from a backup?");
     }
-    known.accumulateAndGet(newest, Math::max);
+    onNewest(newest);
     return block(newest);
+  }
+
+  private synchronized void onNewest(long number) {
+    known.accumulateAndGet(number, Math::max);
+    knownNanos = System.nanoTime();
+  }
+
+  /**
+   * The block that was the newest a moment ago. A busy ledger takes as long for a read as for a
+   * write, and an append fails anyway if the block is outdated.
+   */
+  LedgerBlock recent() throws ChainUnavailableException {
+    synchronized (this) {
+      Kept last = kept.get(known.get());
+      if (last != null && System.nanoTime() - knownNanos < RECENT_NANOS) {
+        return last.block();
+      }
+    }
+    return newest();
   }
 
   /** One that has been appended. */
@@ -132,9 +155,9 @@ final class LedgerBlocks {
     return block;
   }
 
-  /** An empty one behind the newest. */
-  NextBlock next() throws ChainUnavailableException {
-    return new NextBlock(newest(), clock.instant().getEpochSecond());
+  /** An empty one behind a block. */
+  NextBlock after(LedgerBlock last) {
+    return new NextBlock(last, clock.instant().getEpochSecond());
   }
 
   /**
@@ -144,11 +167,26 @@ final class LedgerBlocks {
    * @return empty if it was not
    */
   Optional<LedgerBlock> append(Predicate<NextBlock> content) throws ChainUnavailableException {
+    return append(content, /* isRecentTried= */ false);
+  }
+
+  /** The same, but tries the {@link #recent} block first. Only the newest one refuses content. */
+  Optional<LedgerBlock> appendQuickly(Predicate<NextBlock> content)
+      throws ChainUnavailableException {
+    return append(content, /* isRecentTried= */ true);
+  }
+
+  private Optional<LedgerBlock> append(Predicate<NextBlock> content, boolean isRecentTried)
+      throws ChainUnavailableException {
     writing.lock();
     try {
       for (int races = 0; races < RACES_MAX; races++) {
-        NextBlock next = next();
+        boolean isGuess = isRecentTried && races == 0;
+        NextBlock next = after(isGuess ? recent() : newest());
         if (!content.test(next)) {
+          if (isGuess) {
+            continue;
+          }
           return Optional.empty();
         }
         String mark = mark();
@@ -156,7 +194,9 @@ final class LedgerBlocks {
         boolean isWritten = asked(() -> ledger.append(next.number(), bytes));
         if (isWritten
             || block(next.number()).writer().equals(mark)) { // its answer may have been lost
-          return Optional.of(keep(next.number(), bytes));
+          LedgerBlock written = keep(next.number(), bytes);
+          onNewest(next.number());
+          return Optional.of(written);
         }
       }
     } finally {

@@ -168,6 +168,11 @@ public final class LedgerDesk implements AutoCloseable {
     return blocks.newest().requireLink(other);
   }
 
+  /** The same as it was a moment ago, which a busy ledger tells much sooner. */
+  public LinkState recentLink(RsmId other) throws ChainUnavailableException {
+    return blocks.recent().requireLink(other);
+  }
+
   /**
    * Sends messages, in this order.
    *
@@ -230,12 +235,12 @@ public final class LedgerDesk implements AutoCloseable {
       throws IOException {
     message.entry(false); // checks its size
     for (int races = 0; races < RACES_MAX; races++) {
-      LedgerBlock newest = blocks.newest();
+      LedgerBlock newest = races == 0 ? blocks.recent() : blocks.newest();
       if (payloads.isEmpty() || !newest.digestsFrom().containsKey(destination)) {
         throw new IllegalArgumentException("chain " + destination + " expects payloads in blocks");
       }
       LinkState link = newest.requireLink(destination);
-      if (!link.bookmark().equals(from)) {
+      if (races > 0 && !link.bookmark().equals(from)) {
         return false;
       }
       PayloadId id =
@@ -259,7 +264,7 @@ public final class LedgerDesk implements AutoCloseable {
             }
             return isNext;
           };
-      if (blocks.append(content).isPresent()) {
+      if (blocks.appendQuickly(content).isPresent()) {
         return true;
       }
     }

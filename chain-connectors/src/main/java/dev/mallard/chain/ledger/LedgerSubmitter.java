@@ -45,7 +45,10 @@ final class LedgerSubmitter implements DeliverySubmitter {
 
   @Override
   public Submission submit(Delivery delivery) throws ChainUnavailableException {
-    NextBlock present = desk.blocks().next();
+    NextBlock present = desk.blocks().after(desk.blocks().recent());
+    if (present.objection(delivery).isPresent()) {
+      present = desk.blocks().after(desk.blocks().newest());
+    }
     Optional<Submission> objection = present.objection(delivery);
     if (objection.isPresent()) {
       return objection.get();
@@ -56,7 +59,7 @@ final class LedgerSubmitter implements DeliverySubmitter {
             delivery.stream().source(), key, delivery.firstIndex(), execute(delivery), kept);
     Hash32 acc = NextBlock.extend(delivery.stream(), delivery.previousAcc(), delivery.entries());
     return desk.blocks()
-        .append(next -> {
+        .appendQuickly(next -> {
           boolean isTaken = next.objection(delivery).isEmpty();
           if (isTaken) {
             next.accept(delivery, acc, arrival);

@@ -74,7 +74,7 @@ final class Capture implements AutoCloseable {
   Found step() throws IOException {
     try {
       long now = sharing.desk().clock().millis();
-      LinkState link = sharing.desk().link(sharing.other());
+      LinkState link = outlet.link();
       closeUnless(outlet.resume(link));
       Sharing.State state = sharing.state();
       if (!link.hasContracts()) {

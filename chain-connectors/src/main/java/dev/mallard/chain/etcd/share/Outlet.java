@@ -38,6 +38,7 @@ final class Outlet {
   private long savedMillis;
   private boolean isSwitched;
   private boolean isAnnounced;
+  private boolean isDigestLast;
   private boolean isReceiptDue = true;
   private long polledMillis;
   private long helloAt = -1;
@@ -47,6 +48,13 @@ final class Outlet {
     this.sharing = sharing;
     this.desk = sharing.desk();
     this.members = new EtcdMembers(sharing.ledger(), desk);
+  }
+
+  /** Right after a digest the block that this node has written will do. */
+  LinkState link() throws IOException {
+    boolean isRecent = isDigestLast;
+    isDigestLast = false;
+    return isRecent ? desk.recentLink(sharing.other()) : desk.link(sharing.other());
   }
 
   /** Adopts the ledger's bookmark; false if another node has moved it. */
@@ -131,6 +139,7 @@ final class Outlet {
       isSent = desk.sendForReceipt(sharing.other(), saved, next.toBytes(), message);
     } else if (!isHeartbeat && isSwitched) {
       isSent = desk.sendDigest(sharing.other(), saved, next.toBytes(), message);
+      isDigestLast = isSent;
     } else {
       isSent = desk.sendFrom(sharing.other(), saved, next.toBytes(), List.of(message));
     }
