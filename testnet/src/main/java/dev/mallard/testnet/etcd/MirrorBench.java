@@ -1,5 +1,9 @@
 package dev.mallard.testnet.etcd;
 
+import dev.mallard.chain.etcd.EtcdClient;
+import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
+import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.demo.ProgressView;
 import dev.mallard.testnet.demo.Report;
@@ -9,6 +13,7 @@ import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -82,12 +87,14 @@ public final class MirrorBench {
       flatOut(traffic, TOGETHER, each.dividedBy(2));
     }
     Loads alone = loads("one cluster alone", primary, "direct/", each.dividedBy(2));
+    erase("warm/", "direct/");
     ChildProcess makeMirror =
         network.launch(
             "make-mirror", primary.ctl("make-mirror --prefix theirs/ " + copy.address()));
     primary.flush("theirs/", copy, "theirs/");
     Loads theirs = loads("make-mirror", copy, "theirs/records/", each);
     makeMirror.killNow();
+    erase("theirs/");
     warmUp(each);
     Loads ours = loads("Mallard", copy, "ours/records/", each);
     compare("Mallard / make-mirror", ours, theirs);
@@ -115,6 +122,20 @@ public final class MirrorBench {
         flatOut(traffic, TOGETHER, each);
         flatOut(traffic, 1, each);
       }
+    }
+    primary.client().commit(new Transaction().delete(KeyRange.below(Key.of("ours/warm/"))));
+    primary.flush("ours/", copy, "ours/");
+    erase();
+    primary.flush("ours/", copy, "ours/");
+  }
+
+  /** etcd is slower with more keys, so no contender inherits earlier ones, or their history. */
+  private void erase(String... prefixes) throws IOException {
+    for (EtcdClient etcd : List.of(primary.client(), copy.client())) {
+      for (String prefix : prefixes) {
+        etcd.commit(new Transaction().delete(KeyRange.below(Key.of(prefix))));
+      }
+      etcd.compact(etcd.status().revision());
     }
   }
 
