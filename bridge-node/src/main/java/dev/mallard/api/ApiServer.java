@@ -2,9 +2,9 @@ package dev.mallard.api;
 
 import dev.mallard.config.ApiToken;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.evm.message.MessageReceipts;
 import dev.mallard.setup.BridgeGuide;
 import dev.mallard.setup.MessageDetails;
-import dev.mallard.setup.MessageReceipts;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelFuture;

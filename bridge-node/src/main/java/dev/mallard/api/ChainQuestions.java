@@ -1,7 +1,7 @@
 package dev.mallard.api;
 
+import dev.mallard.evm.client.ChainFile;
 import dev.mallard.setup.BridgeGuide;
-import dev.mallard.setup.ChainFile;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.mallard.api;
 
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.setup.BridgeDirectory;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.TokenMetadata;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

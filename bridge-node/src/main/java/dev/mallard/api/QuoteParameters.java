@@ -1,7 +1,7 @@
 package dev.mallard.api;
 
 import dev.mallard.config.Eip55;
-import dev.mallard.setup.ChainFile;
+import dev.mallard.evm.client.ChainFile;
 import dev.mallard.setup.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -6,7 +6,7 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.Funds;
-import dev.mallard.setup.RegistryRules;
+import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.time.Duration;

@@ -20,7 +20,7 @@ import dev.mallard.chain.ledger.LedgerConnector;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.PayloadStore;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.setup.KeySigner;
+import dev.mallard.evm.client.KeySigner;
 import dev.mallard.setup.Ledgers;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

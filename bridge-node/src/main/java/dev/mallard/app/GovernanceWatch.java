@@ -2,8 +2,8 @@ package dev.mallard.app;
 
 import dev.mallard.api.GovernanceStatus;
 import dev.mallard.api.NodeStatus;
+import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.setup.Governance;
-import dev.mallard.setup.GovernanceSource;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Duration;

@@ -8,15 +8,15 @@ import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.etcd.share.Clerk;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.evm.audit.GovernanceSource;
+import dev.mallard.evm.client.ChainFiles;
+import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.metrics.EmptyBlocksMetric;
 import dev.mallard.metrics.NodeMetrics;
 import dev.mallard.metrics.StoreSamples;
 import dev.mallard.metrics.TrafficMetrics;
 import dev.mallard.net.PeerNetwork;
 import dev.mallard.net.PeerTraffic;
-import dev.mallard.setup.ChainFiles;
-import dev.mallard.setup.ChainGuide;
-import dev.mallard.setup.GovernanceSource;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.store.BridgeStore;
@@ -76,7 +76,7 @@ public final class MallardNode implements AutoCloseable {
   private volatile boolean closed;
 
   private MallardNode(NodeConfig config, NodeEnvironment environment) throws IOException {
-    ChainGuide guide = ChainGuide.open(ChainFiles.read(config));
+    QuoteService guide = QuoteService.open(ChainFiles.read(config));
     this.config = config;
     this.environment = environment;
     this.key = environment.key(config, scheme);

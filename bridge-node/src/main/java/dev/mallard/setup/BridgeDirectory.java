@@ -1,5 +1,8 @@
 package dev.mallard.setup;
 
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.NativeToken;
+import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.util.List;

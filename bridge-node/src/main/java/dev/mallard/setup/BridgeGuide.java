@@ -1,5 +1,6 @@
 package dev.mallard.setup;
 
+import dev.mallard.evm.client.ChainFile;
 import java.io.IOException;
 import java.util.List;
 

@@ -4,6 +4,7 @@ import dev.mallard.chain.Mistake;
 import dev.mallard.chain.TextFile;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.config.ChainFileVersion;
 import dev.mallard.config.TomlFields;
 import dev.mallard.config.TomlText;
 import dev.mallard.stake.RsmId;
@@ -23,7 +24,7 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * A chain without contracts, as a file that its owner hands to the other side. Nothing in it is
- * secret. Unlike a {@link ChainFile} it is believed: nobody else can ask that chain.
+ * secret. Unlike a {@code ChainFile} it is believed: nobody else can ask that chain.
  *
  * @param contacts where its nodes are
  */

@@ -51,11 +51,13 @@ public sealed interface QuoteRequest {
       Optional<BridgeAddress> account,
       Optional<BridgeAddress> recipient)
       implements QuoteRequest {
-    boolean isCoin() {
+    /** Whether the native token is sent. */
+    public boolean isCoin() {
       return token.equals(BridgeAddress.ZERO);
     }
 
-    boolean isCall() {
+    /** Whether the recipient's code runs. */
+    public boolean isCall() {
       return callGas > 0;
     }
   }

@@ -1,8 +1,4 @@
-/**
- * What brings a bridge into being: contracts on a chain, a validator's registration, two chains
- * that take each other up. Each piece of work is a list of steps that says its cost first and goes
- * on where an earlier run stopped.
- */
+/** The files that an operator prepares for a node: its folder, and the chain file of a ledger. */
 @NullMarked
 package dev.mallard.setup;
 

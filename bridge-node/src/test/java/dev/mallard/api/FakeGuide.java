@@ -1,9 +1,9 @@
 package dev.mallard.api;
 
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainListing;
 import dev.mallard.setup.BridgeDirectory;
 import dev.mallard.setup.BridgeGuide;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ChainListing;
 import dev.mallard.setup.Quote;
 import dev.mallard.setup.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;

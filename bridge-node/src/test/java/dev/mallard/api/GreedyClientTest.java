@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.config.NodeConfig;
+import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.process.SmallHeap;
-import dev.mallard.setup.ChainGuide;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -112,7 +112,7 @@ final class GreedyClientTest {
               new NodeConfig.Api("127.0.0.1", 0, Optional.empty()),
               new FakeNodeView(),
               () -> metrics,
-              ChainGuide.open(List.of()));
+              QuoteService.open(List.of()));
       System.out.println(rest.start());
       new CountDownLatch(1).await();
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.setup.ChainGuide;
+import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.setup.QuoteRequest;
 import dev.mallard.store.MessageStage;
 import io.vertx.core.json.JsonArray;
@@ -180,7 +180,7 @@ final class QuoteRoutesTest {
         new RestFixture(
             ApiLimits.defaults(),
             new NodeConfig.Api("127.0.0.1", 0, Optional.empty()),
-            ChainGuide.open(List.of()))) {
+            QuoteService.open(List.of()))) {
       for (String path : new String[] {"/v1/deployment", COIN}) {
         HttpResponse<String> answer = bare.get(path);
         assertEquals(404, answer.statusCode());

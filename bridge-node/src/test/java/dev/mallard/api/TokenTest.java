@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.setup.ChainGuide;
+import dev.mallard.evm.transfer.QuoteService;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -88,7 +88,7 @@ final class TokenTest {
   void aPortThatIsTakenIsAnErrorWithARemedy() throws Exception {
     try (RestFixture rest = new RestFixture()) {
       var taken = new dev.mallard.config.NodeConfig.Api("127.0.0.1", rest.port(), Optional.empty());
-      ApiServer second = new ApiServer(taken, rest.view(), () -> "", ChainGuide.open(List.of()));
+      ApiServer second = new ApiServer(taken, rest.view(), () -> "", QuoteService.open(List.of()));
       IOException refused = assertThrows(IOException.class, second::start);
       assertTrue(String.valueOf(refused.getMessage()).contains("api.port " + rest.port()));
       second.close();

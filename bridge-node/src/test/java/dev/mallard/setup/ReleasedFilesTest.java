@@ -12,6 +12,8 @@ import dev.mallard.certify.Protection;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainFiles;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;

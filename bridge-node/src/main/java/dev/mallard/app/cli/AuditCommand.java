@@ -1,8 +1,8 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.setup.Audit;
-import dev.mallard.setup.AuditReport;
-import dev.mallard.setup.ChainFile;
+import dev.mallard.evm.audit.Audit;
+import dev.mallard.evm.audit.AuditReport;
+import dev.mallard.evm.client.ChainFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

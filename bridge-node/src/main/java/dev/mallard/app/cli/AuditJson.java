@@ -3,7 +3,9 @@ package dev.mallard.app.cli;
 import static dev.mallard.app.cli.JsonOption.array;
 
 import dev.mallard.api.NoticeJson;
-import dev.mallard.setup.AuditReport;
+import dev.mallard.evm.audit.AuditReport;
+import dev.mallard.evm.client.RateLimit;
+import dev.mallard.evm.message.StreamProgress;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
@@ -46,7 +48,7 @@ final class AuditJson {
         .put("guardian", roles.guardian().toHex());
   }
 
-  private static JsonObject stream(AuditReport.Stream stream) {
+  private static JsonObject stream(StreamProgress stream) {
     return new JsonObject()
         .put("source", stream.source().value())
         .put("destination", stream.destination().value())
@@ -91,7 +93,7 @@ final class AuditJson {
     return json;
   }
 
-  private static JsonObject limit(AuditReport.Limit limit) {
+  private static JsonObject limit(RateLimit limit) {
     return new JsonObject()
         .put("capacity", limit.capacity().toString())
         .put("perSecond", limit.perSecond().toString())

@@ -1,9 +1,11 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.api.TextTable;
-import dev.mallard.setup.AuditReport;
-import dev.mallard.setup.AuditReport.InFlight;
-import dev.mallard.setup.AuditReport.Token;
+import dev.mallard.evm.audit.AuditReport;
+import dev.mallard.evm.audit.AuditReport.InFlight;
+import dev.mallard.evm.audit.AuditReport.Token;
+import dev.mallard.evm.client.RateLimit;
+import dev.mallard.evm.message.StreamProgress;
 import dev.mallard.setup.Governance;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -69,9 +71,9 @@ final class AuditText {
     return address.equals(BridgeAddress.ZERO) ? "none" : address.toHex();
   }
 
-  private void streams(List<AuditReport.Stream> streams) {
+  private void streams(List<StreamProgress> streams) {
     TextTable table = new TextTable(List.of("stream", "sent", "executed", "accumulator"));
-    for (AuditReport.Stream stream : streams) {
+    for (StreamProgress stream : streams) {
       table.row(
           stream.source() + " to " + stream.destination(),
           stream.sent(),
@@ -123,7 +125,7 @@ final class AuditText {
     };
   }
 
-  private void limit(Token token, RsmId chain, Optional<AuditReport.Limit> limit) {
+  private void limit(Token token, RsmId chain, Optional<RateLimit> limit) {
     lines.add(
         "  rate limit on chain "
             + chain

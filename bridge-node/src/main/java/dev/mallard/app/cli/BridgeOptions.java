@@ -2,7 +2,7 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TextFile;
-import dev.mallard.setup.ChainFile;
+import dev.mallard.evm.client.ChainFile;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

@@ -1,7 +1,7 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.api.TextTable;
-import dev.mallard.setup.FirstEpoch;
+import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.stake.registry.Endpoint;
 import java.math.BigInteger;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.Wallet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

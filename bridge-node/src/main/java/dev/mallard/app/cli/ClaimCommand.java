@@ -2,10 +2,10 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.UnconfirmedException;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.HolderDues;
-import dev.mallard.setup.Owed;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.transfer.HolderDues;
+import dev.mallard.evm.transfer.Owed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.mallard.chain.Mistake;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.setup.ChainFiles;
+import dev.mallard.evm.client.ChainFiles;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -2,23 +2,23 @@ package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.TimedWait;
-import dev.mallard.setup.ChainCapacity;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainConnection;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ConnectionComparison;
-import dev.mallard.setup.ConnectionComparison.Finding;
-import dev.mallard.setup.ConnectionComparison.Severity;
-import dev.mallard.setup.CouncilDesk;
-import dev.mallard.setup.DeploymentCheck;
-import dev.mallard.setup.FirstEpoch;
+import dev.mallard.evm.admin.ChainConnection;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.admin.MessagePrice;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.deploy.ChainCapacity;
+import dev.mallard.evm.deploy.ConnectionComparison;
+import dev.mallard.evm.deploy.ConnectionComparison.Finding;
+import dev.mallard.evm.deploy.ConnectionComparison.Severity;
+import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.setup.LedgerFile;
-import dev.mallard.setup.MessagePrice;
 import dev.mallard.setup.NodeFolder;
-import dev.mallard.setup.Step;
-import dev.mallard.setup.Wallet;
-import dev.mallard.setup.Work;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -174,13 +174,13 @@ public final class ConnectCommand implements Callable<Integer> {
           options.carryOut(activations(List.of(here), leftOut, out), terminal, out);
       if (end == WorkOptions.End.DONE) {
         awaitEpochs(List.of(here), out);
-        Work work =
+        TransactionPlan work =
             new ChainConnection(here, ledger.id())
                 .work(ledger.validators(), weiPerGas == null ? chain.feePerGas() : weiPerGas);
         end = options.carryOut(List.of(work), terminal, out);
       }
       if (end == WorkOptions.End.DONE && isHandedOver) {
-        end = options.carryOut(List.of(CouncilDesk.handOver(here)), terminal, out);
+        end = options.carryOut(List.of(CouncilClient.handOver(here)), terminal, out);
       }
       if (end == WorkOptions.End.DONE) {
         out.println(
@@ -257,7 +257,7 @@ public final class ConnectCommand implements Callable<Integer> {
       }
     }
     for (int round = 0; round < ROUNDS_MAX; round++) {
-      List<Work> works = new ArrayList<>();
+      List<TransactionPlan> works = new ArrayList<>();
       for (Turn turn : turns) {
         awaitOpening(turn, out);
         works.add(turn.connection().work(turn.there(), wei.apply(turn)));
@@ -315,9 +315,9 @@ public final class ConnectCommand implements Callable<Integer> {
       return WorkOptions.End.REFUSED;
     }
     if (isDone && isHandedOver) {
-      List<Work> handOvers = new ArrayList<>();
+      List<TransactionPlan> handOvers = new ArrayList<>();
       for (Turn turn : turns) {
-        handOvers.add(CouncilDesk.handOver(turn.here()));
+        handOvers.add(CouncilClient.handOver(turn.here()));
       }
       WorkOptions.End end = options.carryOut(handOvers, terminal, out);
       if (end != WorkOptions.End.DONE) {
@@ -336,10 +336,10 @@ public final class ConnectCommand implements Callable<Integer> {
     return WorkOptions.End.DONE;
   }
 
-  private static List<Work> activations(
+  private static List<TransactionPlan> activations(
       List<ChainEnd> mine, Set<BridgeAddress> leftOut, PrintWriter out) throws IOException {
     FirstEpoch.checkLeftOut(mine, leftOut);
-    List<Work> activations = new ArrayList<>();
+    List<TransactionPlan> activations = new ArrayList<>();
     for (ChainEnd end : mine) {
       FirstEpoch epoch = FirstEpoch.look(end, leftOut);
       if (!epoch.candidates().isEmpty()) {

@@ -4,7 +4,7 @@ import dev.mallard.config.Amounts;
 import dev.mallard.config.Eip55;
 import dev.mallard.config.PrivateKeys;
 import dev.mallard.config.Urls;
-import dev.mallard.setup.ChainListing;
+import dev.mallard.evm.client.ChainListing;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -2,15 +2,15 @@ package dev.mallard.app.cli;
 
 import dev.mallard.api.TextTable;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.setup.AdminCalls;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.CouncilCall;
-import dev.mallard.setup.CouncilDesk;
-import dev.mallard.setup.CouncilDesk.Proposal;
-import dev.mallard.setup.DeployedChain;
-import dev.mallard.setup.Wallet;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.admin.AdminCalls;
+import dev.mallard.evm.admin.CouncilCall;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.admin.CouncilClient.Proposal;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -106,7 +106,7 @@ public final class CouncilCommand implements Runnable {
     PrintWriter out = json.text();
     ChainFile file = at.chain();
     try (ChainClient chain = ChainClient.connect(file)) {
-      CouncilDesk desk = CouncilDesk.open(file, chain);
+      CouncilClient desk = CouncilClient.open(file, chain);
       if (id != null) {
         Proposal proposal = desk.proposal(id);
         Map<String, BigDecimal> approvers = desk.agreeing(id);
@@ -206,7 +206,7 @@ public final class CouncilCommand implements Runnable {
     try (ChainClient chain = ChainClient.connect(file)) {
       AdminCalls calls = new AdminCalls(new DeployedChain(file, chain), at::other, this::warn);
       String data = calls.encode(call, arguments(what), false);
-      Work work = calls.calling(Wallet.open(chain, options.open(terminal)), call, data);
+      TransactionPlan work = calls.calling(Wallet.open(chain, options.open(terminal)), call, data);
       WorkOptions.End end = options.carryOut(List.of(work), terminal, out);
       return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
     }
@@ -282,16 +282,16 @@ public final class CouncilCommand implements Runnable {
   /** What a validator does at its council. */
   @FunctionalInterface
   private interface Act {
-    Work work(DeployedChain chain, CouncilDesk desk, Wallet wallet) throws IOException;
+    TransactionPlan work(DeployedChain chain, CouncilClient desk, Wallet wallet) throws IOException;
   }
 
   private int decide(At at, WorkOptions options, Act act) throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     ChainFile file = at.chain();
     try (ChainClient chain = ChainClient.connect(file)) {
-      CouncilDesk desk = CouncilDesk.open(file, chain);
+      CouncilClient desk = CouncilClient.open(file, chain);
       Wallet wallet = Wallet.open(chain, options.open(terminal));
-      Work work = act.work(new DeployedChain(file, chain), desk, wallet);
+      TransactionPlan work = act.work(new DeployedChain(file, chain), desk, wallet);
       WorkOptions.End end = options.carryOut(List.of(work), terminal, out);
       if (end == WorkOptions.End.DONE) {
         out.println("See what becomes of it with `mallard council show`.");

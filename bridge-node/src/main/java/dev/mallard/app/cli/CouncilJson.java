@@ -1,8 +1,8 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.CouncilCall;
-import dev.mallard.setup.CouncilDesk.Proposal;
+import dev.mallard.evm.admin.CouncilCall;
+import dev.mallard.evm.admin.CouncilClient.Proposal;
+import dev.mallard.evm.client.ChainFile;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;

@@ -2,12 +2,12 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.client.NodeApi;
-import dev.mallard.setup.BridgeRecords;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.SelfDelivery;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.message.BridgeRecords;
+import dev.mallard.evm.message.SelfDelivery;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.io.PrintWriter;

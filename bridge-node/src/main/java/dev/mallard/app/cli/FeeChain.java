@@ -2,8 +2,8 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainFile;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.api.TextTable;
-import dev.mallard.setup.EpochFees;
+import dev.mallard.evm.validator.EpochFees;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;

@@ -2,15 +2,15 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.Eip55;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ConnectionComparison;
-import dev.mallard.setup.DeploymentCheck;
-import dev.mallard.setup.GatewayContract;
-import dev.mallard.setup.GatewayLink;
-import dev.mallard.setup.GatewayMessages;
-import dev.mallard.setup.Step;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.deploy.ConnectionComparison;
+import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.evm.gateway.GatewayContract;
+import dev.mallard.evm.gateway.GatewayLink;
+import dev.mallard.evm.gateway.GatewayMessages;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -77,7 +77,7 @@ public final class GatewayCommand implements Runnable {
   /** A change of the paying account's credit. */
   @FunctionalInterface
   private interface Change {
-    Work plan(GatewayContract gateway, ChainEnd end) throws IOException;
+    TransactionPlan plan(GatewayContract gateway, ChainEnd end) throws IOException;
   }
 
   @Override
@@ -124,7 +124,9 @@ public final class GatewayCommand implements Runnable {
                 installed.write(path);
               });
       WorkOptions.End result =
-          carryOut(options, new Work(end.chain(), end.admin(), BigInteger.ZERO, List.of(step)));
+          carryOut(
+              options,
+              new TransactionPlan(end.chain(), end.admin(), BigInteger.ZERO, List.of(step)));
       if (result == WorkOptions.End.DONE) {
         say("Next, once the other chain has one too: mallard gateway link " + path + " OTHER.toml");
       }
@@ -181,7 +183,7 @@ public final class GatewayCommand implements Runnable {
   }
 
   private int seal(List<ChainEnd> ends, WorkOptions options) throws IOException {
-    List<Work> works = new ArrayList<>();
+    List<TransactionPlan> works = new ArrayList<>();
     for (ChainEnd end : ends) {
       GatewayContract gateway = GatewayContract.open(end.deployed());
       if (gateway.isAdministeredBy(end.admin())) {
@@ -271,7 +273,7 @@ public final class GatewayCommand implements Runnable {
         bridge.at(null).stream().filter(file -> file.gateway().isPresent()).toList();
     try (ChainEnds chains = new ChainEnds(options.open(terminal, bridge.user()))) {
       for (ChainEnd end : chains.open(files)) {
-        Work work =
+        TransactionPlan work =
             new GatewayMessages(GatewayContract.open(end.deployed()))
                 .payment(end.admin(), id, sent -> say("sent " + sent));
         if (!work.steps().isEmpty()) {
@@ -310,7 +312,7 @@ public final class GatewayCommand implements Runnable {
     }
   }
 
-  private WorkOptions.End carryOut(WorkOptions options, Work work) throws IOException {
+  private WorkOptions.End carryOut(WorkOptions options, TransactionPlan work) throws IOException {
     return options.carryOut(List.of(work), terminal, out());
   }
 

@@ -1,7 +1,7 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.GatewayLink;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.gateway.GatewayLink;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.config.Eip55;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.DeployedChain;
-import dev.mallard.setup.GatewayContract;
-import dev.mallard.setup.GatewayLink;
-import dev.mallard.setup.GatewayMessages;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.gateway.GatewayContract;
+import dev.mallard.evm.gateway.GatewayLink;
+import dev.mallard.evm.gateway.GatewayMessages;
 import dev.mallard.stake.BridgeAddress;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

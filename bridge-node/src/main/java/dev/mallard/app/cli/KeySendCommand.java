@@ -3,11 +3,11 @@ package dev.mallard.app.cli;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.config.Amounts;
 import dev.mallard.config.Eip55;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.Step;
-import dev.mallard.setup.Wallet;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -104,7 +104,7 @@ final class KeySendCommand implements Callable<Integer> {
   private int send(List<ChainClient> chains, BridgeKey key, BigInteger wei) throws IOException {
     JsonArray transfers = new JsonArray();
     Set<Long> ids = new HashSet<>();
-    List<Work> works = new ArrayList<>();
+    List<TransactionPlan> works = new ArrayList<>();
     for (ChainClient chain : chains) {
       if (!ids.add(chain.chainId())) {
         throw new IOException("chain " + chain.chainId() + " is named twice");
@@ -114,7 +114,8 @@ final class KeySendCommand implements Callable<Integer> {
       for (BridgeAddress recipient : recipients) {
         steps.add(step(chain, payer, recipient, wei, transfers));
       }
-      works.add(new Work(chain, payer, wei.multiply(BigInteger.valueOf(steps.size())), steps));
+      works.add(
+          new TransactionPlan(chain, payer, wei.multiply(BigInteger.valueOf(steps.size())), steps));
     }
     PrintWriter out = json.isChosen() ? spec.commandLine().getErr() : spec.commandLine().getOut();
     WorkOptions.End end = options.carryOut(works, terminal, out);

@@ -9,12 +9,12 @@ import dev.mallard.chain.ledger.LedgerMessage;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.log.LogLedger;
 import dev.mallard.config.Pasted;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ConnectionComparison;
-import dev.mallard.setup.CouncilDesk;
-import dev.mallard.setup.DeployedChain;
-import dev.mallard.setup.DeploymentCheck;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.deploy.ConnectionComparison;
+import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.setup.LedgerFile;
 import dev.mallard.setup.Ledgers;
 import dev.mallard.stake.BridgeAddress;
@@ -184,7 +184,7 @@ public final class LedgerCommand implements Runnable {
       if (first.isPresent()) {
         return first.get();
       }
-      return NamedTable.read(file.id(), Bytes.wrap(CouncilDesk.validatorsOf(file, chain)))
+      return NamedTable.read(file.id(), Bytes.wrap(CouncilClient.validatorsOf(file, chain)))
           .orElseThrow(() ->
               new IOException(
                   "the registry of chain " + file.id() + " names no sound validator set"));

@@ -4,7 +4,7 @@ import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.Protection;
 import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.setup.ChainFile;
+import dev.mallard.evm.client.ChainFile;
 import dev.mallard.setup.LedgerFile;
 import dev.mallard.setup.Ledgers;
 import dev.mallard.setup.NodeFolder;

@@ -1,9 +1,9 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.setup.BondPlan;
-import dev.mallard.setup.EpochOutlook;
-import dev.mallard.setup.EpochOutlook.Member;
-import dev.mallard.setup.StakeLimits;
+import dev.mallard.evm.validator.BondPlan;
+import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.evm.validator.EpochOutlook.Member;
+import dev.mallard.evm.validator.StakeLimits;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.setup.ChainListing;
+import dev.mallard.evm.client.ChainListing;
 import java.net.URI;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -2,12 +2,12 @@ package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.MessageId;
-import dev.mallard.setup.BridgeSuccession;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ChainText;
-import dev.mallard.setup.Migration;
-import dev.mallard.setup.MigratorContract;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.transfer.BridgeSuccession;
+import dev.mallard.evm.transfer.Migration;
+import dev.mallard.evm.transfer.MigratorContract;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

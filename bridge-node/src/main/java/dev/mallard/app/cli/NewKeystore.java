@@ -2,7 +2,7 @@ package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
-import dev.mallard.setup.SecretFile;
+import dev.mallard.config.SecretFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

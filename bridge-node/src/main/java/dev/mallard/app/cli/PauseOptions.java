@@ -2,12 +2,12 @@ package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.config.Pasted;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.PauseSwitch;
-import dev.mallard.setup.PauseSwitch.Part;
-import dev.mallard.setup.Step;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.admin.PauseSwitch;
+import dev.mallard.evm.admin.PauseSwitch.Part;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -126,7 +126,7 @@ final class PauseOptions {
       out.println(
           "A pause ends within 7 days. The next must wait nine times its length, and at least 9 hours.");
     }
-    Work work = new Work(end.chain(), end.admin(), BigInteger.ZERO, steps);
+    TransactionPlan work = new TransactionPlan(end.chain(), end.admin(), BigInteger.ZERO, steps);
     WorkOptions.End result = options.carryOut(List.of(work), terminal, out);
     hasFailed |= result == WorkOptions.End.REFUSED;
     if (result == WorkOptions.End.DONE) {

@@ -1,8 +1,8 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.chain.evm.ProbeReport;
-import dev.mallard.setup.ChainCapacity;
-import dev.mallard.setup.ChainClient;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.deploy.ChainCapacity;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.DeployedChain;
-import dev.mallard.setup.Divergence;
-import dev.mallard.setup.FalseCertificates;
-import dev.mallard.setup.RecoveryStatus;
-import dev.mallard.setup.Rewind;
-import dev.mallard.setup.Wallet;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.admin.RecoveryStatus;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.recovery.Divergence;
+import dev.mallard.evm.recovery.FalseCertificates;
+import dev.mallard.evm.recovery.Rewind;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -145,7 +145,7 @@ public final class RecoverCommand implements Runnable {
   int report(@Mixin Streams streams, @Mixin WorkOptions options) throws IOException {
     BridgeKey key = options.open(terminal);
     return streams.visit((source, destination) -> {
-      Work work =
+      TransactionPlan work =
           FalseCertificates.read(Divergence.read(source, destination))
               .reporting(Wallet.open(source.chain(), key));
       return carryOut(work, options, name(source, destination) + ": no signer to slash");
@@ -163,7 +163,7 @@ public final class RecoverCommand implements Runnable {
   int unwind(@Mixin Streams streams, @Mixin WorkOptions options) throws IOException {
     BridgeKey key = options.open(terminal);
     return streams.visit((source, destination) -> {
-      Work work =
+      TransactionPlan work =
           Rewind.finishing(
               Divergence.read(source, destination), Wallet.open(destination.chain(), key));
       return carryOut(work, options, name(source, destination) + ": nothing to unwind");
@@ -174,7 +174,8 @@ public final class RecoverCommand implements Runnable {
     return "Chain " + source.file().id() + " to chain " + destination.file().id();
   }
 
-  private boolean carryOut(Work work, WorkOptions options, String ifEmpty) throws IOException {
+  private boolean carryOut(TransactionPlan work, WorkOptions options, String ifEmpty)
+      throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     if (work.steps().isEmpty()) {
       out.println(ifEmpty);

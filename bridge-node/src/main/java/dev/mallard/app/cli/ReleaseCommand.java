@@ -3,14 +3,14 @@ package dev.mallard.app.cli;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.Pasted;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.DelayedPayouts;
-import dev.mallard.setup.DelayedPayouts.Payout;
-import dev.mallard.setup.DeployedChain;
-import dev.mallard.setup.HolderDues;
-import dev.mallard.setup.Wallet;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.transfer.DelayedPayouts;
+import dev.mallard.evm.transfer.DelayedPayouts.Payout;
+import dev.mallard.evm.transfer.HolderDues;
 import dev.mallard.stake.BridgeAddress;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -182,7 +182,7 @@ public final class ReleaseCommand implements Callable<Integer> {
         json.text().println(delayed.refusal(payout, obstacle.get()));
       }
     }
-    Work work = delayed.releasing(ready, payer, instead);
+    TransactionPlan work = delayed.releasing(ready, payer, instead);
     isRefused |= options.carryOut(List.of(work), terminal, json.text()) == WorkOptions.End.REFUSED;
   }
 

@@ -1,10 +1,10 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.MessageRetry;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.message.MessageRetry;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class RetryCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     try (ChainEnds chains = new ChainEnds(options.open(terminal, bridge.user()))) {
       List<ChainEnd> ends = chains.open(files);
-      Optional<Work> retry = MessageRetry.plan(id, ends.getFirst(), ends.getLast());
+      Optional<TransactionPlan> retry = MessageRetry.plan(id, ends.getFirst(), ends.getLast());
       if (retry.isEmpty()) {
         out.println("Message " + id + " was executed: there is nothing to retry.");
         return ExitCode.OK;

@@ -2,8 +2,8 @@ package dev.mallard.app.cli;
 
 import dev.mallard.api.TextTable;
 import dev.mallard.client.NodeApi;
-import dev.mallard.setup.BridgeRecords;
-import dev.mallard.setup.ChainFile;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.message.BridgeRecords;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

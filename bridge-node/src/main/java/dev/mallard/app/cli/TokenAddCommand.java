@@ -1,9 +1,9 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.TokenMetadata;
-import dev.mallard.setup.TokenSetup;
+import dev.mallard.evm.admin.TokenSetup;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
-import dev.mallard.setup.ChainText;
-import dev.mallard.setup.TokenChange;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.admin.TokenChange;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.TransactionPlan;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class TokenChanges {
   int carryOut(List<TokenChange> changes, String done, Terminal terminal, CommandLine command)
       throws IOException {
     PrintWriter out = output.isChosen() ? command.getErr() : command.getOut();
-    List<Work> works = new ArrayList<>();
+    List<TransactionPlan> works = new ArrayList<>();
     boolean takesPart = false;
     for (TokenChange change : changes) {
       works.add(change.work());

@@ -1,8 +1,8 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ChainText;
-import dev.mallard.setup.TokenCatalog;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.transfer.TokenCatalog;
 import dev.mallard.stake.BridgeAddress;
 import java.util.List;
 import java.util.Optional;

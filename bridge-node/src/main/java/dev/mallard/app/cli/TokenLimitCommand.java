@@ -1,13 +1,13 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.config.Amounts;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ChainText;
-import dev.mallard.setup.TokenCatalog;
-import dev.mallard.setup.TokenCatalog.Entry;
-import dev.mallard.setup.TokenMetadata;
-import dev.mallard.setup.TokenSetup;
+import dev.mallard.evm.admin.TokenSetup;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.transfer.TokenCatalog;
+import dev.mallard.evm.transfer.TokenCatalog.Entry;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -1,13 +1,13 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.setup.AuditReport.Limit;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ChainText;
-import dev.mallard.setup.TokenCatalog;
-import dev.mallard.setup.TokenCatalog.Entry;
-import dev.mallard.setup.TokenCatalog.Wrapped;
-import dev.mallard.setup.TokenMetadata;
-import dev.mallard.setup.TokenSetup;
+import dev.mallard.evm.admin.TokenSetup;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.RateLimit;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.transfer.TokenCatalog;
+import dev.mallard.evm.transfer.TokenCatalog.Entry;
+import dev.mallard.evm.transfer.TokenCatalog.Wrapped;
 import dev.mallard.stake.BridgeAddress;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -62,7 +62,7 @@ final class TokenListCommand implements Callable<Integer> {
   }
 
   private static String limit(
-      ChainFile from, ChainFile to, Optional<Limit> limit, TokenMetadata token) {
+      ChainFile from, ChainFile to, Optional<RateLimit> limit, TokenMetadata token) {
     return ("    limit from " + from.id() + " to " + to.id() + ": ")
         + limit
             .map(set ->
@@ -96,7 +96,7 @@ final class TokenListCommand implements Callable<Integer> {
     return json;
   }
 
-  private static JsonObject json(Limit limit) {
+  private static JsonObject json(RateLimit limit) {
     return new JsonObject()
         .put("capacity", limit.capacity().toString())
         .put("perSecond", limit.perSecond().toString())

@@ -1,21 +1,21 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ChainGuide;
-import dev.mallard.setup.ChainText;
-import dev.mallard.setup.DeployedChain;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.evm.transfer.TokenCatalog;
+import dev.mallard.evm.transfer.Transfer;
+import dev.mallard.evm.transfer.TransferCalls;
+import dev.mallard.evm.transfer.TransferCalls.Call;
+import dev.mallard.evm.transfer.TransferRequest;
+import dev.mallard.evm.transfer.TransferSent;
 import dev.mallard.setup.Quote;
-import dev.mallard.setup.TokenCatalog;
-import dev.mallard.setup.TokenMetadata;
-import dev.mallard.setup.Transfer;
-import dev.mallard.setup.TransferCalls;
-import dev.mallard.setup.TransferCalls.Call;
-import dev.mallard.setup.TransferRequest;
-import dev.mallard.setup.TransferSent;
-import dev.mallard.setup.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -277,7 +277,7 @@ public final class TransferCommand implements Callable<Integer> {
             new DeployedChain(chains.getFirst(), source), chains.getLast(), request, account);
     report.fee(chains.getFirst(), calls.fee());
     List<Quote.Warning> warnings;
-    try (ChainGuide guide = ChainGuide.open(chains)) {
+    try (QuoteService guide = QuoteService.open(chains)) {
       warnings =
           guide
               .quote(request.asked(account, chains.getFirst().id(), chains.getLast().id()))

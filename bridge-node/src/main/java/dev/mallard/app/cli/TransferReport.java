@@ -1,10 +1,10 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ChainText;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.transfer.TransferCalls.Call;
+import dev.mallard.evm.transfer.TransferSent;
 import dev.mallard.setup.Quote;
-import dev.mallard.setup.TransferCalls.Call;
-import dev.mallard.setup.TransferSent;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;

@@ -4,13 +4,13 @@ import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.setup.BondPlan;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.EpochOutlook;
-import dev.mallard.setup.KeyReuse;
-import dev.mallard.setup.Registration;
-import dev.mallard.setup.Wallet;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.validator.BondPlan;
+import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.evm.validator.KeyReuse;
+import dev.mallard.evm.validator.Registration;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -189,7 +189,7 @@ public final class ValidatorCommand implements Runnable {
         config,
         options,
         owned -> {
-          Work leaving = owned.registration().leaving();
+          TransactionPlan leaving = owned.registration().leaving();
           EpochOutlook outlook = owned.outlook();
           new LimitsText(outlook)
               .leaving(outlook.member(owned.key().address()).orElseThrow())
@@ -244,7 +244,7 @@ public final class ValidatorCommand implements Runnable {
             throw new IOException(
                 "account " + account + " of the new key has no balance to pay with: add --fund 1");
           }
-          Work replacement = owned.registration().replacement(next);
+          TransactionPlan replacement = owned.registration().replacement(next);
           requireUnused(owned, next.address(), isUnused);
           return List.of(
               owned.registration(next.address()).funding(WorkOptions.wei(fund)), replacement);
@@ -304,7 +304,7 @@ public final class ValidatorCommand implements Runnable {
   /** What a command does, as transactions. */
   @FunctionalInterface
   private interface Change {
-    List<Work> works(Owned owned) throws IOException;
+    List<TransactionPlan> works(Owned owned) throws IOException;
   }
 
   /**

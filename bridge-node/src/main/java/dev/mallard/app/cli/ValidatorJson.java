@@ -1,8 +1,8 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.setup.EpochOutlook;
-import dev.mallard.setup.EpochOutlook.Member;
-import dev.mallard.setup.StakeLimits;
+import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.evm.validator.EpochOutlook.Member;
+import dev.mallard.evm.validator.StakeLimits;
 import dev.mallard.stake.BridgeAddress;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

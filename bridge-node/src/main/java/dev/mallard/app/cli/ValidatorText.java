@@ -1,8 +1,8 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.api.TextTable;
-import dev.mallard.setup.EpochOutlook;
-import dev.mallard.setup.EpochOutlook.Member;
+import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.evm.validator.EpochOutlook.Member;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.time.Duration;

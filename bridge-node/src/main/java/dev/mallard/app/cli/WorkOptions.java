@@ -4,9 +4,9 @@ import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.config.Amounts;
-import dev.mallard.setup.Step;
-import dev.mallard.setup.Wallet;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -116,10 +116,10 @@ final class WorkOptions {
   }
 
   /** Shows what is left to do, asks, and does it. */
-  End carryOut(List<Work> works, Terminal terminal, PrintWriter out) throws IOException {
-    List<Work> open = new ArrayList<>();
-    for (Work work : works) {
-      Work left = work.open();
+  End carryOut(List<TransactionPlan> works, Terminal terminal, PrintWriter out) throws IOException {
+    List<TransactionPlan> open = new ArrayList<>();
+    for (TransactionPlan work : works) {
+      TransactionPlan left = work.open();
       if (!left.steps().isEmpty()) {
         open.add(left);
         show(left, out);
@@ -136,7 +136,7 @@ final class WorkOptions {
     if (!yes && chosen != null && !isAgreed(terminal)) {
       return End.REFUSED;
     }
-    for (Work work : open) {
+    for (TransactionPlan work : open) {
       work.chain().reportTo(progress(out));
       work.carryOut(step -> progress(out).accept("done: " + step.what()));
     }
@@ -160,7 +160,7 @@ final class WorkOptions {
         .startsWith("y");
   }
 
-  private static void show(Work work, PrintWriter out) throws IOException {
+  private static void show(TransactionPlan work, PrintWriter out) throws IOException {
     Wallet payer = work.payer();
     BigInteger balance = work.chain().balance(payer.address());
     BigInteger cost = work.cost();

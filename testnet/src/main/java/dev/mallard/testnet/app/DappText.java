@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.setup.EpochOutlook;
+import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.testnet.epochs.ValidatorDesk;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;

@@ -2,8 +2,8 @@ package dev.mallard.testnet.attack;
 
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.attack.Attack.Attacker;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.io.IOException;

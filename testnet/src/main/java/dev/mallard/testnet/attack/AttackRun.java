@@ -2,7 +2,7 @@ package dev.mallard.testnet.attack;
 
 import dev.mallard.client.NodeFigures;
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.setup.ChainClient;
+import dev.mallard.evm.client.ChainClient;
 import dev.mallard.testnet.attack.Attack.Attacker;
 import dev.mallard.testnet.demo.HonestTraffic;
 import dev.mallard.testnet.demo.Latencies;

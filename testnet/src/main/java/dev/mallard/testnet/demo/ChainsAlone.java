@@ -1,7 +1,7 @@
 package dev.mallard.testnet.demo;
 
 import dev.mallard.chain.evm.EvmNode;
-import dev.mallard.setup.ChainClient;
+import dev.mallard.evm.client.ChainClient;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.demo;
 
 import dev.mallard.chain.Outcome;
-import dev.mallard.setup.ChainClient;
+import dev.mallard.evm.client.ChainClient;
 import dev.mallard.testnet.demo.StreamEvidence.DeliveryTransaction;
 import dev.mallard.testnet.demo.StreamEvidence.Execution;
 import dev.mallard.testnet.localnet.NetworkState;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.setup.EpochOutlook;
+import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.testnet.epochs.EpochChange;
 import dev.mallard.testnet.epochs.EpochRecords;
 import dev.mallard.testnet.epochs.ValidatorDesk;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.epochs;
 
-import dev.mallard.setup.EpochOutlook;
-import dev.mallard.setup.EpochOutlook.Member;
+import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.evm.validator.EpochOutlook.Member;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkState.Node;
 import dev.mallard.testnet.localnet.NetworkState.Side;

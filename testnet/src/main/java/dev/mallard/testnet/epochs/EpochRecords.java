@@ -2,7 +2,7 @@ package dev.mallard.testnet.epochs;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.setup.ChainClient;
+import dev.mallard.evm.client.ChainClient;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.NetworkState.Contracts;
 import dev.mallard.testnet.localnet.NetworkState.Node;

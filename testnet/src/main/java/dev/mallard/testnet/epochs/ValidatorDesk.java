@@ -1,11 +1,11 @@
 package dev.mallard.testnet.epochs;
 
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.EpochOutlook;
-import dev.mallard.setup.Registration;
-import dev.mallard.setup.Wallet;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.evm.validator.Registration;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.Await;
@@ -213,7 +213,7 @@ public final class ValidatorDesk implements AutoCloseable {
     throw new IOException("nobody here has registered the key of " + node.process().name());
   }
 
-  private static void carryOut(Work work) throws IOException {
+  private static void carryOut(TransactionPlan work) throws IOException {
     work.open().carryOut(step -> {});
   }
 

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

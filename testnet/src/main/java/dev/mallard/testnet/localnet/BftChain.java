@@ -1,7 +1,7 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;

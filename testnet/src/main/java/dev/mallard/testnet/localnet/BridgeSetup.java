@@ -3,20 +3,20 @@ package dev.mallard.testnet.localnet;
 import dev.mallard.contracts.RevertingReceiver;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainConnection;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ContractDeployment;
-import dev.mallard.setup.CouncilDesk;
-import dev.mallard.setup.FirstEpoch;
-import dev.mallard.setup.GatewayContract;
-import dev.mallard.setup.GatewayLink;
-import dev.mallard.setup.Registration;
-import dev.mallard.setup.RegistryRules;
-import dev.mallard.setup.Safeguards;
-import dev.mallard.setup.Wallet;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.admin.ChainConnection;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.deploy.ContractDeployment;
+import dev.mallard.evm.deploy.RegistryRules;
+import dev.mallard.evm.deploy.Safeguards;
+import dev.mallard.evm.gateway.GatewayContract;
+import dev.mallard.evm.gateway.GatewayLink;
+import dev.mallard.evm.validator.Registration;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -117,7 +117,7 @@ final class BridgeSetup implements Deployment {
     List<NetworkState.Contracts> connected = SideBySide.run(connections);
     if (isHandedOver) {
       for (ChainEnd end : ends) {
-        carryOut(CouncilDesk.handOver(end));
+        carryOut(CouncilClient.handOver(end));
       }
     }
     return connected;
@@ -193,7 +193,8 @@ final class BridgeSetup implements Deployment {
         throw new IOException(
             "chain " + here.file().id() + " could not connect chain " + there.file().id());
       }
-      for (Work link : GatewayLink.check(here.deployed(), there.deployed()).works(List.of(here))) {
+      for (TransactionPlan link :
+          GatewayLink.check(here.deployed(), there.deployed()).works(List.of(here))) {
         carryOut(link);
       }
       wrapped.put(
@@ -228,7 +229,7 @@ final class BridgeSetup implements Deployment {
   }
 
   /** What an earlier connection of the same chain has done is left out. */
-  private static void carryOut(Work work) throws IOException {
+  private static void carryOut(TransactionPlan work) throws IOException {
     work.open().carryOut(step -> {});
   }
 }

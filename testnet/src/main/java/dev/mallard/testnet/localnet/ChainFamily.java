@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.setup.ChainListing;
+import dev.mallard.evm.client.ChainListing;
 import dev.mallard.stake.RsmId;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.setup.ChainClient;
+import dev.mallard.evm.client.ChainClient;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.setup.ChainClient;
+import dev.mallard.evm.client.ChainClient;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -3,7 +3,7 @@ package dev.mallard.testnet.localnet;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.ledger.LedgerDesk;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.localnet.NetworkState.Side;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.localnet;
 
 import dev.mallard.certify.Protection;
-import dev.mallard.setup.Safeguards;
+import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.mallard.testnet.localnet;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.setup.SecretFile;
+import dev.mallard.config.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -12,11 +12,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.setup.CouncilDesk;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.audit.GovernanceSource;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.setup.Governance;
 import dev.mallard.setup.Governance.Kind;
-import dev.mallard.setup.GovernanceSource;
-import dev.mallard.setup.Wallet;
 import dev.mallard.testnet.localnet.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -207,7 +207,7 @@ final class AuditCommandTest {
     assertEquals(List.of(), governance(a).notices());
     a.send(a.outbox(), a.outbox().announceReplacement(b.id));
     a.send(a.bridge(), a.bridge().setPaused(b.id, true));
-    CouncilDesk.handOver(a.end()).open().carryOut(step -> {});
+    CouncilClient.handOver(a.end()).open().carryOut(step -> {});
     propose(1);
     Instant ready =
         Instant.ofEpochSecond(a.outbox().replacementOf(b.id).send().component2().longValueExact());

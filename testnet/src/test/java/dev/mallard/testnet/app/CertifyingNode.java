@@ -21,8 +21,8 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.replica.SourceStatus;
-import dev.mallard.setup.ChainGuide;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
@@ -70,7 +70,7 @@ final class CertifyingNode implements NodeView, AutoCloseable {
     streams.put(StreamId.parse(a.chain().id + "-" + b.chain().id), List.of(a, b));
     streams.put(StreamId.parse(b.chain().id + "-" + a.chain().id), List.of(b, a));
     NodeConfig.Api api = new NodeConfig.Api("127.0.0.1", 0, Optional.empty());
-    this.server = new ApiServer(api, this, () -> "", ChainGuide.open(List.of()));
+    this.server = new ApiServer(api, this, () -> "", QuoteService.open(List.of()));
     this.port = server.start();
   }
 

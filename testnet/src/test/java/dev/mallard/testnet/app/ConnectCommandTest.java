@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.ledger.LedgerDesk;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ConnectionComparison;
-import dev.mallard.setup.ConnectionComparison.Finding;
-import dev.mallard.setup.ConnectionComparison.Severity;
-import dev.mallard.setup.FirstEpoch;
+import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.deploy.ConnectionComparison;
+import dev.mallard.evm.deploy.ConnectionComparison.Finding;
+import dev.mallard.evm.deploy.ConnectionComparison.Severity;
 import dev.mallard.setup.Ledgers;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

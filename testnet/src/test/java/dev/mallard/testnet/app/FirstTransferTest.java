@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.client.NodeApi;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.BridgeDesk;
 import dev.mallard.testnet.demo.StreamEvidence;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.contracts.Gateway;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.FirstEpoch;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

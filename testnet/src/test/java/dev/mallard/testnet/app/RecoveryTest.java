@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.ChildProcess;
 import dev.mallard.testnet.localnet.LocalNetwork;

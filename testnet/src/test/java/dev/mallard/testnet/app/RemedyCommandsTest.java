@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.setup.ChainFile;
+import dev.mallard.evm.client.ChainFile;
 import dev.mallard.testnet.app.HolderBridge.Side;
 import dev.mallard.testnet.app.HolderChains.Result;
 import dev.mallard.testnet.localnet.FreePorts;

@@ -10,10 +10,10 @@ import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.TestToken;
-import dev.mallard.setup.CouncilDesk;
-import dev.mallard.setup.FirstEpoch;
-import dev.mallard.setup.Registration;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.validator.Registration;
 import dev.mallard.stake.registry.Endpoint;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -148,7 +148,7 @@ final class TokenCommandTest {
   }
 
   private void handOver() throws IOException {
-    CouncilDesk.handOver(b.end()).open().carryOut(step -> {});
+    CouncilClient.handOver(b.end()).open().carryOut(step -> {});
   }
 
   @Test

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.Mallard;
 import dev.mallard.contracts.TestToken;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.Checkout;
 import dev.mallard.testnet.localnet.ChildProcess;

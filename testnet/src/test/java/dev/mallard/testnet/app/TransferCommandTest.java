@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.app.HolderBridge.Side;
 import dev.mallard.testnet.app.HolderChains.Result;
 import dev.mallard.testnet.localnet.Await;

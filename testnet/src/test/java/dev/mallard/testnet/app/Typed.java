@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.Wallet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,7 +2,7 @@ package dev.mallard.testnet.epochs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.setup.EpochOutlook;
+import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState.Node;
 import dev.mallard.testnet.localnet.NetworkState.Side;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.evm.EvmNode;
-import dev.mallard.setup.ChainClient;
+import dev.mallard.evm.client.ChainClient;
 import dev.mallard.testnet.demo.BridgeDesk;
 import java.io.IOException;
 import java.net.URI;

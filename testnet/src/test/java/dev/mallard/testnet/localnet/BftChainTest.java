@@ -2,8 +2,8 @@ package dev.mallard.testnet.localnet;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;

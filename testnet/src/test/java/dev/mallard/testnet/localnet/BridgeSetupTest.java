@@ -3,7 +3,7 @@ package dev.mallard.testnet.localnet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.setup.ChainClient;
+import dev.mallard.evm.client.ChainClient;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.BridgeDesk;
 import dev.mallard.testnet.demo.DemoSend;

@@ -6,17 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.RegistryReader;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainConnection;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ContractDeployment;
-import dev.mallard.setup.FirstEpoch;
-import dev.mallard.setup.MessagePrice;
-import dev.mallard.setup.Registration;
-import dev.mallard.setup.RegistryRules;
-import dev.mallard.setup.Wallet;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.admin.ChainConnection;
+import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.admin.MessagePrice;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.deploy.ContractDeployment;
+import dev.mallard.evm.deploy.RegistryRules;
+import dev.mallard.evm.validator.Registration;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
@@ -42,7 +42,7 @@ final class ChainConnectionTest {
         ChainClient client = ChainClient.connect(chain.rpcUrl())) {
       ChainEnd end = end(chain, client);
       register(end, keys.get(0));
-      Work looked = FirstEpoch.look(end, Set.of()).work();
+      TransactionPlan looked = FirstEpoch.look(end, Set.of()).work();
       register(end, keys.get(1));
       String refusal = refusalOf(looked);
       assertTrue(refusal.contains("now there are 2"), refusal);
@@ -170,7 +170,7 @@ final class ChainConnectionTest {
     return new ChainEnd(file, client, admin);
   }
 
-  private static Work registration(ChainEnd end, ValidatorKeys keys) throws IOException {
+  private static TransactionPlan registration(ChainEnd end, ValidatorKeys keys) throws IOException {
     Endpoint endpoint = new Endpoint("127.0.0.1", 700);
     return new Registration(
             end.file().registry(), end.chain(), end.admin(), keys.bridge().address())
@@ -181,11 +181,11 @@ final class ChainConnectionTest {
     carryOut(registration(end, keys));
   }
 
-  private static void carryOut(Work work) throws IOException {
+  private static void carryOut(TransactionPlan work) throws IOException {
     work.open().carryOut(step -> {});
   }
 
-  private static String refusalOf(Work work) {
+  private static String refusalOf(TransactionPlan work) {
     return assertThrows(IOException.class, () -> carryOut(work)).getMessage();
   }
 }

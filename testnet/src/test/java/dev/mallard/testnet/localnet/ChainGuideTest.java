@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.evm.transfer.Transfer;
+import dev.mallard.evm.transfer.TransferRequest;
 import dev.mallard.setup.BridgeDirectory.Token;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ChainGuide;
 import dev.mallard.setup.Quote;
 import dev.mallard.setup.QuoteRequest;
-import dev.mallard.setup.Transfer;
-import dev.mallard.setup.TransferRequest;
-import dev.mallard.setup.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
@@ -104,7 +104,7 @@ final class ChainGuideTest {
           new BridgeSetup(step -> {}).deploy(List.of(place(a, here), place(b, there)));
       files.add(file(A, a.rpcUrl(), contracts.get(0)));
       files.add(file(B, b.rpcUrl(), contracts.get(1)));
-      try (ChainGuide guide = ChainGuide.open(files)) {
+      try (QuoteService guide = QuoteService.open(files)) {
         checkTokens(guide);
         checkPrice(guide, files, here);
         checkRecipients(guide, files, contracts);
@@ -114,7 +114,7 @@ final class ChainGuideTest {
     }
   }
 
-  private static void checkTokens(ChainGuide guide) {
+  private static void checkTokens(QuoteService guide) {
     assertTrue(Await.until(Duration.ofMinutes(1), () -> guide.deployment().isComplete()));
     dev.mallard.setup.BridgeDirectory deployment = guide.deployment();
     assertEquals(
@@ -124,7 +124,7 @@ final class ChainGuideTest {
     assertTrue(deployment.abis().get("bridge").contains("\"send\""));
   }
 
-  private static void checkPrice(ChainGuide guide, List<ChainFile> files, ChainClient here)
+  private static void checkPrice(QuoteService guide, List<ChainFile> files, ChainClient here)
       throws IOException {
     Quote coins = guide.quote(transfer(BridgeAddress.ZERO, UNITS, NOBODY, 0));
     assertEquals(List.of(), coins.warnings());
@@ -149,7 +149,7 @@ final class ChainGuideTest {
   }
 
   private static void checkRecipients(
-      ChainGuide guide, List<ChainFile> files, List<NetworkState.Contracts> contracts)
+      QuoteService guide, List<ChainFile> files, List<NetworkState.Contracts> contracts)
       throws IOException {
     BridgeAddress token = files.getFirst().tokens().getFirst();
     BridgeAddress bridgeThere = files.getLast().bridge();
@@ -176,7 +176,7 @@ final class ChainGuideTest {
             .setPaused(BigInteger.valueOf(B.value()), true)
             .encodeFunctionCall();
     here.transact(Wallet.open(here, 0), bridge, BigInteger.ZERO, pause);
-    try (ChainGuide fresh = ChainGuide.open(files)) {
+    try (QuoteService fresh = QuoteService.open(files)) {
       Quote quote = fresh.quote(transfer(BridgeAddress.ZERO, UNITS, NOBODY, 0));
       assertEquals(List.of("paused"), codes(quote));
       assertTrue(quote.warnings().getFirst().isFatal());
@@ -187,7 +187,7 @@ final class ChainGuideTest {
    * The first chain itself names its token; of the coins nobody here knows what they are called.
    */
   private static void checkAbsence(ChainFile here, ChainFile away) {
-    try (ChainGuide guide = ChainGuide.open(List.of(here, away))) {
+    try (QuoteService guide = QuoteService.open(List.of(here, away))) {
       assertThrows(
           IOException.class, () -> guide.quote(message(Optional.empty(), Optional.empty())));
       dev.mallard.setup.BridgeDirectory deployment = guide.deployment();

@@ -11,11 +11,11 @@ import dev.mallard.app.MallardNode;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.contracts.BridgedToken;
-import dev.mallard.setup.ChainCapacity;
-import dev.mallard.setup.CouncilCall;
-import dev.mallard.setup.CouncilDesk;
-import dev.mallard.setup.Step;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.admin.CouncilCall;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -117,8 +117,8 @@ final class ChainLimitsTest {
       carryOut(b.connection(a));
       assertEquals(List.of(), b.connection(a).steps());
 
-      carryOut(CouncilDesk.handOver(a.end));
-      CouncilDesk council = CouncilDesk.open(a.end.file(), a.end.chain());
+      carryOut(CouncilClient.handOver(a.end));
+      CouncilClient council = CouncilClient.open(a.end.file(), a.end.chain());
       Wallet validator = Wallet.open(a.end.chain(), a.validatorKey());
       CouncilCall open = CouncilCall.named("Outbox.open").orElseThrow();
       List<String> places =
@@ -139,7 +139,7 @@ final class ChainLimitsTest {
       assertEquals(new BundleLimits(32, 20_000, 4_587_344), limitsAtNode(a, b));
 
       CouncilCall add = CouncilCall.named("Inbox.addSource").orElseThrow();
-      byte[] validators = CouncilDesk.validatorsOf(b.end.file(), b.end.chain());
+      byte[] validators = CouncilClient.validatorsOf(b.end.file(), b.end.chain());
       carryOut(council.proposing(validator, add, add.encode(List.of("62"), validators)));
       a.rpc.order("evm_increaseTime", 11);
       a.rpc.order("anvil_mine", 1);

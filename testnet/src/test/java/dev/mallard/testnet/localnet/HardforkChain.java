@@ -20,17 +20,17 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainConnection;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ContractDeployment;
-import dev.mallard.setup.FirstEpoch;
+import dev.mallard.evm.admin.ChainConnection;
+import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.deploy.ContractDeployment;
+import dev.mallard.evm.deploy.RegistryRules;
+import dev.mallard.evm.validator.Registration;
 import dev.mallard.setup.NodeFolder;
-import dev.mallard.setup.Registration;
-import dev.mallard.setup.RegistryRules;
-import dev.mallard.setup.Wallet;
-import dev.mallard.setup.Work;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -136,7 +136,7 @@ final class HardforkChain implements AutoCloseable {
   }
 
   /** The next stage on this chain. */
-  Work connection(HardforkChain other) throws IOException {
+  TransactionPlan connection(HardforkChain other) throws IOException {
     return new ChainConnection(end, other.end.file().id()).work(other.end, BigInteger.ZERO).open();
   }
 
@@ -202,7 +202,7 @@ final class HardforkChain implements AutoCloseable {
         new DefaultGasProvider());
   }
 
-  static void carryOut(Work work) throws IOException {
+  static void carryOut(TransactionPlan work) throws IOException {
     work.open().carryOut(step -> {});
   }
 

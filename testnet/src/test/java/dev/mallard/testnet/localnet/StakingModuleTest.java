@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.setup.ChainClient;
-import dev.mallard.setup.ChainEnd;
-import dev.mallard.setup.ChainFile;
-import dev.mallard.setup.ContractDeployment;
-import dev.mallard.setup.EpochOutlook;
-import dev.mallard.setup.FirstEpoch;
-import dev.mallard.setup.Registration;
-import dev.mallard.setup.RegistryRules;
-import dev.mallard.setup.Wallet;
-import dev.mallard.setup.Work;
+import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.deploy.ContractDeployment;
+import dev.mallard.evm.deploy.RegistryRules;
+import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.evm.validator.Registration;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -137,7 +137,7 @@ final class StakingModuleTest {
         from, registry.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
   }
 
-  private static void carryOut(Work work) throws IOException {
+  private static void carryOut(TransactionPlan work) throws IOException {
     work.open().carryOut(step -> {});
   }
 }

@@ -140,7 +140,7 @@ final class ArchitectureTest {
                     "dev.mallard.chain.evm..",
                     "dev.mallard.contracts..",
                     "dev.mallard.certify..",
-                    "dev.mallard.setup..",
+                    "dev.mallard.evm..",
                     "dev.mallard.testnet..")))
         .should()
         .dependOnClassesThat()

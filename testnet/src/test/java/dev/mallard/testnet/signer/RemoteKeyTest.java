@@ -9,7 +9,7 @@ import dev.mallard.certify.RemoteKey;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.SignerAwayException;
-import dev.mallard.setup.Wallet;
+import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

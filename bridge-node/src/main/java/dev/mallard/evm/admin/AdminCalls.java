@@ -1,0 +1,346 @@
+package dev.mallard.evm.admin;
+
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
+import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.admin.CouncilCall.Given;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.RemoteSet;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.deploy.ChainCapacity;
+import dev.mallard.evm.deploy.ConnectionComparison;
+import dev.mallard.evm.recovery.Divergence;
+import dev.mallard.evm.recovery.FalseCertificates;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import org.web3j.utils.Numeric;
+
+/**
+ * Completes an administrator's calls with what the other chain says, and checks them against it.
+ * Proposers, approvers and an administrator with a key all go through the same checks.
+ */
+public final class AdminCalls {
+  private static final String OPEN = "Outbox.open";
+  private static final String ADD_SOURCE = "Inbox.addSource";
+  private static final String REANCHOR = "Inbox.reanchor";
+  private static final String BIND_PEER = "TokenBridge.bindPeer";
+  static final String REGISTER_WRAPPED = "TokenBridge.registerWrapped";
+  private static final long CALL_GAS = 1_500_000;
+
+  private final DeployedChain here;
+  private final CouncilClient.Chains chains;
+  private final Consumer<String> warnings;
+
+  /**
+   * For calls on one chain.
+   *
+   * @param chains finds the chains that calls name
+   * @param warnings hears of what is unusual, but allowed
+   */
+  public AdminCalls(DeployedChain here, CouncilClient.Chains chains, Consumer<String> warnings) {
+    this.warnings = warnings;
+    this.here = here;
+    this.chains = chains;
+  }
+
+  /**
+   * The call data for what was typed.
+   *
+   * @param arguments as {@link CouncilCall#check} has accepted them
+   * @throws IOException if this version of the contracts refuses it, or a check fails
+   */
+  public String encode(CouncilCall call, List<String> arguments, boolean isByCouncil)
+      throws IOException {
+    Optional<String> refusal = call.refusal(here.version(), isByCouncil);
+    if (refusal.isPresent()) {
+      throw new IOException(refusal.get());
+    }
+    String data =
+        namesRemote(call) ? completed(call, arguments) : call.encode(arguments, new byte[0]);
+    verify(
+        CouncilCall.read(call.contract(), Numeric.hexStringToByteArray(data))
+            .orElse(new Given(call, arguments, "0x")),
+        "this call",
+        isByCouncil);
+    return data;
+  }
+
+  private static boolean namesRemote(CouncilCall call) {
+    return call.namesTable() || call.name().equals(OPEN);
+  }
+
+  private String completed(CouncilCall call, List<String> arguments) throws IOException {
+    ChainFile file = chains.find(arguments.getFirst());
+    try (ChainClient client = ChainClient.connect(file)) {
+      DeployedChain there = new DeployedChain(file, client);
+      if (call.name().equals(OPEN)) {
+        return call.encode(
+            call.needsCompletion(arguments) ? opening(there) : arguments, new byte[0]);
+      }
+      BigInteger first =
+          call.name().equals(ADD_SOURCE) ? there.firstEpoch(here.id()) : BigInteger.ZERO;
+      byte[] table =
+          first.signum() > 0
+              ? ChainContracts.ask(there.contracts().registry().tableUpdate(first))
+              : CouncilClient.validatorsOf(file, client);
+      return call.encode(
+          call.needsCompletion(arguments) ? anchoring(Divergence.read(there, here)) : arguments,
+          table);
+    }
+  }
+
+  private List<String> opening(DeployedChain there) throws IOException {
+    BridgeAddress outbox = ChainConnection.namedOutbox(here, there);
+    return List.of(there.id().toString(), outbox.toHex(), there.file().inbox().toHex());
+  }
+
+  private static List<String> anchoring(Divergence divergence) {
+    Divergence.Anchor anchor = divergence.anchor();
+    return List.of(
+        divergence.source().id().toString(),
+        Long.toString(anchor.count()),
+        Long.toString(anchor.sequence()));
+  }
+
+  /**
+   * Refuses a call that differs from what the chains say.
+   *
+   * @param subject how messages name it
+   */
+  void verify(Given given, String subject, boolean isByCouncil) throws IOException {
+    CouncilCall call = given.call();
+    if (call.name().equals("Outbox.setBridge")
+        && !ChainContracts.isSame(given.arguments().getFirst(), here.file().bridge().toHex())) {
+      throw new IOException(subject + " names another TokenBridge than the chain file does");
+    }
+    if (call.name().equals(BIND_PEER) || call.name().equals(REGISTER_WRAPPED)) {
+      verifyBinding(given, subject, isByCouncil);
+    }
+    if (!namesRemote(call)) {
+      return;
+    }
+    ChainFile file = chains.find(given.arguments().getFirst());
+    try (ChainClient client = ChainClient.connect(file)) {
+      DeployedChain there = new DeployedChain(file, client);
+      if (call.name().equals(OPEN)) {
+        requireSame(given, opening(there), subject);
+        ConnectionComparison.requireNoError(ConnectionComparison.compare(here, there));
+      } else {
+        requireGenuineSet(given, there, subject);
+      }
+      if (call.name().equals(ADD_SOURCE)) {
+        requireFirstSet(given, there, subject);
+      } else if (call.namesTable() && here.version().has(NOTICE)) {
+        verifyReplacement(given, there, subject);
+      }
+    }
+    checkBundleLimits(call, given.arguments());
+  }
+
+  /**
+   * Neither a remote bridge nor a wrapped token can be corrected later. A council's scripts need
+   * not have the other chain's file.
+   */
+  private void verifyBinding(Given given, String subject, boolean isByCouncil) throws IOException {
+    ChainFile file;
+    try {
+      file = chains.find(given.arguments().getFirst());
+    } catch (IOException missing) {
+      if (!isByCouncil) {
+        throw missing;
+      }
+      warnings.accept(subject + " is permanent, and was not verified: " + missing.getMessage());
+      return;
+    }
+    try (ChainClient client = ChainClient.connect(file)) {
+      DeployedChain there = new DeployedChain(file, client);
+      if (given.call().name().equals(REGISTER_WRAPPED)) {
+        requireOriginal(given, there, subject);
+        return;
+      }
+      requireSame(given, List.of(there.id().toString(), file.bridge().toHex()), subject);
+      ConnectionComparison.requireNoError(ConnectionComparison.compare(here, there));
+      if (!RemoteSet.areRight(here, there)) {
+        throw new IOException(
+            subject
+                + " would allow deposits before both Inboxes trust the other chain's validator"
+                + " set: `mallard audit` shows what is missing");
+      }
+    }
+  }
+
+  private void requireOriginal(Given given, DeployedChain there, String subject)
+      throws IOException {
+    List<String> arguments = given.arguments();
+    OriginToken.read(there, BridgeAddress.fromHex(arguments.get(1)))
+        .verifyAllowingRename(
+            new TokenMetadata(
+                arguments.get(2),
+                arguments.get(3),
+                OptionalInt.of(Integer.parseInt(arguments.getLast()))),
+            subject)
+        .ifPresent(warnings);
+  }
+
+  private static void requireSame(Given given, List<String> computed, String subject)
+      throws IOException {
+    Given expected = new Given(given.call(), computed, given.table());
+    if (!expected.data().equals(given.data())) {
+      throw new IOException(
+          subject + " is `" + given.text() + "`, but the chains give `" + expected.text() + "`");
+    }
+  }
+
+  /** Any epoch will do here: the source's may end while the council votes. */
+  private static void requireGenuineSet(Given given, DeployedChain there, String subject)
+      throws IOException {
+    BigInteger epoch = given.epoch();
+    StakeRegistry registry = there.contracts().registry();
+    boolean isEpoch =
+        epoch.signum() > 0 && epoch.compareTo(ChainContracts.ask(registry.epoch())) <= 0;
+    if (!isEpoch
+        || !Numeric.toHexString(ChainContracts.ask(registry.tableUpdate(epoch)))
+            .equals(given.table())) {
+      throw new IOException(
+          subject
+              + " names others than validate chain "
+              + there.id()
+              + ": its proposer wants to speak for that chain. Don't agree");
+    }
+  }
+
+  /** Version 2 takes the first set once, so both streams must be fixed by then. */
+  private void requireFirstSet(Given given, DeployedChain there, String subject)
+      throws IOException {
+    if (!here.version().has(OPENING)) {
+      return;
+    }
+    if (here.firstEpoch(there.id()).signum() == 0) {
+      throw new IOException("first carry out `" + OPEN + " " + there.id() + "` on this chain");
+    }
+    BigInteger first = there.firstEpoch(here.id());
+    if (!there.isOpenInFinalBlock(here.id())) {
+      String missing = there.version().has(OPENING) ? OPEN : ADD_SOURCE;
+      throw new IOException(
+          "first carry out `"
+              + missing
+              + " "
+              + here.id()
+              + "` on chain "
+              + there.id()
+              + ", and wait until that is final");
+    }
+    if (!first.equals(given.epoch())) {
+      throw new IOException(
+          subject
+              + " names epoch "
+              + given.epoch()
+              + ", but the stream from chain "
+              + there.id()
+              + " begins in epoch "
+              + first);
+    }
+  }
+
+  private void verifyReplacement(Given given, DeployedChain there, String subject)
+      throws IOException {
+    Divergence divergence = Divergence.read(there, here);
+    if (given.call().name().equals(REANCHOR)) {
+      if (!divergence.hasDiverged() && !divergence.hasForgedSet()) {
+        throw new IOException(
+            "the Inbox agrees with chain "
+                + there.id()
+                + ", so there is nothing to rewind: Inbox.renewTable replaces only the set");
+      }
+      requireSame(given, anchoring(divergence), subject);
+    } else if (divergence.hasDiverged()) {
+      throw new IOException(
+          "the Inbox has diverged from chain "
+              + there.id()
+              + ", which a new set alone does not repair: use Inbox.reanchor");
+    }
+    requireTrustworthy(given, there, FalseCertificates.read(divergence), subject);
+  }
+
+  /** A genuine set may be the forgers' own, or too old to be of use. */
+  private void requireTrustworthy(
+      Given given, DeployedChain there, FalseCertificates certificates, String subject)
+      throws IOException {
+    String set = subject + " names the validator set of epoch " + given.epoch();
+    long end = RemoteSet.of(there, given.epoch()).map(NamedTable::endSeconds).orElse(0L);
+    if (BigInteger.valueOf(end).compareTo(ChainTime.now(here.chain())) < 0) {
+      throw new IOException(
+          set + ", which has expired: chain " + there.id() + " must finalize a later epoch first");
+    }
+    if (certificates.taint(given.epoch())) {
+      throw new IOException(
+          set
+              + ", of which a third or more signed a forgery: chain "
+              + there.id()
+              + " must finalize an epoch with new validators first");
+    }
+  }
+
+  /** Refuses to connect a chain with bundle limits that do not fit ([OUT-3]). */
+  void checkBundleLimits(CouncilCall call, List<String> arguments) throws IOException {
+    if (!call.name().equals(ADD_SOURCE) && !call.name().equals(OPEN)) {
+      return;
+    }
+    ChainFile other = chains.find(arguments.getFirst());
+    try (ChainClient there = ChainClient.connect(other)) {
+      var _ =
+          ChainCapacity.choose(other, there, here.chain()); // receipts must fit on their way back
+      Optional<ChainCapacity.Choice> choice =
+          ChainCapacity.choose(here.file(), here.chain(), there);
+      if (choice.isPresent() && !choice.get().isRecorded()) {
+        BundleLimits limits = choice.get().fitting();
+        throw new IOException(
+            String.format(
+                Locale.ROOT,
+                "bundles would not fit a transaction on chain %1$s: first propose and carry out"
+                    + " `Outbox.setBundleLimits %1$s %2$d %3$d %4$d`",
+                other.id(),
+                limits.gasMax(),
+                limits.entriesMax(),
+                limits.payloadBytesMax()));
+      }
+    }
+  }
+
+  /**
+   * Makes a call from an account that has the role itself.
+   *
+   * @throws IOException if the contract would refuse it
+   */
+  public TransactionPlan calling(Wallet caller, CouncilCall call, String data) throws IOException {
+    ChainClient chain = here.chain();
+    String target = call.target(here.file());
+    String text = CouncilCall.describe(call.contract(), Numeric.hexStringToByteArray(data));
+    Optional<String> refusal = chain.refusal(caller.address(), target, data);
+    if (refusal.isPresent()) {
+      throw new IOException(text + " would fail: " + refusal.get());
+    }
+    Step.Act act = () -> chain.transact(caller, target, BigInteger.ZERO, data);
+    return new TransactionPlan(
+        chain,
+        caller,
+        BigInteger.ZERO,
+        List.of(new Step("call " + text, CALL_GAS, () -> false, act)));
+  }
+}

@@ -1,0 +1,405 @@
+package dev.mallard.evm.admin;
+
+import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+
+import dev.mallard.certify.SigningDomain;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.NativeToken;
+import dev.mallard.evm.client.RemoteSet;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.deploy.ChainCapacity;
+import dev.mallard.evm.deploy.ConnectionComparison;
+import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.evm.transfer.TokenCatalog;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.Stake;
+import dev.mallard.stake.StakeTable;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.tx.Contract;
+import org.web3j.utils.Convert;
+
+/**
+ * Registers one chain on another, in three stages that are each the work of that chain's
+ * administrator. None can be undone, so each waits until the other chain shows that it is right:
+ *
+ * <ol>
+ *   <li>open the stream, which fixes its first epoch;
+ *   <li>once the other stream is open in a final block, register the set of its first epoch;
+ *   <li>once both Inboxes have the right set, set the price and bind the bridge and the tokens.
+ * </ol>
+ *
+ * <p>Version 1 contracts open a stream by registering a set. If both chains have them, one must
+ * register a provisional set, and replaces it if an epoch ends before the other chain follows.
+ */
+public final class ChainConnection {
+  /** For the recipient of the message whose price is told. */
+  private static final long USUAL_GAS = 100_000;
+
+  /** What the Outbox has for the price of a unit of gas. */
+  private static final int PRICE_BITS = 56;
+
+  private static final MathContext SHOWN = new MathContext(2);
+
+  private final ChainEnd here;
+
+  private final ChainContracts contracts;
+  private final BigInteger remote;
+
+  /**
+   * @param here the chain that is to register the other one
+   */
+  public ChainConnection(ChainEnd here, RsmId other) {
+    this.here = here;
+    this.contracts = here.contracts();
+    this.remote = BigInteger.valueOf(other.value());
+  }
+
+  /** Whether this chain has registered the other one. */
+  public boolean isMade() throws IOException {
+    return isKnown() && isBound();
+  }
+
+  private boolean isKnown() throws IOException {
+    return ChainCapacity.isConnected(contracts, remote);
+  }
+
+  private boolean isBound() throws IOException {
+    return ChainContracts.isSomewhere(ChainContracts.ask(contracts.bridge().peers(remote)));
+  }
+
+  /**
+   * The steps of the first stage that is not done; none if all are, or if the other chain must act
+   * first. Call it for both chains in turn. This chain's first epoch must have begun.
+   *
+   * @param weiPerGas coins of this chain that a message pays for a unit of gas, there and here
+   * @throws IOException if the chain files and the chains disagree
+   */
+  public TransactionPlan work(ChainEnd there, BigInteger weiPerGas) throws IOException {
+    TransactionPlan next = opening(there);
+    if (next.steps().isEmpty()) {
+      next = asWork(registering(there));
+    }
+    if (next.steps().isEmpty() && RemoteSet.areRight(here.deployed(), there.deployed())) {
+      next = binding(there, weiPerGas);
+    }
+    return next;
+  }
+
+  /** What is left of the first stage, which does not need the other chain's first epoch. */
+  public TransactionPlan opening(ChainEnd there) throws IOException {
+    ConnectionComparison.requireNoError(
+        ConnectionComparison.compare(here.deployed(), there.deployed()));
+    List<Step> steps = new ArrayList<>();
+    Optional<ChainCapacity.Choice> limits =
+        ChainCapacity.choose(here.file(), here.chain(), there.chain());
+    limits
+        .filter(choice -> !choice.isRecorded())
+        .ifPresent(choice -> steps.add(lowering(choice.fitting())));
+    steps.addAll(
+        opening(
+            namedOutbox(here.deployed(), there.deployed()), there.file().inbox(), note(limits)));
+    return asWork(steps).open();
+  }
+
+  private static String note(Optional<ChainCapacity.Choice> limits) {
+    return limits
+        .map(choice -> ", and fix bundles to it at " + choice.fitting().gasMax() + " gas")
+        .orElse("");
+  }
+
+  /** Both chains must use one digest: zero unless the other one uses, or can use, version 2's. */
+  static BridgeAddress namedOutbox(DeployedChain here, DeployedChain there) throws IOException {
+    BigInteger own = here.id();
+    boolean usesVersion2 =
+        there.firstEpoch(own).signum() == 0
+            ? there.version().has(OPENING)
+            : !there.outboxAt(own).equals(BridgeAddress.ZERO);
+    return usesVersion2 ? there.file().outbox() : BridgeAddress.ZERO;
+  }
+
+  private List<Step> opening(BridgeAddress outbox, BridgeAddress inbox, String limitsNote)
+      throws IOException {
+    if (!here.deployed().version().has(OPENING)) {
+      return List.of();
+    }
+    return List.of(
+        new Step(
+            ("open the stream to chain " + remote + " with its Inbox " + inbox.toHex())
+                + (outbox.equals(BridgeAddress.ZERO) ? "" : " and its Outbox " + outbox.toHex())
+                + limitsNote,
+            220_000,
+            () -> here.deployed().firstEpoch(remote).signum() > 0,
+            transaction(
+                contracts.outbox(),
+                contracts.outbox().open(remote, outbox.toHex(), inbox.toHex()))));
+  }
+
+  /** Whether only the finality of the other chain's opening keeps this one from the next stage. */
+  public boolean waitsForFinality(ChainEnd there) throws IOException {
+    RemoteSet set = RemoteSet.read(there.deployed(), here.deployed());
+    return set.isToBeRegistered()
+        && set.firstEpoch().signum() > 0
+        && !there.deployed().isOpenInFinalBlock(here.deployed().id());
+  }
+
+  private List<Step> registering(ChainEnd there) throws IOException {
+    RemoteSet set = RemoteSet.read(there.deployed(), here.deployed());
+    if (!set.isToBeRegistered()) {
+      return List.of();
+    }
+    boolean isVersion1 = !here.deployed().version().has(OPENING);
+    BigInteger epoch = set.firstEpoch();
+    if (epoch.signum() == 0 && isVersion1 && !there.deployed().version().has(OPENING)) {
+      epoch = BigInteger.valueOf(there.finalRegistry().table().epoch().number());
+    } else if (!there.deployed().isOpenInFinalBlock(here.deployed().id())) {
+      return List.of();
+    }
+    NamedTable validators =
+        RemoteSet.of(there.deployed(), epoch)
+            .orElseThrow(
+                () -> new IOException("the registry of chain " + remote + " names no sound set"));
+    String note =
+        set.state() == RemoteSet.State.STALE
+            ? " in place of those of epoch " + set.epoch() + ": the stream begins in epoch " + epoch
+            : isVersion1
+                ? note(ChainCapacity.choose(here.file(), here.chain(), there.chain()))
+                : "";
+    BigInteger before = set.epoch();
+    return List.of(
+        registering(
+            validators,
+            note,
+            () ->
+                !ChainContracts.ask(contracts.inbox().stream(remote)).component3().equals(before)));
+  }
+
+  private Step registering(NamedTable validators, String note, Step.Check isDone) {
+    int size = validators.table().size();
+    return new Step(
+        "register " + validators(size) + " of chain " + remote + note,
+        200_000 + 9_000L * size,
+        isDone,
+        transaction(
+            contracts.inbox(),
+            contracts.inbox().addSource(remote, validators.toUpdate().toArray())));
+  }
+
+  /** What is left of the last stage, to show it in advance; both first epochs must be final. */
+  public List<String> lastSteps(ChainEnd there, BigInteger weiPerGas) throws IOException {
+    return binding(there, weiPerGas).steps().stream().map(Step::what).toList();
+  }
+
+  private TransactionPlan binding(ChainEnd there, BigInteger weiPerGas) throws IOException {
+    List<Step> steps = new ArrayList<>();
+    steps.add(price(there.finalRegistry().table(), weiPerGas));
+    steps.add(
+        new Step(
+            "bind the TokenBridge "
+                + there.file().bridge().toHex()
+                + " of "
+                + ChainText.label(there.file()),
+            60_000,
+            this::isBound,
+            transaction(
+                contracts.bridge(),
+                contracts.bridge().bindPeer(remote, there.file().bridge().toHex()))));
+    steps.add(leaving(BridgeAddress.ZERO));
+    here.file().tokens().forEach(token -> steps.add(leaving(token)));
+    steps.addAll(arriving(there));
+    return asWork(steps).open();
+  }
+
+  /**
+   * All steps for a chain without contracts, also those that are done. It has no tokens, and cannot
+   * be asked: its file is trusted.
+   */
+  public TransactionPlan work(NamedTable there, BigInteger weiPerGas) throws IOException {
+    RsmId ledger = there.table().rsm();
+    ConnectionComparison.requireNoError(DeploymentCheck.run(here.deployed()));
+    ChainCapacity.requireConnectable(here, ledger, there.table().size());
+    if (!isKnown() && ChainTime.now(here.chain()).longValueExact() > there.endSeconds()) {
+      throw new IOException(
+          "the validator set in the file of chain "
+              + remote
+              + " has expired: have `mallard ledger describe` write the file again");
+    }
+    List<Step> steps =
+        new ArrayList<>(opening(BridgeAddress.ZERO, SigningDomain.ofLedger(ledger).inbox(), ""));
+    steps.add(registering(there, "", this::isKnown));
+    steps.add(price(there.table(), weiPerGas));
+    return asWork(steps);
+  }
+
+  private TransactionPlan asWork(List<Step> steps) {
+    return new TransactionPlan(here.chain(), here.admin(), BigInteger.ZERO, steps);
+  }
+
+  /** Must precede the opening, which fixes the limits. */
+  private Step lowering(BundleLimits limits) {
+    BigInteger gas = BigInteger.valueOf(limits.gasMax());
+    return new Step(
+        "limit bundles to chain "
+            + remote
+            + " to "
+            + gas
+            + " gas, "
+            + limits.entriesMax()
+            + " entries and "
+            + limits.payloadBytesMax()
+            + " payload bytes (every validator here needs a node that reads bundle limits)",
+        60_000,
+        () -> ChainCapacity.recorded(contracts, remote).equals(limits),
+        transaction(
+            contracts.outbox(),
+            contracts
+                .outbox()
+                .setBundleLimits(
+                    remote,
+                    gas,
+                    BigInteger.valueOf(limits.entriesMax()),
+                    BigInteger.valueOf(limits.payloadBytesMax()))));
+  }
+
+  static String validators(int count) {
+    return count == 1 ? "the only validator" : "the " + count + " validators";
+  }
+
+  private Step.Act transaction(Contract to, RemoteFunctionCall<?> call) {
+    return ChainContracts.transaction(here.chain(), here.admin(), to, call);
+  }
+
+  /** Says what a message costs, because the price can later change only slowly. */
+  private Step price(StakeTable there, BigInteger weiPerGas) throws IOException {
+    long signers = signersMax(here.finalRegistry().table()) + signersMax(there);
+    BigInteger messageGas =
+        ChainContracts.ask(contracts.outbox().messageGasFor(BigInteger.valueOf(signers)));
+    String fee = coins(messageGas.add(BigInteger.valueOf(USUAL_GAS)).multiply(weiPerGas));
+    if (weiPerGas.bitLength() > PRICE_BITS) {
+      throw new IOException(
+          "a message to chain "
+              + remote
+              + " would cost "
+              + fee
+              + " native tokens, more than the Outbox can ask: look at --coin-value and --wei-per-gas");
+    }
+    return new Step(
+        "set the price of messages to chain "
+            + remote
+            + ": "
+            + (fee + " " + ChainText.nativeUnit(here.file()))
+            + (" for one with " + USUAL_GAS + " of gas (" + weiPerGas + " wei per gas, and ")
+            + (messageGas + " gas on top of each message's own)"),
+        80_000,
+        () -> ChainContracts.ask(contracts.outbox().priceBounds(remote)).component1().signum() > 0,
+        transaction(
+            contracts.outbox(), contracts.outbox().setPrice(remote, weiPerGas, messageGas)));
+  }
+
+  private static String coins(BigInteger wei) {
+    return Convert.fromWei(new BigDecimal(wei), Convert.Unit.ETHER)
+        .round(SHOWN)
+        .stripTrailingZeros()
+        .toPlainString();
+  }
+
+  /** Signatures in a certificate at the most: those with the least stake sign first. */
+  private static long signersMax(StakeTable table) {
+    List<BigInteger> stakes = table.stakes().stream().map(Stake::units).sorted().toList();
+    BigInteger left = table.total().units();
+    int signers = 0;
+    while (left.compareTo(table.faultModel().u().units()) > 0) {
+      left = left.subtract(stakes.get(signers++));
+    }
+    return signers;
+  }
+
+  private Step leaving(BridgeAddress token) {
+    return new Step(
+        "allow deposits of " + ChainText.token(here.file(), token),
+        TokenSetup.CALL_GAS,
+        () -> ChainContracts.ask(contracts.bridge().isHome(token.toHex())),
+        transaction(contracts.bridge(), contracts.bridge().registerHome(token.toHex())));
+  }
+
+  /**
+   * Checks the other chain's tokens, before anything is sent.
+   *
+   * @return a warning if its native token is about to get a placeholder for a name
+   * @throws IOException if one of them cannot be wrapped as it is
+   */
+  public Optional<String> checkTokens(ChainEnd there) throws IOException {
+    List<Step> _ = arriving(there);
+    ChainFile file = there.file();
+    if (isWrapped(BridgeAddress.ZERO) || NativeToken.declared(file).missing().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("the file of chain " + remote + " has no native-symbol, so its native token will")
+            + (" permanently be called " + NativeToken.orPlaceholder(file).symbol())
+            + (" on chain " + here.file().id())
+            + ". To name it, stop here and add native-symbol and native-name to that file");
+  }
+
+  /** The wrapped tokens that are still to be created. */
+  private List<Step> arriving(ChainEnd there) throws IOException {
+    List<Step> steps = new ArrayList<>();
+    if (!isWrapped(BridgeAddress.ZERO)) {
+      steps.add(
+          arriving(
+              OriginToken.read(there.deployed(), BridgeAddress.ZERO),
+              NativeToken.orPlaceholder(there.file())));
+    }
+    for (BridgeAddress address : there.file().tokens().stream().distinct().toList()) {
+      if (!isWrapped(address)) {
+        OriginToken token = OriginToken.read(there.deployed(), address);
+        List<String> missing = token.reported().missing();
+        if (!missing.isEmpty()) {
+          throw new IOException(
+              (token.label() + " reports no " + String.join(" or ", missing))
+                  + ": remove it from the chain file's tokens, connect, and then give the values"
+                  + " to `mallard token add`");
+        }
+        steps.add(arriving(token, token.reported()));
+      }
+    }
+    return steps;
+  }
+
+  private boolean isWrapped(BridgeAddress token) throws IOException {
+    return TokenCatalog.wrappedOn(here.deployed(), remote, token).isPresent();
+  }
+
+  private Step arriving(OriginToken token, TokenMetadata metadata) {
+    return new Step(
+        token.wrapping(metadata),
+        TokenSetup.WRAP_GAS,
+        () -> isWrapped(token.address()),
+        transaction(
+            contracts.bridge(),
+            contracts
+                .bridge()
+                .registerWrapped(
+                    remote,
+                    token.address().toHex(),
+                    metadata.name(),
+                    metadata.symbol(),
+                    BigInteger.valueOf(metadata.decimals().orElseThrow()))));
+  }
+}

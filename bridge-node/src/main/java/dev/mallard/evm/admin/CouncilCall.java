@@ -1,0 +1,357 @@
+package dev.mallard.evm.admin;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.config.Eip55;
+import dev.mallard.evm.client.ChainFile;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.FunctionReturnDecoder;
+import org.web3j.abi.TypeReference;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.Bool;
+import org.web3j.abi.datatypes.DynamicBytes;
+import org.web3j.abi.datatypes.Type;
+import org.web3j.abi.datatypes.Uint;
+import org.web3j.abi.datatypes.Utf8String;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
+
+/**
+ * What a chain's council can decide, as people write it: {@code Inbox.renewTable 1002}. The
+ * contracts check what is given; here it only has to fit its type.
+ *
+ * @param contract one of {@code Outbox}, {@code Inbox}, {@code TokenBridge}, {@code StakeRegistry}
+ * @param parameters type and name of each, as in {@code uint64 chain}
+ * @param meaning for people
+ */
+public record CouncilCall(
+    String contract, String function, List<String> parameters, String meaning) {
+  /** {@code 0x} and four bytes. */
+  private static final int SELECTOR_CHARS = 10;
+
+  /** Validators of another chain: read there, and never written by hand. */
+  private static final String TABLE = "bytes table";
+
+  private static final List<CouncilCall> ALL =
+      """
+      Inbox.addSource uint64 chain, bytes table : takes messages from that chain, certified by its present validators
+      Inbox.prolongPause uint64 chain : takes nothing from that chain for as long again
+      Inbox.reanchor uint64 chain, bytes table, uint64 count, uint64 sequence : after a forgery and the notice, registers that chain's current validator set and rewinds to the last genuine delivery
+      Inbox.renewTable uint64 chain, bytes table : registers that chain's current validator set, after the notice (version 1: once the set known here has expired)
+      Inbox.setAdmin address account : gives the Inbox another administrator, irreversibly
+      Inbox.setGuardian address account : says who may pause the Inbox for a while
+      Inbox.setPaused uint64 chain, bool paused : as guardian, stops or resumes deliveries from that chain
+      Outbox.announceReplacement uint64 chain : starts the notice after which that chain's validator set may be replaced; deposits to it stop
+      Outbox.open uint64 chain, address outbox, address inbox : names that chain's contracts, irreversibly; before Inbox.addSource
+      Outbox.prolongPause uint64 chain : sends nothing to that chain for as long again
+      Outbox.setAdmin address account : gives the Outbox another administrator, irreversibly
+      Outbox.setBridge address bridge : names the TokenBridge that may hold and cancel payouts, irreversibly
+      Outbox.setBundleLimits uint64 chain, uint64 gas, uint32 entries, uint32 payloadBytes : limits each bundle to that chain, so that it fits one transaction there; only before Outbox.open and Inbox.addSource
+      Outbox.setGuardian address account : says who may pause the Outbox for a while
+      Outbox.setPaused uint64 chain, bool paused : as guardian, stops or resumes sending to that chain
+      Outbox.setPrice uint64 chain, uint56 weiPerGas, uint32 messageGas : a message there costs WEIPERGAS for each unit of gas: its own, and MESSAGEGAS more
+      Outbox.withdrawReplacement uint64 chain : ends the notice without a replacement
+      StakeRegistry.admit address owner, bool admitted : lets an account bond stake, or no longer, where admission is required
+      TokenBridge.bindPeer uint64 chain, address bridge : connects that chain's TokenBridge, irreversibly
+      TokenBridge.cancel uint256 payment : cancels a delayed payout, because it was forged
+      TokenBridge.cancelRange uint64 chain, uint256 first, uint256 last : cancels the delayed payouts FIRST to LAST from that chain
+      TokenBridge.prolongPause uint64 chain : pays nothing from that chain for as long again
+      TokenBridge.registerHome address token : lets a token of this chain leave
+      TokenBridge.registerWrapped uint64 chain, address token, string name, string symbol, uint8 decimals : creates the wrapped token for one of that chain, irreversibly; `mallard token add` reads the values for you
+      TokenBridge.setAdmin address account : gives the TokenBridge another administrator, irreversibly
+      TokenBridge.setArrivalGas uint64 chain, uint32 gasLimit : gives each transfer there so much gas to arrive, 150000 to 600000; its sender pays for it
+      TokenBridge.setGuardian address account : says who may pause the TokenBridge for a while
+      TokenBridge.setLimit address token, uint64 chain, uint128 capacity, uint128 perSecond : lets CAPACITY of a token, or of `native`, arrive from that chain at once, and PERSECOND more each second, in its smallest units; 0 0 is no limit
+      TokenBridge.setPaused uint64 chain, bool paused : as guardian, holds or resumes payouts from that chain
+      """
+          .lines()
+          .map(CouncilCall::parse)
+          .toList();
+
+  private static final Set<String> SINCE_VERSION_2 =
+      Set.of(
+          "Inbox.reanchor",
+          "Outbox.announceReplacement",
+          "Outbox.open",
+          "Outbox.setBridge",
+          "Outbox.withdrawReplacement",
+          "StakeRegistry.admit",
+          "TokenBridge.cancelRange");
+
+  /** Their arguments after the chain can be read from the two chains. */
+  private static final Set<String> COMPLETED = Set.of("Inbox.reanchor", "Outbox.open");
+
+  public CouncilCall {
+    parameters = List.copyOf(parameters);
+  }
+
+  private static CouncilCall parse(String line) {
+    int dot = line.indexOf('.');
+    int space = line.indexOf(' ');
+    int meaning = line.indexOf(" : ");
+    return new CouncilCall(
+        line.substring(0, dot),
+        line.substring(dot + 1, space),
+        Arrays.asList(line.substring(space + 1, meaning).split(", ")),
+        line.substring(meaning + 3));
+  }
+
+  /** All that there is to decide. */
+  public static List<CouncilCall> all() {
+    return ALL;
+  }
+
+  /** One of them by its name, as in {@code Inbox.renewTable}. */
+  public static Optional<CouncilCall> named(String name) {
+    return ALL.stream().filter(call -> call.name().equalsIgnoreCase(name)).findFirst();
+  }
+
+  /** Contract and function. */
+  public String name() {
+    return contract + "." + function;
+  }
+
+  /** How it is written, with what has to be given. */
+  public String usage() {
+    List<String> names =
+        written().stream()
+            .map(parameter ->
+                parameter.substring(parameter.indexOf(' ') + 1).toUpperCase(Locale.ROOT))
+            .toList();
+    return COMPLETED.contains(name())
+        ? name() + " CHAIN [" + String.join(" ", names.subList(1, names.size())) + "]"
+        : name() + " " + String.join(" ", names);
+  }
+
+  /**
+   * Why contracts of a version refuse it; empty if they do not.
+   *
+   * @param isByCouncil whether a council calls, not a key
+   */
+  public Optional<String> refusal(ContractsVersion version, boolean isByCouncil) {
+    if (!version.protectsHolders()) {
+      return SINCE_VERSION_2.contains(name())
+          ? Optional.of(name() + " needs contracts version 2, and these are version " + version)
+          : Optional.empty();
+    }
+    if (function.equals("setAdmin") && isByCouncil) {
+      return Optional.of("the council cannot give its role away in contracts version 2");
+    }
+    if (function.equals("prolongPause") && !contract.equals("TokenBridge")) {
+      return Optional.of(
+          "no role can prolong a pause of the "
+              + contract
+              + " in contracts version 2: hold payouts with TokenBridge.prolongPause");
+    }
+    return Optional.empty();
+  }
+
+  /** The contracts that can be called on a chain, by name. */
+  static Map<String, String> contracts(ChainFile file) {
+    return Map.of(
+        "Outbox", file.outbox().toHex(),
+        "Inbox", file.inbox().toHex(),
+        "TokenBridge", file.bridge().toHex(),
+        "StakeRegistry", file.registry().toHex());
+  }
+
+  /** The address of its contract. */
+  String target(ChainFile file) {
+    return Objects.requireNonNull(contracts(file).get(contract));
+  }
+
+  /** Whether it names another chain's validators: that chain is its first argument. */
+  public boolean namesTable() {
+    return parameters.contains(TABLE);
+  }
+
+  /** Whether only the chain is given, and the other arguments are to be read from the chains. */
+  boolean needsCompletion(List<String> arguments) {
+    return COMPLETED.contains(name()) && arguments.size() == 1;
+  }
+
+  /**
+   * Checks what was typed, without a chain.
+   *
+   * @throws IllegalArgumentException as {@link #encode}
+   */
+  public void check(List<String> arguments) {
+    if (needsCompletion(arguments)) {
+      var _ = value(parameters.getFirst(), arguments.getFirst());
+    } else {
+      String _ = encode(arguments, new byte[0]);
+    }
+  }
+
+  private List<String> written() {
+    return parameters.stream().filter(parameter -> !parameter.equals(TABLE)).toList();
+  }
+
+  /**
+   * What the contract is called with.
+   *
+   * @param arguments as people write them
+   * @param table the other chain's validators, as its StakeRegistry says; empty if none are named
+   * @throws IllegalArgumentException naming the argument that doesn't fit, or how it is written
+   */
+  @SuppressWarnings("rawtypes") // as web3j's encoder takes them
+  public String encode(List<String> arguments, byte[] table) {
+    if (arguments.size() != written().size()) {
+      throw new IllegalArgumentException("write it as: " + usage());
+    }
+    List<Type> values = new ArrayList<>();
+    int next = 0;
+    for (String parameter : parameters) {
+      values.add(
+          parameter.equals(TABLE)
+              ? new DynamicBytes(table)
+              : value(parameter, arguments.get(next++)));
+    }
+    return FunctionEncoder.encode(selector(), values);
+  }
+
+  @SuppressWarnings("rawtypes") // web3j has no type for just any
+  private static Type value(String parameter, String argument) {
+    String type = type(parameter);
+    String name = parameter.substring(type.length() + 1);
+    return switch (type) {
+      case "string" -> new Utf8String(argument);
+      case "bool" -> {
+        if (!argument.matches("true|false")) {
+          throw new IllegalArgumentException(name + " '" + argument + "' is not true or false");
+        }
+        yield new Bool(argument.equals("true"));
+      }
+      case "address" -> {
+        if (name.equals("token") && argument.matches("native|0x0{40}")) {
+          yield Address.DEFAULT;
+        }
+        try {
+          yield new Address(Eip55.parse(argument).toHex());
+        } catch (IllegalArgumentException wrong) {
+          throw new IllegalArgumentException(
+              name + " '" + argument + "' is no address: " + wrong.getMessage(), wrong);
+        }
+      }
+      default -> {
+        int bits = Integer.parseInt(type.substring("uint".length()));
+        if (!argument.matches("[0-9]{1,78}") || new BigInteger(argument).bitLength() > bits) {
+          throw new IllegalArgumentException(
+              name + " '" + argument + "' is no number of " + bits + " bits");
+        }
+        yield new Uint(new BigInteger(argument));
+      }
+    };
+  }
+
+  private static String type(String parameter) {
+    return parameter.substring(0, parameter.indexOf(' '));
+  }
+
+  private String selector() {
+    String types =
+        parameters.stream().map(CouncilCall::type).collect(Collectors.joining(",", "(", ")"));
+    return Hash.sha3String(function + types).substring(0, SELECTOR_CHARS);
+  }
+
+  /** A call as people write it; only its data where {@link #read} can't say what it is. */
+  public static String describe(String contract, byte[] data) {
+    return read(contract, data)
+        .map(Given::text)
+        .orElseGet(() -> contract + " " + Numeric.toHexString(data));
+  }
+
+  /**
+   * A call with what it is given.
+   *
+   * @param arguments as people write them
+   * @param table the validators of another chain that it names, as hex; empty bytes if none
+   */
+  public record Given(CouncilCall call, List<String> arguments, String table) {
+    public Given {
+      arguments = List.copyOf(arguments);
+    }
+
+    /** Of the validators that it names; 0 if that is no stake table. */
+    BigInteger epoch() {
+      byte[] head = Arrays.copyOf(Numeric.hexStringToByteArray(table), 1 + Long.BYTES);
+      return new BigInteger(1, Arrays.copyOfRange(head, 1, head.length));
+    }
+
+    /** What the contract is called with. */
+    String data() {
+      return call.encode(arguments, Numeric.hexStringToByteArray(table));
+    }
+
+    String text() {
+      String all = arguments.stream().map(Given::word).collect(Collectors.joining(" "));
+      // Somebody else wrote it, and it ends in terminals.
+      return (call.name() + " " + all).replaceAll("\\p{C}", "?");
+    }
+
+    /** In quotes where an empty name, or one of several words, could be misread. */
+    private static String word(String argument) {
+      return argument.matches("[^\\p{Z}\"]+")
+          ? argument
+          : '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+  }
+
+  /**
+   * Reads a call that somebody has proposed. Empty if it is none of these, or not written as {@link
+   * #encode} does: the contract might read it otherwise than people.
+   */
+  public static Optional<Given> read(String contract, byte[] data) {
+    return selected(contract, data).flatMap(call -> call.read(Numeric.toHexString(data)));
+  }
+
+  /** The function that call data selects, however its arguments are written. */
+  static Optional<CouncilCall> selected(String contract, byte[] data) {
+    String hex = Numeric.toHexString(data);
+    return ALL.stream()
+        .filter(call -> call.contract.equals(contract) && hex.startsWith(call.selector()))
+        .findFirst();
+  }
+
+  private Optional<Given> read(String data) {
+    try {
+      Given given = decode(data.substring(SELECTOR_CHARS));
+      return given.data().equals(data) ? Optional.of(given) : Optional.empty();
+    } catch (RuntimeException malformed) { // web3j names no special one
+      return Optional.empty();
+    }
+  }
+
+  @SuppressWarnings({"rawtypes", "unchecked"}) // as web3j's decoder takes them
+  private Given decode(String encoded) {
+    List<TypeReference<Type>> types = new ArrayList<>();
+    for (String parameter : parameters) {
+      try {
+        types.add(TypeReference.makeTypeReference(type(parameter)));
+      } catch (ClassNotFoundException unknown) {
+        throw new IllegalStateException("an unknown type in " + name(), unknown);
+      }
+    }
+    List<Type> values = FunctionReturnDecoder.decode(encoded, types);
+    List<String> arguments = new ArrayList<>();
+    String table = "0x";
+    for (int i = 0; i < values.size(); i++) {
+      Object value = values.get(i).getValue();
+      if (value instanceof byte[] bytes) {
+        table = Numeric.toHexString(bytes);
+      } else {
+        arguments.add(value.toString());
+      }
+    }
+    return new Given(this, arguments, table);
+  }
+}

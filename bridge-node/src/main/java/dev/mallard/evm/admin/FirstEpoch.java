@@ -1,0 +1,196 @@
+package dev.mallard.evm.admin;
+
+import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
+
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.deploy.Safeguards;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+
+/**
+ * How a chain's first epoch begins: with all who have registered and whom its administrator does
+ * not leave out. Registering is open to anybody, so somebody has to look at them.
+ */
+public final class FirstEpoch {
+  private final ChainEnd end;
+  private final StakeRegistry registry;
+  private final List<Candidate> candidates;
+
+  /**
+   * Somebody who has registered.
+   *
+   * @param stake bonded, in wei
+   * @param endpoint empty if what was written there is none
+   */
+  public record Candidate(
+      BridgeAddress key, BigInteger stake, Optional<Endpoint> endpoint, boolean isLeftOut) {
+    private static Candidate of(StakeRegistry.Validator registered, Set<BridgeAddress> leftOut) {
+      BridgeAddress key = BridgeAddress.fromHex(registered.bridgeKey);
+      return new Candidate(
+          key, registered.stake, Endpoint.parse(registered.endpoint), leftOut.contains(key));
+    }
+  }
+
+  private FirstEpoch(ChainEnd end, StakeRegistry registry, List<Candidate> candidates) {
+    this.end = end;
+    this.registry = registry;
+    this.candidates = List.copyOf(candidates);
+  }
+
+  /**
+   * Looks at who has registered by now.
+   *
+   * @param leftOut bridge keys; others than the candidates' change nothing
+   */
+  public static FirstEpoch look(ChainEnd end, Set<BridgeAddress> leftOut) throws IOException {
+    StakeRegistry registry = end.contracts().registry();
+    List<Candidate> candidates = new ArrayList<>();
+    if (!end.hasEpoch()) {
+      for (Object waiting : ChainContracts.ask(registry.candidates())) {
+        candidates.add(Candidate.of((StakeRegistry.Validator) waiting, leftOut));
+      }
+      if (candidates.stream().allMatch(Candidate::isLeftOut)) {
+        throw new IOException(
+            "chain " + end.file().id() + " has no validators yet: they register first");
+      }
+    }
+    FirstEpoch epoch = new FirstEpoch(end, registry, candidates);
+    if (!candidates.isEmpty() && end.deployed().version().has(STAKE_LIMITS)) {
+      epoch.requireFloor();
+    }
+    return epoch;
+  }
+
+  private void requireFloor() throws IOException {
+    BigInteger floor = ChainContracts.ask(registry.stakeFloor());
+    if (total().compareTo(floor) < 0) {
+      throw new IOException(
+          ("the validators of chain " + chain() + " have a stake of " + Safeguards.coins(total()))
+              + (", below its floor of " + Safeguards.coins(floor))
+              + ": they bond more, or `mallard deploy` is repeated with a lower --stake-floor");
+    }
+  }
+
+  /**
+   * Finds slips: a wrong key would let in whoever was to be left out.
+   *
+   * @throws IOException naming a key that nobody has registered, or that is in an epoch already
+   */
+  public static void checkLeftOut(List<ChainEnd> ends, Set<BridgeAddress> leftOut)
+      throws IOException {
+    for (BridgeAddress key : leftOut) {
+      boolean isNeeded = false;
+      boolean isKnown = false;
+      for (ChainEnd end : ends) {
+        StakeRegistry registry = end.contracts().registry();
+        if (ChainContracts.ask(registry.isActive(key.toHex()))) {
+          throw new IOException(
+              "chain "
+                  + end.file().id()
+                  + " has begun its first epoch with "
+                  + key.toHex()
+                  + ": it can't be left out any more");
+        }
+        isNeeded |= !end.hasEpoch();
+        isKnown |= ChainContracts.isSomewhere(ChainContracts.ask(registry.ownerOf(key.toHex())));
+      }
+      if (isNeeded && !isKnown) {
+        throw new IOException(
+            "no validator has registered "
+                + key.toHex()
+                + ", which is to be left out: look at the list");
+      }
+    }
+  }
+
+  /** The chain that it is about. */
+  public long chain() {
+    return end.file().id().value();
+  }
+
+  /** Who has registered; nobody if the epoch has begun. */
+  public List<Candidate> candidates() {
+    return candidates;
+  }
+
+  /** What those who are taken have bonded, in wei. */
+  public BigInteger total() {
+    return taken().stream().map(Candidate::stake).reduce(BigInteger.ZERO, BigInteger::add);
+  }
+
+  private List<Candidate> taken() {
+    return candidates.stream().filter(candidate -> !candidate.isLeftOut()).toList();
+  }
+
+  /**
+   * Begins it. Registration closes before, for an hour: somebody who comes or goes meanwhile makes
+   * this fail once, not for ever; so does stake that was moved in a staking module.
+   */
+  public TransactionPlan work() throws IOException {
+    List<Step> steps = new ArrayList<>();
+    steps.add(
+        new Step(
+            "close registration for an hour",
+            60_000,
+            () -> !ChainContracts.ask(registry.canClose()),
+            ChainContracts.transaction(
+                end.chain(), end.admin(), registry, registry.closeRegistration())));
+    for (Candidate candidate : candidates) {
+      if (candidate.isLeftOut()) {
+        steps.add(leavingOut(candidate.key().toHex()));
+      }
+    }
+    if (ChainContracts.isSomewhere(ChainContracts.ask(registry.stakeModule()))) {
+      int questions = ChainContracts.ask(registry.QUESTIONS_MAX()).intValueExact();
+      for (int place = 0; place < candidates.size(); place += questions) {
+        steps.add(notingLosses(BigInteger.valueOf(place)));
+      }
+    }
+    int count = taken().size();
+    steps.add(
+        new Step(
+            "begin the first epoch with " + ChainConnection.validators(count),
+            300_000 + 14_000L * count,
+            end::hasEpoch,
+            ChainContracts.transaction(
+                end.chain(),
+                end.admin(),
+                registry,
+                registry.activate(BigInteger.valueOf(count), total()))));
+    return new TransactionPlan(end.chain(), end.admin(), BigInteger.ZERO, steps);
+  }
+
+  /** Stake that has left a validator since it registered may count for another one already. */
+  private Step notingLosses(BigInteger place) {
+    RemoteFunctionCall<TransactionReceipt> call = registry.noteLosses(place);
+    return new Step(
+        "look for stake that was moved",
+        3_000_000,
+        () ->
+            end.chain()
+                .refusal(
+                    end.admin().address(), registry.getContractAddress(), call.encodeFunctionCall())
+                .isPresent(),
+        ChainContracts.transaction(end.chain(), end.admin(), registry, call));
+  }
+
+  private Step leavingOut(String key) {
+    return new Step(
+        "leave out " + key,
+        200_000,
+        end::hasEpoch,
+        ChainContracts.transaction(end.chain(), end.admin(), registry, registry.leaveOut(key)));
+  }
+}

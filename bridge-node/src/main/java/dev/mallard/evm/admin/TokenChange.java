@@ -1,0 +1,195 @@
+package dev.mallard.evm.admin;
+
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.admin.CouncilClient.Proposal;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.web3j.protocol.core.RemoteFunctionCall;
+
+/**
+ * One administrator's call on a TokenBridge. An administrator with a key makes it; a council
+ * proposes it, approves it and carries it out. The chain holds all progress, so each party repeats
+ * the same command.
+ */
+public final class TokenChange {
+  private final ChainEnd end;
+  private final CouncilCall call;
+  private final String data;
+  private final Step step;
+
+  /** How far it is. */
+  public enum State {
+    /** The chain has it. */
+    DONE,
+    /** The administrator must make the call, or a validator must propose it. */
+    OPEN,
+    /** Too little stake has approved the proposal. */
+    PROPOSED,
+    /** The proposal waits out the council's delay. */
+    APPROVED,
+    /** Any account may carry out the proposal. */
+    READY
+  }
+
+  /**
+   * Where it stands.
+   *
+   * @param next who must do what; empty if it is done
+   */
+  public record Status(State state, OptionalLong proposal, String next) {}
+
+  /**
+   * @param function of the TokenBridge, as {@link CouncilCall} names it
+   * @param what it does, with all its values
+   */
+  TokenChange(
+      ChainEnd end,
+      String function,
+      RemoteFunctionCall<?> encoded,
+      String what,
+      long gas,
+      Step.Check isDone) {
+    this.end = end;
+    this.call = CouncilCall.named("TokenBridge." + function).orElseThrow();
+    this.data = encoded.encodeFunctionCall();
+    this.step =
+        new Step(
+            what,
+            gas,
+            isDone,
+            ChainContracts.transaction(end.chain(), end.admin(), bridge(), encoded));
+  }
+
+  private TokenBridge bridge() {
+    return end.contracts().bridge();
+  }
+
+  /** Where the call is made. */
+  public ChainFile chain() {
+    return end.file();
+  }
+
+  /** What it does, with all its values. */
+  public String what() {
+    return step.what();
+  }
+
+  /** The call data for the TokenBridge. */
+  public String data() {
+    return data;
+  }
+
+  private BridgeAddress admin() throws IOException {
+    return BridgeAddress.fromHex(ask(bridge().admin()));
+  }
+
+  /** Whether the account is the administrator, or a validator on its council. */
+  public boolean hasRole() throws IOException {
+    Optional<CouncilClient> council = CouncilClient.at(end.file(), end.chain(), admin());
+    return council.isPresent()
+        ? council.get().isValidator(end.admin())
+        : ChainContracts.isSame(admin().toHex(), end.admin().address());
+  }
+
+  /**
+   * What the account can do now; perhaps nothing.
+   *
+   * @throws IOException if the contract would refuse the call
+   */
+  public TransactionPlan work() throws IOException {
+    if (step.isDone().holds()) {
+      return asWork(List.of());
+    }
+    Optional<String> refusal =
+        end.chain().refusal(admin().toHex(), end.file().bridge().toHex(), data);
+    if (refusal.isPresent()) {
+      throw new IOException(
+          "chain " + end.file().id() + " would refuse to " + what() + ": " + refusal.get());
+    }
+    Optional<CouncilClient> found = CouncilClient.at(end.file(), end.chain(), admin());
+    if (found.isEmpty()) {
+      return asWork(hasRole() ? List.of(step) : List.of());
+    }
+    CouncilClient council = found.get();
+    Optional<Proposal> proposal = council.find(call, data);
+    if (proposal.isPresent() && proposal.get().isReady()) {
+      long id = proposal.get().id();
+      return described(council.making(end.admin(), id), "carry out proposal " + id + ": ");
+    }
+    if (!hasRole()) {
+      return asWork(List.of());
+    }
+    if (proposal.isEmpty()) {
+      return described(council.proposing(end.admin(), call, data), "propose to the council: ");
+    }
+    long id = proposal.get().id();
+    return described(council.approving(end.admin(), id, true), "approve proposal " + id + ": ");
+  }
+
+  /** A council's last step, with amounts and names in place of the raw arguments. */
+  private TransactionPlan described(TransactionPlan work, String prefix) {
+    List<Step> steps = new ArrayList<>(work.steps());
+    Step last = steps.removeLast();
+    steps.add(new Step(prefix + what(), last.gas(), last.isDone(), last.act()));
+    return asWork(steps);
+  }
+
+  private TransactionPlan asWork(List<Step> steps) {
+    return new TransactionPlan(end.chain(), end.admin(), BigInteger.ZERO, steps);
+  }
+
+  /** Asks the chain. */
+  public Status status() throws IOException {
+    if (step.isDone().holds()) {
+      return new Status(State.DONE, OptionalLong.empty(), "");
+    }
+    Optional<CouncilClient> council = CouncilClient.at(end.file(), end.chain(), admin());
+    if (council.isEmpty()) {
+      String next = "its administrator " + admin().toHex() + " runs this command";
+      if (end.chain().isContract(admin().toHex())) {
+        next =
+            ("its administrator, the contract " + admin().toHex())
+                + (", calls " + end.file().bridge().toHex() + " with " + data);
+      }
+      return new Status(State.OPEN, OptionalLong.empty(), next);
+    }
+    return council
+        .get()
+        .find(call, data)
+        .map(TokenChange::status)
+        .orElse(
+            new Status(
+                State.OPEN,
+                OptionalLong.empty(),
+                "one of its validators runs this command with its bridge key, to propose it"));
+  }
+
+  private static Status status(Proposal proposal) {
+    OptionalLong id = OptionalLong.of(proposal.id());
+    String name = "proposal " + proposal.id();
+    String carryOut = "any account repeats this command, to carry out " + name;
+    if (proposal.isReady()) {
+      return new Status(State.READY, id, carryOut);
+    }
+    if (proposal.readyAt().isPresent()) {
+      return new Status(State.APPROVED, id, "from " + proposal.readyAt().get() + ", " + carryOut);
+    }
+    return new Status(
+        State.PROPOSED,
+        id,
+        ("more validators run this command with their bridge keys: " + name + " has ")
+            + (proposal.agreed() + " % of the stake, and needs " + proposal.needed() + " %"));
+  }
+}

@@ -1,0 +1,148 @@
+package dev.mallard.evm.admin;
+
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.evm.deploy.ConnectionComparison;
+import dev.mallard.evm.transfer.BridgeSuccession;
+import dev.mallard.evm.transfer.TokenCatalog;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The calls that register a token, and that set its rate limit. */
+public final class TokenSetup {
+  /** Limits are stored per second, and shown per day. */
+  public static final BigInteger DAY_SECONDS = BigInteger.valueOf(Duration.ofDays(1).toSeconds());
+
+  static final long WRAP_GAS = 900_000;
+  static final long CALL_GAS = 100_000;
+
+  private TokenSetup() {}
+
+  /** Whether a chain has bound another one's TokenBridge. */
+  public static boolean isConnected(ChainEnd origin, ChainEnd other) throws IOException {
+    return !origin.deployed().peer(other.deployed().id()).equals(BridgeAddress.ZERO);
+  }
+
+  /**
+   * The wrapped token on each destination, then the registration on the origin chain.
+   *
+   * @param given must agree with what the token reports, and complete it
+   * @throws IOException if they do not, or the chain files and the chains disagree
+   */
+  public static List<TokenChange> adding(
+      ChainEnd origin, BridgeAddress address, List<ChainEnd> destinations, TokenMetadata given)
+      throws IOException {
+    for (ChainEnd there : destinations) {
+      ConnectionComparison.requireNoError(
+          ConnectionComparison.compareBindings(origin.deployed(), there.deployed()));
+    }
+    OriginToken token = OriginToken.read(origin.deployed(), address);
+    BigInteger chain = origin.deployed().id();
+    TokenMetadata known = given;
+    for (ChainEnd there : destinations) {
+      known = known.or(existing(token, given, there).orElse(known));
+    }
+    TokenMetadata metadata = token.complete(given.or(token.reported()).or(known));
+    List<TokenChange> changes = new ArrayList<>();
+    for (ChainEnd there : destinations) {
+      changes.add(
+          new TokenChange(
+              there,
+              "registerWrapped",
+              there
+                  .contracts()
+                  .bridge()
+                  .registerWrapped(
+                      chain,
+                      address.toHex(),
+                      metadata.name(),
+                      metadata.symbol(),
+                      BigInteger.valueOf(metadata.decimals().orElseThrow())),
+              token.wrapping(metadata),
+              WRAP_GAS,
+              () -> TokenCatalog.wrappedOn(there.deployed(), chain, address).isPresent()));
+    }
+    TokenBridge bridge = origin.contracts().bridge();
+    changes.add(
+        new TokenChange(
+            origin,
+            "registerHome",
+            bridge.registerHome(address.toHex()),
+            "permanently allow deposits of " + token.label() + ", " + metadata.symbol(),
+            CALL_GAS,
+            () -> ask(bridge.isHome(address.toHex()))));
+    return changes;
+  }
+
+  /** Of a wrapped token that is there already; it cannot be changed, so it must fit. */
+  private static Optional<TokenMetadata> existing(
+      OriginToken token, TokenMetadata given, ChainEnd there) throws IOException {
+    Optional<BridgeAddress> wrapped =
+        TokenCatalog.wrappedOn(
+            there.deployed(), BridgeSuccession.number(token.file()), token.address());
+    if (wrapped.isEmpty()) {
+      return Optional.empty();
+    }
+    TokenMetadata found = TokenMetadata.read(there.file(), there.chain(), wrapped.get());
+    Optional<String> mismatch =
+        new TokenMetadata("", "", token.reported().decimals())
+            .mismatch(found, "the original")
+            .or(() -> given.mismatch(found, "this command"));
+    if (mismatch.isPresent()) {
+      throw new IOException(
+          ("the wrapped token on " + ChainText.label(there.file()) + " permanently has ")
+              + mismatch.get());
+    }
+    return Optional.of(found);
+  }
+
+  /**
+   * Sets the limit on transfers from one chain, where they arrive.
+   *
+   * @param token which must be on both chains
+   * @param capacity in the smallest unit; zero for no limit
+   */
+  public static TokenChange limiting(
+      TokenCatalog.Entry token,
+      ChainFile from,
+      ChainEnd to,
+      BigInteger capacity,
+      BigInteger perSecond) {
+    TokenBridge bridge = to.contracts().bridge();
+    String address = token.at(to.file().id()).orElseThrow().toHex();
+    BigInteger source = BridgeSuccession.number(from);
+    TokenMetadata metadata = token.metadata();
+    String arrivals = "arrivals of " + metadata.symbol() + " from " + ChainText.label(from);
+    return new TokenChange(
+        to,
+        "setLimit",
+        bridge.setLimit(address, source, capacity, perSecond),
+        capacity.signum() == 0
+            ? "remove the limit on " + arrivals
+            : "limit " + arrivals + " to " + describe(metadata, capacity, perSecond),
+        CALL_GAS,
+        () -> {
+          var limit = ask(bridge.limitOf(address, source));
+          return limit.component1().equals(capacity)
+              && (capacity.signum() == 0 || limit.component2().equals(perSecond));
+        });
+  }
+
+  /** A limit in whole tokens, exactly as it is stored. */
+  public static String describe(TokenMetadata token, BigInteger capacity, BigInteger perSecond) {
+    return token.format(capacity)
+        + " at once, refilled by "
+        + token.format(perSecond.multiply(DAY_SECONDS))
+        + " a day";
+  }
+}

@@ -1,0 +1,109 @@
+package dev.mallard.evm.audit;
+
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.web3j.abi.datatypes.Event;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.utils.Numeric;
+
+/**
+ * What only a chain's logs can enumerate. It is read ahead and then extended, because a long search
+ * would outlast the state that an RPC keeps of a pinned block.
+ */
+final class BridgeHistory {
+  /** Tokens of this chain that may leave it. */
+  final Set<BridgeAddress> originTokens = new LinkedHashSet<>();
+
+  /** Tokens of the other chain that are wrapped here, by their origin address. */
+  final Set<BridgeAddress> wrappedTokens = new LinkedHashSet<>();
+
+  /** Ids of delayed payouts that were paid. */
+  final Set<BigInteger> released = new HashSet<>();
+
+  /** Indexes of the other chain's entries whose answer an application did not take. */
+  final Set<Long> refusedAnswers = new TreeSet<>();
+
+  /** Causes, in hex, for which a claim was opened towards the other chain. */
+  final Set<String> claims = new LinkedHashSet<>();
+
+  private final BigInteger other;
+  private long next;
+
+  BridgeHistory(ChainFile file, RsmId other) {
+    this.other = BigInteger.valueOf(other.value());
+    this.next = file.deploymentBlock();
+  }
+
+  /** Adds the blocks up to a pinned one. */
+  void extend(PinnedChain at) throws IOException {
+    if (at.block() < next) {
+      return;
+    }
+    if (next == at.file().deploymentBlock()) {
+      requireOldestLogs(at);
+    }
+    BridgeAddress bridge = at.file().bridge();
+    for (Log log : logs(at, bridge, TokenBridge.HOMEREGISTERED_EVENT)) {
+      originTokens.add(BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token));
+    }
+    for (Log log : ofOther(logs(at, bridge, TokenBridge.BRIDGEDREGISTERED_EVENT))) {
+      wrappedTokens.add(
+          BridgeAddress.fromHex(TokenBridge.getBridgedRegisteredEventFromLog(log).homeToken));
+    }
+    for (Log log : logs(at, bridge, TokenBridge.DELAYEDRELEASED_EVENT)) {
+      released.add(TokenBridge.getDelayedReleasedEventFromLog(log).id);
+    }
+    for (Log log : ofOther(logs(at, at.file().inbox(), Inbox.ANSWERRECEIVED_EVENT))) {
+      var answer = Inbox.getAnswerReceivedEventFromLog(log);
+      if (answer.handled) {
+        refusedAnswers.remove(answer.entry.longValue());
+      } else {
+        refusedAnswers.add(answer.entry.longValue());
+      }
+    }
+    if (at.version().has(CLAIMS)) {
+      for (Log log : ofOther(logs(at, at.file().outbox(), Outbox.CLAIMOPENED_EVENT))) {
+        claims.add(log.getTopics().get(2));
+      }
+    }
+    next = at.block() + 1;
+  }
+
+  /** Without old logs no token would be listed, and the audit would pass for having seen none. */
+  private void requireOldestLogs(PinnedChain at) throws IOException {
+    if (logs(at, at.file().outbox(), Outbox.WRITERSSET_EVENT).isEmpty()) {
+      throw new IOException(
+          "the RPC of chain "
+              + at.id()
+              + " did not return the logs of the deployment: use one that keeps all logs, and check"
+              + " deployment-block");
+    }
+  }
+
+  private List<Log> logs(PinnedChain at, BridgeAddress contract, Event event) throws IOException {
+    return at.chain().logs(contract.toHex(), event, next).stream()
+        .filter(log -> log.getBlockNumber().longValueExact() <= at.block())
+        .toList();
+  }
+
+  /** Of events whose first indexed argument is a chain. */
+  private List<Log> ofOther(List<Log> logs) {
+    return logs.stream()
+        .filter(log -> Numeric.toBigInt(log.getTopics().get(1)).equals(other))
+        .toList();
+  }
+}

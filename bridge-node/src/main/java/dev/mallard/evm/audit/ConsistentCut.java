@@ -1,0 +1,71 @@
+package dev.mallard.evm.audit;
+
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.evm.client.PinnedChain;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+
+/**
+ * One block of each chain, such that neither has executed an entry that the other has not yet sent.
+ * Only a forgery, or an RPC that has stopped following its chain, leaves no such pair: then it is
+ * the newest pair.
+ */
+record ConsistentCut(PinnedChain first, PinnedChain second) {
+  private static final int ROUNDS_MAX = 8;
+
+  /** An RPC that lags is polled so often before its chain counts as not having sent an entry. */
+  private static final int POLLS_MAX = 20;
+
+  private static final Duration POLL = Duration.ofMillis(250);
+
+  /** At these blocks or later ones. Only a chain that is behind the other moves. */
+  static ConsistentCut from(PinnedChain first, PinnedChain second) throws IOException {
+    PinnedChain[] sides = {first, second};
+    boolean[] isStuck = {false, false};
+    for (int round = 0; round < ROUNDS_MAX; round++) {
+      boolean hasMoved = false;
+      for (int side = 0; side < 2; side++) {
+        PinnedChain other = sides[1 - side];
+        long needed = executed(other, sides[side]);
+        if (!isStuck[side] && sent(sides[side], other) < needed) {
+          sides[side] = catchUp(sides[side], other, needed);
+          isStuck[side] = sent(sides[side], other) < needed;
+          hasMoved = true;
+        }
+      }
+      if (!hasMoved) {
+        return new ConsistentCut(sides[0], sides[1]);
+      }
+    }
+    throw new IOException("the two RPCs keep overtaking each other: try again");
+  }
+
+  private static PinnedChain catchUp(PinnedChain source, PinnedChain destination, long needed)
+      throws IOException {
+    PinnedChain newest = source.advance();
+    for (int poll = 0; poll < POLLS_MAX && sent(newest, destination) < needed; poll++) {
+      try {
+        Thread.sleep(POLL);
+      } catch (InterruptedException stopped) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException("interrupted");
+      }
+      newest = source.advance();
+    }
+    return newest;
+  }
+
+  private static long sent(PinnedChain source, PinnedChain destination) throws IOException {
+    return ask(source.contracts().outbox().stream(destination.number()))
+        .component1()
+        .longValueExact();
+  }
+
+  private static long executed(PinnedChain destination, PinnedChain source) throws IOException {
+    return ask(destination.contracts().inbox().stream(source.number()))
+        .component1()
+        .longValueExact();
+  }
+}

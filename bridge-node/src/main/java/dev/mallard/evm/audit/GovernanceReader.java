@@ -1,0 +1,246 @@
+package dev.mallard.evm.audit;
+
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.contracts.Council;
+import dev.mallard.evm.admin.CouncilCall;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.setup.Governance;
+import dev.mallard.setup.Governance.Kind;
+import dev.mallard.setup.Governance.Notice;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.web3j.protocol.core.RemoteFunctionCall;
+
+/** Reads a chain's pending governance with a bounded number of calls, and no logs. One use. */
+final class GovernanceReader {
+  /** A healthy stream renews its set long before this much time is left. */
+  private static final Duration EXPIRY_WARNING = Duration.ofDays(3);
+
+  private static final int CALL_CHARS_MAX = 240;
+
+  private final PinnedChain at;
+  private final ChainContracts contracts;
+  private final boolean hasBridge;
+  private final Instant now;
+  private final List<Notice> notices = new ArrayList<>();
+
+  private GovernanceReader(PinnedChain at) {
+    this.at = at;
+    this.contracts = at.contracts();
+    this.hasBridge = ChainContracts.isSomewhere(at.file().bridge().toHex());
+    Instant wall = Instant.now();
+    this.now = wall.isAfter(at.time()) ? wall : at.time(); // an idle chain's newest block is old
+  }
+
+  /**
+   * @param remotes the connections to look at
+   * @param proposalsMax how many of each council's newest proposals are read
+   */
+  static Governance read(PinnedChain at, List<RsmId> remotes, int proposalsMax) throws IOException {
+    GovernanceReader reader = new GovernanceReader(at);
+    for (RsmId remote : remotes) {
+      reader.readRecovery(remote);
+      reader.readExpiry(remote);
+      reader.readPauses(remote);
+    }
+    for (String admin : reader.admins()) {
+      reader.readCouncil(admin, proposalsMax);
+    }
+    reader.noteWeaknesses();
+    reader.notices.sort(Comparator.comparing(Notice::kind));
+    return new Governance(at.version(), reader.notices);
+  }
+
+  /** The administrator, if it is a council of this chain's validators. */
+  static Optional<Council> council(PinnedChain at, String admin) throws IOException {
+    Council council =
+        Council.load(admin, at.chain().web3j(), at.chain().reader(), ChainContracts.UNUSED);
+    at.pin(council);
+    return PinnedChain.askIfImplemented(council.registry())
+        .filter(registry -> ChainContracts.isSame(registry, at.file().registry().toHex()))
+        .map(registry -> council);
+  }
+
+  private void readRecovery(RsmId remote) throws IOException {
+    if (!at.version().has(NOTICE)) {
+      return;
+    }
+    BigInteger id = BigInteger.valueOf(remote.value());
+    var replacement = ask(contracts.outbox().replacementOf(id));
+    if (replacement.component1().signum() != 0) {
+      Instant ready = PinnedChain.instant(replacement.component2());
+      add(
+          Kind.REPLACEMENT,
+          remote,
+          Optional.of(ready),
+          "the administrator of chain "
+              + at.id()
+              + " can replace the validator set of chain "
+              + remote
+              + (ready.isAfter(now) ? " from " : " at any time since ")
+              + ready
+              + "; holders who do not trust it should return wrapped tokens to their origin chain now");
+    }
+    var recovery = ask(contracts.inbox().recoveryOf(id));
+    if (recovery.component1()) {
+      add(
+          Kind.REWIND,
+          remote,
+          Optional.empty(),
+          "the Inbox is being rewound to entry "
+              + recovery.component2()
+              + " of chain "
+              + remote
+              + ", and accepts no delivery until that is done");
+    }
+  }
+
+  private void readExpiry(RsmId remote) throws IOException {
+    BigInteger seconds = ask(contracts.inbox().tableEnd(BigInteger.valueOf(remote.value())));
+    Instant end = PinnedChain.instant(seconds);
+    if (seconds.signum() != 0 && end.isBefore(now.plus(EXPIRY_WARNING))) {
+      add(
+          Kind.EXPIRY,
+          remote,
+          Optional.of(end),
+          "the validator set of chain "
+              + remote
+              + (end.isBefore(now) ? " expired at " : " expires at ")
+              + end
+              + "; an expired set delivers nothing until the administrator replaces it");
+    }
+  }
+
+  private void readPauses(RsmId remote) throws IOException {
+    BigInteger id = BigInteger.valueOf(remote.value());
+    readPause(
+        "Outbox", remote, contracts.outbox().isPaused(id), contracts.outbox().pausedUntil(id));
+    readPause("Inbox", remote, contracts.inbox().isPaused(id), contracts.inbox().pausedUntil(id));
+    if (hasBridge) {
+      readPause(
+          "TokenBridge",
+          remote,
+          contracts.bridge().isPaused(id),
+          contracts.bridge().pausedUntil(id));
+    }
+  }
+
+  private void readPause(
+      String contract,
+      RsmId remote,
+      RemoteFunctionCall<Boolean> isPaused,
+      RemoteFunctionCall<BigInteger> pausedUntil)
+      throws IOException {
+    if (!ask(isPaused)) {
+      return;
+    }
+    Optional<Instant> until =
+        at.version().has(NOTICE)
+            ? Optional.of(PinnedChain.instant(ask(pausedUntil)))
+            : Optional.empty();
+    if (until.map(now::isBefore).orElse(true)) {
+      String end = until.map(time -> " until " + time).orElse("");
+      add(Kind.PAUSE, remote, until, "the " + contract + " is paused for chain " + remote + end);
+    }
+  }
+
+  private Set<String> admins() throws IOException {
+    Set<String> admins = new LinkedHashSet<>();
+    admins.add(ask(contracts.outbox().admin()));
+    admins.add(ask(contracts.inbox().admin()));
+    if (hasBridge) {
+      admins.add(ask(contracts.bridge().admin()));
+    }
+    return admins;
+  }
+
+  /** Neither an oversized proposal nor an administrator's own code may hide the other notices. */
+  private void readCouncil(String admin, int proposalsMax) {
+    try {
+      Optional<Council> council = council(at, admin);
+      if (council.isPresent()) {
+        readProposals(council.get(), proposalsMax);
+      }
+    } catch (IOException | RuntimeException failed) {
+      addUnread("not all proposals of administrator " + admin + " could be read");
+    }
+  }
+
+  /** Proposals close in the order of their ids, so the first closed one ends the search. */
+  private void readProposals(Council council, int proposalsMax) throws IOException {
+    long count = ask(council.count()).longValueExact();
+    for (long id = count; id > 0; id--) {
+      if (count - id == proposalsMax) {
+        addUnread("council proposal " + id + " and older ones are not read, and may be open");
+        return;
+      }
+      Council.Proposal proposal = ask(council.proposal(BigInteger.valueOf(id)));
+      if (PinnedChain.instant(proposal.closesAt).isBefore(now)) {
+        return;
+      }
+      if (!proposal.isMade) {
+        addProposal(id, proposal);
+      }
+    }
+  }
+
+  private void addProposal(long id, Council.Proposal proposal) {
+    Optional<Instant> ready =
+        Optional.of(proposal.readyAt).filter(time -> time.signum() != 0).map(PinnedChain::instant);
+    String call = CouncilCall.describe(nameOf(proposal.target), proposal.data);
+    String text =
+        "council proposal "
+            + id
+            + ready.map(time -> " is approved, executable from " + time).orElse(" awaits approval")
+            + ": "
+            + (call.length() > CALL_CHARS_MAX ? call.substring(0, CALL_CHARS_MAX) + "..." : call);
+    notices.add(new Notice(Kind.PROPOSAL, Optional.empty(), ready, text));
+  }
+
+  private void addUnread(String what) {
+    String text = what + ": see `mallard council show`";
+    notices.add(new Notice(Kind.PROPOSAL, Optional.empty(), Optional.empty(), text));
+  }
+
+  private String nameOf(String target) {
+    ChainFile file = at.file();
+    if (ChainContracts.isSame(target, file.outbox().toHex())) {
+      return "Outbox";
+    }
+    if (ChainContracts.isSame(target, file.inbox().toHex())) {
+      return "Inbox";
+    }
+    if (ChainContracts.isSame(target, file.registry().toHex())) {
+      return "StakeRegistry";
+    }
+    return hasBridge && ChainContracts.isSame(target, file.bridge().toHex())
+        ? "TokenBridge"
+        : target;
+  }
+
+  private void noteWeaknesses() {
+    List<String> weaknesses = at.version().weaknesses();
+    if (!weaknesses.isEmpty()) {
+      String text =
+          "the contracts are version " + at.version() + ": " + String.join("; ", weaknesses);
+      notices.add(new Notice(Kind.WEAKNESS, Optional.empty(), Optional.empty(), text));
+    }
+  }
+
+  private void add(Kind kind, RsmId remote, Optional<Instant> time, String text) {
+    notices.add(new Notice(kind, Optional.of(remote), time, text));
+  }
+}

@@ -1,0 +1,149 @@
+package dev.mallard.evm.audit;
+
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.setup.Governance;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A chain whose governance a node displays. It trusts the first RPC that answers: nothing that the
+ * node signs depends on it. One thread.
+ */
+public final class GovernanceSource implements AutoCloseable {
+  /** Of a council's newest proposals, at each poll. */
+  static final int PROPOSALS_MAX = 32;
+
+  private final RsmId id;
+  private final List<URI> rpcs;
+  private final BridgeAddress inbox;
+  private final Optional<BridgeAddress> bridge;
+  private final List<RsmId> remotes;
+  private final Map<URI, ChainClient> clients = new HashMap<>();
+  private @Nullable Deployment deployment;
+
+  /** What never changes, and is read once. */
+  private record Deployment(ChainFile file, ContractsVersion version) {}
+
+  /**
+   * Asks nothing yet.
+   *
+   * @param remotes the connections to look at
+   */
+  public GovernanceSource(
+      RsmId id,
+      List<URI> rpcs,
+      BridgeAddress inbox,
+      Optional<BridgeAddress> bridge,
+      List<RsmId> remotes) {
+    this.id = id;
+    this.rpcs = List.copyOf(rpcs);
+    this.inbox = inbox;
+    this.bridge = bridge;
+    this.remotes = List.copyOf(remotes);
+  }
+
+  /** The node's own chain if it has contracts, then each remote chain whose RPC the node knows. */
+  public static List<GovernanceSource> of(NodeConfig config, List<ChainFile> files) {
+    RsmId own = config.chain().id();
+    Map<RsmId, BridgeAddress> bridges = new HashMap<>(config.tokenBridges());
+    files.forEach(file -> bridges.put(file.id(), file.bridge()));
+    List<GovernanceSource> sources = new ArrayList<>();
+    List<RsmId> remotes = config.remotes().stream().map(NodeConfig.Remote::id).toList();
+    config
+        .chain()
+        .contracts()
+        .ifPresent(contracts ->
+            sources.add(
+                new GovernanceSource(
+                    own,
+                    contracts.rpcUrls(),
+                    contracts.inbox(),
+                    Optional.ofNullable(bridges.get(own)),
+                    remotes)));
+    for (NodeConfig.Remote remote : config.remotes()) {
+      List<URI> rpcs = new ArrayList<>();
+      remote.registry().ifPresent(registry -> rpcs.addAll(registry.rpcUrls()));
+      files.stream().filter(file -> file.id().equals(remote.id())).forEach(f -> rpcs.add(f.rpc()));
+      if (!rpcs.isEmpty()) {
+        Optional<BridgeAddress> bridge = Optional.ofNullable(bridges.get(remote.id()));
+        sources.add(new GovernanceSource(remote.id(), rpcs, remote.inbox(), bridge, List.of(own)));
+      }
+    }
+    return sources;
+  }
+
+  /** The chain. */
+  public RsmId id() {
+    return id;
+  }
+
+  /**
+   * Reads the newest block. Blocks.
+   *
+   * @throws IOException if none of the RPCs answers
+   */
+  public Governance read() throws IOException {
+    IOException failure = new IOException("no RPC is configured");
+    for (URI rpc : rpcs) {
+      try {
+        return read(rpc);
+      } catch (IOException failed) {
+        failure = failed;
+      }
+    }
+    throw failure;
+  }
+
+  private Governance read(URI rpc) throws IOException {
+    ChainClient chain =
+        clients.computeIfAbsent(rpc, url -> ChainClient.openForStrangers(id.value(), url));
+    Deployment known = deployment;
+    if (known == null) {
+      known = discover(chain, rpc);
+      deployment = known;
+    }
+    PinnedChain at = PinnedChain.newest(known.file(), chain, known.version());
+    return GovernanceReader.read(at, remotes, PROPOSALS_MAX);
+  }
+
+  private Deployment discover(ChainClient chain, URI rpc) throws IOException {
+    String address =
+        ask(
+            Inbox.load(inbox.toHex(), chain.web3j(), chain.reader(), ChainContracts.UNUSED)
+                .outbox());
+    Outbox outbox = ChainContracts.outbox(address, chain);
+    ContractsVersion version = ContractsVersion.read(chain.web3j(), address);
+    BridgeAddress tokenBridge =
+        bridge.isEmpty() && version.has(NOTICE)
+            ? BridgeAddress.fromHex(ask(outbox.bridge()))
+            : bridge.orElse(BridgeAddress.ZERO);
+    BridgeAddress registry = BridgeAddress.fromHex(ask(outbox.registry()));
+    return new Deployment(
+        new ChainFile(
+            id, rpc, BridgeAddress.fromHex(address), inbox, registry, tokenBridge, 0, List.of()),
+        version);
+  }
+
+  @Override
+  public void close() {
+    clients.values().forEach(ChainClient::close);
+  }
+}

@@ -1,0 +1,263 @@
+package dev.mallard.evm.audit;
+
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.chain.TokenTransfer;
+import dev.mallard.evm.audit.AuditReport.InFlight;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.message.SentEntries;
+import dev.mallard.evm.message.SentEntries.Answer;
+import dev.mallard.evm.message.SentEntries.Cancellation;
+import dev.mallard.evm.message.SentEntries.Entry;
+import dev.mallard.evm.message.SentEntries.Transfer;
+import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
+
+/**
+ * Everything that the two TokenBridges of a connection will still pay, at a {@link ConsistentCut}.
+ * It counts what the contracts would pay, whether genuine or forged: that is what makes a forgery a
+ * mismatch.
+ */
+final class Obligations {
+  /** {@code 0x} and four bytes. */
+  private static final int SELECTOR_CHARS = 10;
+
+  private final Side first;
+  private final Side second;
+  private final Map<Asset, Map<InFlight, BigInteger>> inFlight = new HashMap<>();
+
+  /** A token, by its origin. */
+  private record Asset(long chain, BridgeAddress address) {}
+
+  /** The refund of a transfer, which its sender's chain pays at most once. */
+  private record Refund(Side payer, Hash32 name, TokenTransfer tokens) {}
+
+  /** One chain, with the stream that leaves it. */
+  private static final class Side {
+    final PinnedChain at;
+    final BridgeHistory history;
+    final SentEntries sent;
+
+    /** The highest index of the incoming stream that was ever rewound. */
+    final long voidUntil;
+
+    final Set<Hash32> refundsCounted = new HashSet<>();
+
+    /** Delayed payouts by local token: from the other chain, void ones, and from third chains. */
+    final Map<BridgeAddress, BigInteger> delayed = new HashMap<>();
+
+    final Map<BridgeAddress, BigInteger> delayedVoid = new HashMap<>();
+    final Map<BridgeAddress, BigInteger> delayedElsewhere = new HashMap<>();
+
+    Side(PinnedChain at, BridgeHistory history, PinnedChain other) throws IOException {
+      this.at = at;
+      this.history = history;
+      this.sent = new SentEntries(at, other);
+      this.voidUntil =
+          at.version().has(REWIND)
+              ? ask(at.contracts().inbox().recoveryOf(other.number())).component4().longValueExact()
+              : 0;
+    }
+  }
+
+  private Obligations(Side first, Side second) {
+    this.first = first;
+    this.second = second;
+  }
+
+  /** Each history reaches up to its chain's block in the cut. */
+  static Obligations read(ConsistentCut cut, BridgeHistory ofFirst, BridgeHistory ofSecond)
+      throws IOException {
+    Obligations all =
+        new Obligations(
+            new Side(cut.first(), ofFirst, cut.second()),
+            new Side(cut.second(), ofSecond, cut.first()));
+    List<Side> sides = List.of(all.first, all.second);
+    for (Side side : sides) {
+      all.readDelayed(side); // first: a refund that waits here is not counted again
+    }
+    for (Side side : sides) {
+      all.readUndelivered(side);
+      all.readRetries(side);
+      all.readClaims(side);
+    }
+    return all;
+  }
+
+  List<StreamProgress> streams() throws IOException {
+    return List.of(first.sent.compare(), second.sent.compare());
+  }
+
+  /** Of a token by its origin; without delayed payouts. */
+  Map<InFlight, BigInteger> inFlight(RsmId chain, BridgeAddress token) {
+    return inFlight.getOrDefault(new Asset(chain.value(), token), Map.of());
+  }
+
+  /** Delayed payouts of a local token that will be paid, from the connection's other chain. */
+  BigInteger delayed(RsmId chain, BridgeAddress token) {
+    return side(chain).delayed.getOrDefault(token, BigInteger.ZERO);
+  }
+
+  /** The same that will never be paid. */
+  BigInteger delayedVoid(RsmId chain, BridgeAddress token) {
+    return side(chain).delayedVoid.getOrDefault(token, BigInteger.ZERO);
+  }
+
+  /** The same from third chains. */
+  BigInteger delayedElsewhere(RsmId chain, BridgeAddress token) {
+    return side(chain).delayedElsewhere.getOrDefault(token, BigInteger.ZERO);
+  }
+
+  private Side side(RsmId chain) {
+    return first.at.id().equals(chain) ? first : second;
+  }
+
+  private Side other(Side side) {
+    return side.equals(first) ? second : first;
+  }
+
+  private void readDelayed(Side side) throws IOException {
+    long count = ask(side.at.contracts().bridge().delayedCount()).longValueExact();
+    for (long next = 1; next <= count; next++) {
+      BigInteger id = BigInteger.valueOf(next);
+      if (side.history.released.contains(id)) {
+        continue;
+      }
+      var payout = ask(side.at.contracts().bridge().delayed(id));
+      if (payout.component5().signum() == 0) {
+        continue;
+      }
+      Map<BridgeAddress, BigInteger> sums = side.delayedElsewhere;
+      if (payout.component4().equals(other(side).at.number())) {
+        sums = isPayable(side, id) ? side.delayed : side.delayedVoid;
+      }
+      sums.merge(BridgeAddress.fromHex(payout.component1()), payout.component5(), BigInteger::add);
+    }
+  }
+
+  /** Only a rewind makes a payout void, or repeats a refund. */
+  private boolean isPayable(Side side, BigInteger id) throws IOException {
+    if (!side.at.version().has(REWIND) || first.voidUntil + second.voidUntil == 0) {
+      return true;
+    }
+    Hash32 cause = Hash32.of(ask(side.at.contracts().bridge().causeOf(id)));
+    Optional<Entry> genuine = other(side).sent.withHash(cause);
+    if (genuine.isEmpty()) {
+      return !isVoid(side, cause);
+    }
+    if (genuine.get() instanceof Transfer) {
+      return true;
+    }
+    Optional<Refund> refund = refundOf(other(side), genuine.get());
+    return refund.isEmpty() || countOnce(refund.get());
+  }
+
+  private void readUndelivered(Side source) throws IOException {
+    Side destination = other(source);
+    for (Entry entry : source.sent.undelivered()) {
+      boolean isRewound = entry.index() <= destination.voidUntil;
+      if (isRewound && isVoid(destination, entry.hash())) {
+        continue; // it ran before the rewind, and what it left behind is counted
+      }
+      if (!(entry instanceof Transfer transfer)) {
+        add(entry instanceof Answer ? InFlight.REFUNDS : InFlight.CLAIMS, refundOf(source, entry));
+      } else if (!isRewound || !destination.sent.hasAnswer(transfer.refund())) {
+        add(InFlight.TRANSFERS, transfer.tokens());
+      }
+    }
+  }
+
+  private void readRetries(Side side) throws IOException {
+    Side source = other(side);
+    for (long index : side.history.refusedAnswers) {
+      if (source.sent.at(index).orElse(null) instanceof Answer answer) {
+        var inbox = side.at.contracts().inbox();
+        // The key of `kept` is the hash of the arguments of `retry`.
+        String retry = inbox.retry(source.at.number(), answer.whole()).encodeFunctionCall();
+        byte[] key = Hash.sha3(Numeric.hexStringToByteArray(retry.substring(SELECTOR_CHARS)));
+        if (ask(inbox.kept(key)).signum() != 0) {
+          add(InFlight.RETRIES, refundOf(source, answer));
+        }
+      }
+    }
+  }
+
+  private void readClaims(Side side) throws IOException {
+    Side other = other(side);
+    for (String opened : side.history.claims) {
+      Hash32 cause = Hash32.fromHex(opened);
+      Hash32 subject =
+          Hash32.of(ask(side.at.contracts().outbox().claims(other.at.number(), cause.toBytes())));
+      if (subject.equals(Hash32.ZERO)) {
+        continue;
+      }
+      Optional<Entry> brought = other.sent.withHash(cause);
+      Optional<Entry> cancelled = side.sent.withHash(subject);
+      if (cancelled.isPresent() && (brought.isPresent() || !isVoid(side, cause))) {
+        add(InFlight.CLAIMS, refundOf(side, cancelled.get()));
+      } else if (brought.isPresent() && side.sent.hasTransfer(subject)) {
+        add(InFlight.CLAIMS, refundOf(other, brought.get())); // a refund was cancelled here
+      }
+    }
+  }
+
+  /** The refund that an entry leads to; empty if it rests on an entry that was never sent. */
+  private Optional<Refund> refundOf(Side source, Entry entry) throws IOException {
+    Side from = source;
+    Optional<Entry> next = Optional.of(entry);
+    while (next.orElse(null) instanceof Cancellation cancellation) {
+      from = other(from);
+      next = from.sent.withHash(cancellation.cause());
+    }
+    if (next.orElse(null) instanceof Transfer transfer) {
+      return Optional.of(new Refund(from, transfer.refund(), transfer.tokens()));
+    }
+    return next.orElse(null) instanceof Answer answer
+        ? Optional.of(new Refund(other(from), answer.refund(), answer.tokens()))
+        : Optional.empty();
+  }
+
+  private boolean isVoid(Side side, Hash32 cause) throws IOException {
+    return side.voidUntil > 0
+        && ask(side.at.contracts().inbox().isVoid(other(side).at.number(), cause.toBytes()));
+  }
+
+  /** Whether the refund is neither paid nor counted; from now on it is counted. */
+  private boolean countOnce(Refund refund) throws IOException {
+    PinnedChain payer = refund.payer().at;
+    if (!payer.version().has(CLAIMS)) {
+      return true; // it pays as often as it is told
+    }
+    BigInteger other = other(refund.payer()).at.number();
+    return refund.payer().refundsCounted.add(refund.name())
+        && !ask(payer.contracts().bridge().isRefunded(other, refund.name().toBytes()));
+  }
+
+  private void add(InFlight kind, Optional<Refund> refund) throws IOException {
+    if (refund.isPresent() && countOnce(refund.get())) {
+      add(kind, refund.get().tokens());
+    }
+  }
+
+  private void add(InFlight kind, TokenTransfer tokens) {
+    inFlight
+        .computeIfAbsent(
+            new Asset(tokens.homeChain(), tokens.homeToken()), _ -> new EnumMap<>(InFlight.class))
+        .merge(kind, tokens.amount(), BigInteger::add);
+  }
+}

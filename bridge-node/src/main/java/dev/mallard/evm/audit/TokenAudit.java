@@ -1,0 +1,145 @@
+package dev.mallard.evm.audit;
+
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.contracts.BridgedToken;
+import dev.mallard.evm.audit.AuditReport.InFlight;
+import dev.mallard.evm.audit.AuditReport.Token;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.Destinations;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.client.RateLimit;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.web3j.protocol.core.methods.response.EthGetBalance;
+
+/** Draws up the balance of each token whose origin is one chain of a connection. */
+final class TokenAudit {
+  private final PinnedChain origin;
+  private final PinnedChain remote;
+  private final Obligations obligations;
+  private final List<BigInteger> thirdChains;
+
+  TokenAudit(PinnedChain origin, PinnedChain remote, Obligations obligations) throws IOException {
+    this.origin = origin;
+    this.remote = remote;
+    this.obligations = obligations;
+    this.thirdChains =
+        Destinations.of(origin.contracts().outbox()).stream()
+            .filter(chain -> !chain.equals(remote.number()))
+            .toList();
+  }
+
+  /** What is wrong with a balance; one sentence each. */
+  static List<String> mismatches(Token token) {
+    List<String> found = new ArrayList<>();
+    String name = token.symbol() + " of chain " + token.origin().chain();
+    BigInteger difference = token.difference();
+    if (difference.signum() < 0) {
+      found.add(
+          name
+              + ": the escrow is "
+              + token.format(difference.negate())
+              + " short of the wrapped supply and what is in flight, as after a forged payout");
+    } else if (difference.signum() > 0) {
+      found.add(
+          name
+              + ": "
+              + token.format(difference)
+              + " of the escrow belongs to no wrapped token and nothing in flight, as after a"
+              + " destroyed transfer");
+    }
+    if (token.origin().balance().compareTo(token.origin().owed()) < 0) {
+      found.add(
+          name
+              + ": the TokenBridge holds "
+              + token.format(token.origin().balance())
+              + ", and owes "
+              + token.format(token.origin().owed()));
+    }
+    return found;
+  }
+
+  /** Of a token by its origin address. */
+  Token read(BridgeAddress token) throws IOException {
+    Map<InFlight, BigInteger> inFlight = new EnumMap<>(InFlight.class);
+    inFlight.putAll(obligations.inFlight(origin.id(), token));
+    BridgeAddress address =
+        BridgeAddress.fromHex(
+            ask(remote.contracts().bridge().bridged(origin.number(), token.toHex())));
+    if (address.equals(BridgeAddress.ZERO)) {
+      var none =
+          new AuditReport.Wrapped(remote.id(), Optional.empty(), BigInteger.ZERO, Optional.empty());
+      return new Token(token.toHex(), 0, origin(token), none, inFlight);
+    }
+    inFlight.put(InFlight.DELAYED, obligations.delayed(remote.id(), address));
+    BridgedToken wrapped = erc20(remote, address);
+    return new Token(
+        TokenMetadata.legible(ask(wrapped.symbol())),
+        ask(wrapped.decimals()).intValueExact(),
+        origin(token),
+        new AuditReport.Wrapped(
+            remote.id(),
+            Optional.of(address),
+            ask(wrapped.totalSupply()),
+            limit(remote, address, origin)),
+        inFlight);
+  }
+
+  private AuditReport.Origin origin(BridgeAddress token) throws IOException {
+    BigInteger otherEscrow = BigInteger.ZERO;
+    for (BigInteger chain : thirdChains) {
+      otherEscrow = otherEscrow.add(escrow(token, chain));
+    }
+    return new AuditReport.Origin(
+        origin.id(),
+        token,
+        escrow(token, remote.number()),
+        obligations.delayedVoid(origin.id(), token),
+        obligations
+            .delayed(origin.id(), token)
+            .add(obligations.delayedElsewhere(origin.id(), token)),
+        otherEscrow,
+        balance(token),
+        limit(origin, token, remote));
+  }
+
+  private BigInteger escrow(BridgeAddress token, BigInteger chain) throws IOException {
+    return ask(origin.contracts().bridge().escrowed(token.toHex(), chain));
+  }
+
+  private BigInteger balance(BridgeAddress token) throws IOException {
+    String bridge = origin.file().bridge().toHex();
+    if (!token.equals(BridgeAddress.ZERO)) {
+      return PinnedChain.askIfImplemented(erc20(origin, token).balanceOf(bridge))
+          .orElse(BigInteger.ZERO);
+    }
+    EthGetBalance answer = origin.chain().web3j().ethGetBalance(bridge, origin.parameter()).send();
+    if (answer.hasError()) {
+      throw new IOException("chain " + origin.id() + " refused: " + answer.getError().getMessage());
+    }
+    return answer.getBalance();
+  }
+
+  private static Optional<RateLimit> limit(PinnedChain at, BridgeAddress token, PinnedChain from)
+      throws IOException {
+    var limit = ask(at.contracts().bridge().limitOf(token.toHex(), from.number()));
+    return Optional.of(new RateLimit(limit.component1(), limit.component2(), limit.component3()))
+        .filter(set -> set.capacity().signum() != 0);
+  }
+
+  private static BridgedToken erc20(PinnedChain at, BridgeAddress token) {
+    BridgedToken contract =
+        BridgedToken.load(
+            token.toHex(), at.chain().web3j(), at.chain().reader(), ChainContracts.UNUSED);
+    at.pin(contract);
+    return contract;
+  }
+}

@@ -1,0 +1,71 @@
+package dev.mallard.evm.client;
+
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.tx.Contract;
+import org.web3j.tx.gas.DefaultGasProvider;
+
+/** The contracts of a {@link ChainFile}, to ask their views and to encode what is sent to them. */
+public record ChainContracts(
+    Outbox outbox, Inbox inbox, StakeRegistry registry, TokenBridge bridge) {
+  /** Nothing is sent by the wrappers themselves. */
+  public static final DefaultGasProvider UNUSED = new DefaultGasProvider();
+
+  /** All four. */
+  public static ChainContracts of(ChainFile file, ChainClient chain) {
+    return new ChainContracts(
+        outbox(file.outbox().toHex(), chain),
+        Inbox.load(file.inbox().toHex(), chain.web3j(), chain.reader(), UNUSED),
+        registry(file.registry(), chain),
+        TokenBridge.load(file.bridge().toHex(), chain.web3j(), chain.reader(), UNUSED));
+  }
+
+  /** An Outbox that no chain file names. */
+  public static Outbox outbox(String address, ChainClient chain) {
+    return Outbox.load(address, chain.web3j(), chain.reader(), UNUSED);
+  }
+
+  /** A StakeRegistry that no chain file names. */
+  public static StakeRegistry registry(BridgeAddress address, ChainClient chain) {
+    return StakeRegistry.load(address.toHex(), chain.web3j(), chain.reader(), UNUSED);
+  }
+
+  /** What a view answers. */
+  public static <T> T ask(RemoteFunctionCall<T> view) throws IOException {
+    try {
+      return view.send();
+    } catch (IOException e) {
+      throw e;
+    } catch (Exception refused) { // web3j declares no less
+      throw new IOException(String.valueOf(refused.getMessage()), refused);
+    }
+  }
+
+  /** Sends a transaction and waits for it. */
+  public static Step.Act transaction(
+      ChainClient chain, Wallet from, Contract to, RemoteFunctionCall<?> call) {
+    return transaction(chain, from, to, BigInteger.ZERO, call);
+  }
+
+  /** The same with coins. */
+  public static Step.Act transaction(
+      ChainClient chain, Wallet from, Contract to, BigInteger value, RemoteFunctionCall<?> call) {
+    return () -> chain.transact(from, to.getContractAddress(), value, call.encodeFunctionCall());
+  }
+
+  /** Whether an address is not zero. */
+  public static boolean isSomewhere(String address) {
+    return !BridgeAddress.fromHex(address).equals(BridgeAddress.ZERO);
+  }
+
+  /** Compares addresses in either letter case. */
+  public static boolean isSame(String one, String other) {
+    return BridgeAddress.fromHex(one).equals(BridgeAddress.fromHex(other));
+  }
+}

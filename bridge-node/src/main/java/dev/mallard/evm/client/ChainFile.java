@@ -1,0 +1,358 @@
+package dev.mallard.evm.client;
+
+import dev.mallard.chain.Mistake;
+import dev.mallard.chain.TextFile;
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.ProfileKey;
+import dev.mallard.config.ChainFileVersion;
+import dev.mallard.config.Eip55;
+import dev.mallard.config.TomlFields;
+import dev.mallard.config.TomlText;
+import dev.mallard.config.Urls;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.tuweni.toml.TomlArray;
+import org.apache.tuweni.toml.TomlParseResult;
+
+/**
+ * Mallard's contracts on one chain, as a file that its administrator hands to validators, dapps and
+ * the other chain's administrator. Nothing in it is secret, and nothing of it is believed: who
+ * reads it asks the chain.
+ *
+ * @param rpc the node that this machine asks; it may hold secrets, unlike {@link #publicRpc}
+ * @param deploymentBlock in which the Outbox was deployed
+ * @param tokens of this chain that may leave it, beside its coin
+ * @param profile overrides what a probe detects
+ * @param gateway the ERC-7786 gateway, if one is installed
+ */
+public record ChainFile(
+    RsmId id,
+    URI rpc,
+    BridgeAddress outbox,
+    BridgeAddress inbox,
+    BridgeAddress registry,
+    BridgeAddress bridge,
+    long deploymentBlock,
+    List<BridgeAddress> tokens,
+    ChainProfile profile,
+    ChainListing listing,
+    Optional<BridgeAddress> gateway) {
+  private static final Set<String> KEYS =
+      Stream.concat(
+              Stream.of(
+                  ChainFileVersion.KEY,
+                  "id",
+                  "rpc",
+                  "outbox",
+                  "inbox",
+                  "registry",
+                  "bridge",
+                  "gateway",
+                  "deployment-block",
+                  "tokens"),
+              Stream.concat(
+                  ChainListing.KEYS.stream(),
+                  Stream.of(ProfileKey.values()).map(ProfileKey::toString)))
+          .collect(Collectors.toUnmodifiableSet());
+  private static final String ADDRESS = "write the address that `mallard deploy` has written there";
+
+  public ChainFile {
+    tokens = List.copyOf(tokens);
+    listing =
+        listing.withPublicRpc(
+            listing.publicRpc().filter(url -> !url.equals(Urls.withoutSecrets(rpc))));
+  }
+
+  /** Without a gateway. */
+  public ChainFile(
+      RsmId id,
+      URI rpc,
+      BridgeAddress outbox,
+      BridgeAddress inbox,
+      BridgeAddress registry,
+      BridgeAddress bridge,
+      long deploymentBlock,
+      List<BridgeAddress> tokens,
+      ChainProfile profile,
+      ChainListing listing) {
+    this(
+        id,
+        rpc,
+        outbox,
+        inbox,
+        registry,
+        bridge,
+        deploymentBlock,
+        tokens,
+        profile,
+        listing,
+        Optional.empty());
+  }
+
+  /** Without a listing. */
+  public ChainFile(
+      RsmId id,
+      URI rpc,
+      BridgeAddress outbox,
+      BridgeAddress inbox,
+      BridgeAddress registry,
+      BridgeAddress bridge,
+      long deploymentBlock,
+      List<BridgeAddress> tokens,
+      ChainProfile profile) {
+    this(
+        id,
+        rpc,
+        outbox,
+        inbox,
+        registry,
+        bridge,
+        deploymentBlock,
+        tokens,
+        profile,
+        ChainListing.NONE);
+  }
+
+  /** Without overrides. */
+  public ChainFile(
+      RsmId id,
+      URI rpc,
+      BridgeAddress outbox,
+      BridgeAddress inbox,
+      BridgeAddress registry,
+      BridgeAddress bridge,
+      long deploymentBlock,
+      List<BridgeAddress> tokens) {
+    this(id, rpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, ChainProfile.NONE);
+  }
+
+  /** The same by way of another node. */
+  public ChainFile at(URI otherRpc) {
+    return new ChainFile(
+        id,
+        otherRpc,
+        outbox,
+        inbox,
+        registry,
+        bridge,
+        deploymentBlock,
+        tokens,
+        profile,
+        listing,
+        gateway);
+  }
+
+  /** The same with other overrides. */
+  public ChainFile with(ChainProfile overrides) {
+    return new ChainFile(
+        id,
+        rpc,
+        outbox,
+        inbox,
+        registry,
+        bridge,
+        deploymentBlock,
+        tokens,
+        overrides,
+        listing,
+        gateway);
+  }
+
+  /** The same with another listing. */
+  public ChainFile with(ChainListing other) {
+    return new ChainFile(
+        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, profile, other, gateway);
+  }
+
+  /** The same with these tokens too. */
+  public ChainFile withTokens(List<BridgeAddress> more) {
+    List<BridgeAddress> all = Stream.concat(tokens.stream(), more.stream()).distinct().toList();
+    return new ChainFile(
+        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, all, profile, listing, gateway);
+  }
+
+  /** The same with this gateway. */
+  public ChainFile withGateway(BridgeAddress address) {
+    return new ChainFile(
+        id,
+        rpc,
+        outbox,
+        inbox,
+        registry,
+        bridge,
+        deploymentBlock,
+        tokens,
+        profile,
+        listing,
+        Optional.of(address));
+  }
+
+  /** The same by way of a private node; the public URL stays. */
+  public ChainFile privatelyAt(URI privateRpc) {
+    return at(privateRpc).with(listing.withPublicRpc(Optional.of(publicRpc())));
+  }
+
+  /** What others are told: the listing's URL, or else {@link #rpc} without its secrets. */
+  public URI publicRpc() {
+    return listing.publicRpc().orElseGet(() -> Urls.withoutSecrets(rpc));
+  }
+
+  /** The listing's name, or one made of the id. */
+  public String name() {
+    return listing.name().orElse("Chain " + id);
+  }
+
+  /**
+   * Reads a file, and the {@link PrivateRpcFile} beside it.
+   *
+   * @throws IOException with all that is wrong with it
+   */
+  public static ChainFile read(Path file) throws IOException {
+    String text;
+    try {
+      text = TextFile.read(file);
+    } catch (NoSuchFileException absent) {
+      throw new IOException(
+          file + " does not exist; the chain's administrator makes it with `mallard deploy`",
+          absent);
+    }
+    List<Mistake> mistakes = new ArrayList<>();
+    Optional<ChainFile> read =
+        TomlText.parse(text, mistakes, TomlText::withoutQuotes)
+            .flatMap(toml -> read(toml, mistakes));
+    if (read.isEmpty() || !mistakes.isEmpty()) {
+      throw new IOException(
+          file + ": " + mistakes.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
+    }
+    return PrivateRpcFile.beside(file).read().map(read.get()::privatelyAt).orElse(read.get());
+  }
+
+  /** Replaces a file at once; a private {@link #rpc} goes into the {@link PrivateRpcFile}. */
+  public void write(Path file) throws IOException {
+    PrivateRpcFile secret = PrivateRpcFile.beside(file);
+    if (rpc.equals(publicRpc())) {
+      Files.deleteIfExists(secret.path());
+    } else {
+      secret.write(rpc);
+    }
+    Path next = file.resolveSibling(file.getFileName() + ".new");
+    Files.writeString(next, toToml(), StandardCharsets.UTF_8);
+    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static Optional<ChainFile> read(TomlParseResult toml, List<Mistake> mistakes) {
+    TomlFields fields = new TomlFields(toml, "", mistakes);
+    if (!ChainFileVersion.isReadable(fields)) {
+      return Optional.empty();
+    }
+    Optional<Long> id = fields.positive("id", "write the chain id");
+    Optional<URI> rpc =
+        fields.parsed(
+            "rpc", "write an address like http://host:port", text -> Urls.parse(text, Urls.HTTP));
+    Optional<BridgeAddress> outbox = fields.parsed("outbox", ADDRESS, Eip55::parseOrZero);
+    Optional<BridgeAddress> inbox = fields.parsed("inbox", ADDRESS, Eip55::parseOrZero);
+    Optional<BridgeAddress> registry = fields.parsed("registry", ADDRESS, Eip55::parseOrZero);
+    Optional<BridgeAddress> bridge = fields.parsed("bridge", ADDRESS, Eip55::parseOrZero);
+    Optional<BridgeAddress> gateway =
+        fields.has("gateway") ? fields.parsed("gateway", ADDRESS, Eip55::parse) : Optional.empty();
+    Optional<Long> block = fields.positive("deployment-block", "write the Outbox's first block");
+    List<BridgeAddress> tokens = tokens(fields);
+    ChainListing listing = ChainListing.read(fields);
+    ChainProfile profile =
+        ChainProfile.read(
+            key -> fields.raw(key.toString()),
+            (key, remedy) -> fields.note(key.toString(), remedy));
+    fields.noteUnknownKeys(KEYS);
+    if (!mistakes.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new ChainFile(
+            new RsmId(id.orElseThrow()),
+            rpc.orElseThrow(),
+            outbox.orElseThrow(),
+            inbox.orElseThrow(),
+            registry.orElseThrow(),
+            bridge.orElseThrow(),
+            block.orElseThrow(),
+            tokens,
+            profile,
+            listing,
+            gateway));
+  }
+
+  private static List<BridgeAddress> tokens(TomlFields fields) {
+    String remedy = "write a list of ERC-20 tokens' addresses: [\"0x…\"]";
+    try {
+      if (fields.raw("tokens").orElse(null) instanceof TomlArray array) {
+        return array.toList().stream().map(token -> Eip55.parse(String.valueOf(token))).toList();
+      }
+      if (fields.has("tokens")) {
+        fields.note("tokens", remedy);
+      }
+    } catch (IllegalArgumentException wrong) {
+      fields.note("tokens", remedy + "; one is no address: " + wrong.getMessage());
+    }
+    return List.of();
+  }
+
+  /** The text that {@link #read} reads, with the public URL only. */
+  public String toToml() {
+    String listed = at(publicRpc()).listing().toToml();
+    return String.format(
+            Locale.ROOT,
+            """
+            # Mallard's contracts on chain %d, written by `mallard deploy`. Nothing here is secret: hand it to the chain's
+            # validators, to the other chain's administrator, and to dapps.
+            id = %d
+
+            # A node of the chain; write the one that you trust. Put a URL with a password or an access key into a file
+            # beside this one, with the same name and the ending .rpc: commands then use that.
+            rpc = "%s"
+
+            outbox = "%s"
+            inbox = "%s"
+            registry = "%s"
+            bridge = "%s"
+
+            # In which the Outbox was deployed: there is nothing to read before it.
+            deployment-block = %d
+
+            # ERC-20 tokens that may leave the chain, beside its coin.
+            tokens = [%s]
+            """,
+            id.value(),
+            id.value(),
+            publicRpc(),
+            outbox.toHex(),
+            inbox.toHex(),
+            registry.toHex(),
+            bridge.toHex(),
+            deploymentBlock,
+            tokens.stream().map(t -> '"' + t.toHex() + '"').collect(Collectors.joining(", ")))
+        + gateway
+            .map(address ->
+                "# The ERC-7786 gateway; `mallard gateway status` verifies it.\ngateway = \""
+                    + address.toHex()
+                    + "\"\n")
+            .orElse("")
+        + (listed.isEmpty() ? "" : "# What wallets and the web UI show.\n" + listed)
+        + (profile.settings().isEmpty()
+            ? ""
+            : "# The chain's profile; `mallard probe` shows all settings.\n" + profile.toToml());
+  }
+}

@@ -1,0 +1,108 @@
+package dev.mallard.evm.client;
+
+import dev.mallard.chain.Mistake;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The chain files that a node's configuration names, which must be those of its own bridge. */
+public final class ChainFiles {
+  private static final String KEY = "api.chain-files";
+
+  private final NodeConfig config;
+  private final List<Mistake> mistakes = new ArrayList<>();
+  private final List<ChainFile> chains = new ArrayList<>();
+
+  private ChainFiles(NodeConfig config) {
+    this.config = config;
+    config.api().chainFiles().forEach(this::read);
+    boolean isOwnMissing = chains.stream().noneMatch(chain -> isOwn(chain));
+    if (mistakes.isEmpty() && !chains.isEmpty() && (isOwnMissing || chains.size() == 1)) {
+      mistakes.add(
+          new Mistake(
+              KEY,
+              chains.stream().map(chain -> "chain " + chain.id()).collect(Collectors.joining(", ")),
+              "name the file of chain " + config.chain().id() + " too, and those of the others"));
+    }
+  }
+
+  /**
+   * Reads them all.
+   *
+   * @throws IOException with all that is wrong
+   */
+  public static List<ChainFile> read(NodeConfig config) throws IOException {
+    List<Mistake> mistakes = mistakes(config);
+    if (!mistakes.isEmpty()) {
+      throw new IOException(
+          mistakes.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
+    }
+    return List.copyOf(new ChainFiles(config).chains);
+  }
+
+  /** All that is wrong with them. */
+  public static List<Mistake> mistakes(NodeConfig config) {
+    return List.copyOf(new ChainFiles(config).mistakes);
+  }
+
+  private void read(Path file) {
+    try {
+      ChainFile chain = ChainFile.read(file);
+      Optional<String> remedy = remedy(chain);
+      if (remedy.isPresent()) {
+        note(file, remedy.get());
+      } else {
+        chains.add(chain);
+      }
+    } catch (IOException bad) {
+      note(file, "fix it: " + bad.getMessage());
+    }
+  }
+
+  private void note(Path file, String remedy) {
+    mistakes.add(new Mistake(KEY, file.toString(), remedy));
+  }
+
+  private boolean isOwn(ChainFile chain) {
+    return chain.id().equals(config.chain().id());
+  }
+
+  /** Who is told of other contracts sends to where nobody fetches it. */
+  private Optional<String> remedy(ChainFile chain) {
+    if (chains.stream().anyMatch(other -> other.id().equals(chain.id()))) {
+      return Optional.of("remove it: chain " + chain.id() + " is there already");
+    }
+    if (isOwn(chain)) {
+      return config
+          .chain()
+          .contracts()
+          .flatMap(own -> remedy("outbox", chain.outbox(), "chain.outbox", own.outbox()))
+          .or(() -> remedy("inbox", chain.inbox(), "chain.inbox", config.chain().inbox()));
+    }
+    return config.remotes().stream()
+        .filter(remote -> remote.id().equals(chain.id()))
+        .findFirst()
+        .map(remote -> remedy("inbox", chain.inbox(), "remote.inbox", remote.inbox()))
+        .orElse(Optional.of("remove it: this node does not serve chain " + chain.id()));
+  }
+
+  private static Optional<String> remedy(
+      String name, BridgeAddress there, String key, BridgeAddress here) {
+    return there.equals(here)
+        ? Optional.empty()
+        : Optional.of(
+            String.format(
+                Locale.ROOT,
+                "one of two is wrong: its %s is %s, and %s in this configuration is %s",
+                name,
+                there.toHex(),
+                key,
+                here.toHex()));
+  }
+}

@@ -1,0 +1,99 @@
+package dev.mallard.evm.client;
+
+import dev.mallard.chain.Printable;
+import dev.mallard.config.TomlFields;
+import dev.mallard.config.TomlText;
+import dev.mallard.config.Urls;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a chain is presented to wallets, dapps and people. All of it is public.
+ *
+ * @param publicRpc a URL that anybody may use, path and query included
+ * @param nativeSymbol of the native token, as in ETH
+ * @param nativeName of the native token, as in Ether
+ * @param explorer the base URL of a block explorer, below which /tx/ and /address/ lie (EIP-3091)
+ */
+public record ChainListing(
+    Optional<URI> publicRpc,
+    Optional<String> name,
+    Optional<String> nativeSymbol,
+    Optional<String> nativeName,
+    Optional<URI> explorer) {
+  /** Says nothing. */
+  public static final ChainListing NONE =
+      new ChainListing(
+          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+  /** In a chain file. */
+  static final List<String> KEYS =
+      List.of("public-rpc", "name", "native-symbol", "native-name", "explorer");
+
+  private static final int NAME_CHARS_MAX = 64;
+
+  /** A name of a chain or a token; throws IllegalArgumentException with the cause. */
+  public static String parseName(String text) {
+    String name = text.strip();
+    if (name.isEmpty() || name.length() > NAME_CHARS_MAX || !Printable.of(name).equals(name)) {
+      throw new IllegalArgumentException(
+          "it must have 1 to " + NAME_CHARS_MAX + " characters, all of them visible");
+    }
+    return name;
+  }
+
+  /** A token's symbol; throws IllegalArgumentException with the cause. */
+  public static String parseSymbol(String text) {
+    if (!text.strip().matches("[A-Za-z0-9.+_-]{1,11}")) {
+      throw new IllegalArgumentException("it must have 1 to 11 letters or digits");
+    }
+    return text.strip();
+  }
+
+  /** A URL to be published; throws IllegalArgumentException with the cause. */
+  public static URI parseUrl(String text) {
+    URI url = Urls.parse(text, Urls.HTTP);
+    if (url.getRawUserInfo() != null) {
+      throw new IllegalArgumentException("it is public, so it cannot hold a user or password");
+    }
+    return url;
+  }
+
+  static ChainListing read(TomlFields fields) {
+    return new ChainListing(
+        fields.parsedIfAny(
+            "public-rpc", "write a URL that anybody may use", ChainListing::parseUrl),
+        fields.parsedIfAny("name", "write the chain's name", ChainListing::parseName),
+        fields.parsedIfAny("native-symbol", "write a symbol like ETH", ChainListing::parseSymbol),
+        fields.parsedIfAny("native-name", "write a name like Ether", ChainListing::parseName),
+        fields.parsedIfAny("explorer", "write a block explorer's URL", ChainListing::parseUrl));
+  }
+
+  /** The settings of both; those of this one win. */
+  public ChainListing over(ChainListing base) {
+    return new ChainListing(
+        publicRpc.or(base::publicRpc),
+        name.or(base::name),
+        nativeSymbol.or(base::nativeSymbol),
+        nativeName.or(base::nativeName),
+        explorer.or(base::explorer));
+  }
+
+  ChainListing withPublicRpc(Optional<URI> url) {
+    return new ChainListing(url, name, nativeSymbol, nativeName, explorer);
+  }
+
+  /** A line for each setting that is present. */
+  String toToml() {
+    List<Optional<?>> values = List.of(publicRpc, name, nativeSymbol, nativeName, explorer);
+    StringBuilder toml = new StringBuilder();
+    for (int i = 0; i < KEYS.size(); i++) {
+      String key = KEYS.get(i);
+      values
+          .get(i)
+          .ifPresent(value -> toml.append(key + " = " + TomlText.quoted(value.toString()) + "\n"));
+    }
+    return toml.toString();
+  }
+}

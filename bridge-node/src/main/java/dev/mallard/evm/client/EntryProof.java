@@ -1,0 +1,115 @@
+package dev.mallard.evm.client;
+
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * Proves to the StakeRegistry that an entry was sent, from a user's account: it notes the present
+ * accumulator, then entry hashes lead back in steps. Unlike a node's report, it reaches entries of
+ * any age, and its steps end at fixed counts, so that a later run resumes.
+ */
+public final class EntryProof {
+  private static final int STEP_ENTRIES = 1_024;
+  private static final long TRANSACTION_GAS = 80_000;
+  private static final long ENTRY_GAS = 1_600;
+
+  private final ChainEnd end;
+  private final StakeRegistry registry;
+  private final Sent sent;
+  private final BigInteger destination;
+
+  public EntryProof(ChainEnd end, Sent sent) {
+    this.end = end;
+    this.registry = end.contracts().registry();
+    this.sent = sent;
+    this.destination = BigInteger.valueOf(sent.stream().destination().value());
+  }
+
+  /** The transactions of the proof, as one step. */
+  public Step step() throws IOException {
+    long index = sent.entry().index();
+    long later = count() - index;
+    long transactions = 1 + Math.ceilDiv(later, STEP_ENTRIES);
+    return new Step(
+        "prove to the StakeRegistry that "
+            + sent.id()
+            + " was sent"
+            + (transactions == 1 ? "" : ", in up to " + transactions + " transactions"),
+        transactions * TRANSACTION_GAS + later * ENTRY_GAS,
+        () -> isNoted(index),
+        () -> noteBackTo(index));
+  }
+
+  private void noteBackTo(long index) throws IOException {
+    long noted = lowestNoted(index);
+    List<Sent> way = noted == index ? List.of() : way(index, noted);
+    while (noted > index) {
+      int to = Math.toIntExact(noted - index);
+      int from = (to - 1) / STEP_ENTRIES * STEP_ENTRIES;
+      List<byte[]> hashes =
+          way.subList(from + 1, to + 1).stream().map(later -> later.hash().toBytes()).toList();
+      noted = index + from;
+      send(
+          registry.noteFormerAcc(
+              destination, BigInteger.valueOf(noted), way.get(from).acc().toBytes(), hashes));
+    }
+  }
+
+  /** Where an earlier run stopped; otherwise notes the present accumulator. */
+  private long lowestNoted(long index) throws IOException {
+    long before = count();
+    for (long at = index; at <= before; at += STEP_ENTRIES) {
+      if (isNoted(at)) {
+        return at;
+      }
+    }
+    send(registry.noteAcc(destination));
+    long after = count();
+    for (long at = before; at <= after; at++) {
+      if (isNoted(at)) {
+        return at;
+      }
+    }
+    throw new IOException("the chain's node does not show the note yet: repeat this command");
+  }
+
+  /** The entries {@code first..last}. */
+  private List<Sent> way(long first, long last) throws IOException {
+    List<Log> logs = end.chain().logs(end.file().outbox().toHex(), Outbox.SENT_EVENT, sent.block());
+    List<Sent> way =
+        SentSearch.in(logs, end.file(), destination).stream()
+            .filter(one -> one.entry().index() >= first && one.entry().index() <= last)
+            .toList();
+    if (way.size() != last - first + 1) {
+      throw new IOException(
+          "the chain's node lacks logs of entries "
+              + first
+              + " to "
+              + last
+              + ": use an archive RPC");
+    }
+    return way;
+  }
+
+  private long count() throws IOException {
+    return ChainContracts.ask(end.contracts().outbox().stream(destination))
+        .component1()
+        .longValueExact();
+  }
+
+  private boolean isNoted(long count) throws IOException {
+    byte[] acc = ChainContracts.ask(registry.accAt(destination, BigInteger.valueOf(count)));
+    return !Hash32.of(acc).equals(Hash32.ZERO);
+  }
+
+  private void send(RemoteFunctionCall<?> call) throws IOException {
+    ChainContracts.transaction(end.chain(), end.admin(), registry, call).carryOut();
+  }
+}

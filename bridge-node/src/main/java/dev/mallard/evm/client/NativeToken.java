@@ -1,0 +1,48 @@
+package dev.mallard.evm.client;
+
+import dev.mallard.config.Amounts;
+import java.util.Map;
+import java.util.OptionalInt;
+
+/** What a chain's native token is called; no RPC method tells. */
+public final class NativeToken {
+  private static final TokenMetadata ETHER = named("Ether", "ETH");
+
+  /** By chain id, as wallets name them. */
+  private static final Map<Long, TokenMetadata> WELL_KNOWN =
+      Map.ofEntries(
+          Map.entry(1L, ETHER),
+          Map.entry(10L, ETHER),
+          Map.entry(56L, named("BNB", "BNB")),
+          Map.entry(100L, named("xDAI", "XDAI")),
+          Map.entry(137L, named("POL", "POL")),
+          Map.entry(8_453L, ETHER),
+          Map.entry(42_161L, ETHER),
+          Map.entry(43_113L, named("Avalanche Fuji", "AVAX")),
+          Map.entry(43_114L, named("Avalanche", "AVAX")),
+          Map.entry(560_048L, named("Hoodi Ether", "ETH")),
+          Map.entry(11_155_111L, named("Sepolia Ether", "ETH")));
+
+  private NativeToken() {}
+
+  private static TokenMetadata named(String name, String symbol) {
+    return new TokenMetadata(name, symbol, OptionalInt.of(Amounts.NATIVE_DECIMALS));
+  }
+
+  /** From the chain file, or else of a well-known chain; name and symbol may be unknown. */
+  public static TokenMetadata declared(ChainFile file) {
+    ChainListing listing = file.listing();
+    TokenMetadata listed =
+        named(
+            TokenMetadata.fit(listing.nativeName().orElse("")), listing.nativeSymbol().orElse(""));
+    TokenMetadata usual = WELL_KNOWN.get(file.id().value());
+    return usual != null && (listed.symbol().isEmpty() || listed.symbol().equals(usual.symbol()))
+        ? listed.or(usual)
+        : listed.or(named(listed.symbol(), ""));
+  }
+
+  /** The same, with placeholders made of the chain id for what is unknown. */
+  public static TokenMetadata orPlaceholder(ChainFile file) {
+    return declared(file).or(named("Coin of chain " + file.id(), "C" + file.id()));
+  }
+}

@@ -1,0 +1,42 @@
+package dev.mallard.evm.client;
+
+import dev.mallard.contracts.BridgedToken;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+
+/** A chain that is asked for strangers, and never sent anything. */
+public record ReadChain(ChainFile file, ChainClient chain, ChainContracts contracts) {
+  /** Asks nothing yet. */
+  public static ReadChain open(ChainFile file) {
+    ChainClient chain = ChainClient.openForStrangers(file.id().value(), file.rpc());
+    return new ReadChain(file, chain, ChainContracts.of(file, chain));
+  }
+
+  /** As the contracts of other chains count it. */
+  public BigInteger id() {
+    return BigInteger.valueOf(file.id().value());
+  }
+
+  /** Any ERC-20 token. */
+  public BridgedToken token(BridgeAddress address) {
+    return BridgedToken.load(address.toHex(), chain.web3j(), chain.reader(), ChainContracts.UNUSED);
+  }
+
+  /** What an account has of a token, or of the coin. */
+  public BigInteger balance(BridgeAddress token, BridgeAddress account) throws IOException {
+    return token.equals(BridgeAddress.ZERO)
+        ? chain.balance(account.toHex())
+        : ChainContracts.ask(token(token).balanceOf(account.toHex()));
+  }
+
+  /** Whether it does not answer at all. */
+  public boolean isAway() {
+    try {
+      chain.latestBlock();
+      return false;
+    } catch (IOException away) {
+      return true;
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package dev.mallard.evm.client;
+
+import java.io.IOException;
+
+/**
+ * One transaction of a piece of work.
+ *
+ * @param what it does, as a command: "deploy the Outbox"
+ * @param gas about what it takes
+ * @param isDone asks the chain, so that an earlier run's work is not done again
+ * @param act sends it and waits until it is in a block
+ */
+public record Step(String what, long gas, Check isDone, Act act) {
+  /** Looks at the chain. */
+  @FunctionalInterface
+  public interface Check {
+    /** Whether there is nothing left to do. */
+    boolean holds() throws IOException;
+  }
+
+  /** Changes the chain. */
+  @FunctionalInterface
+  public interface Act {
+    /** Returns when it is done. */
+    void carryOut() throws IOException;
+  }
+}

@@ -1,0 +1,263 @@
+package dev.mallard.evm.deploy;
+
+import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.RemoteSet;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Compares what two chains hold about each other with what each holds about itself: contract
+ * addresses, validator sets and accumulators. It only reads, and trusts both RPC nodes.
+ */
+public final class ConnectionComparison {
+  /** The remedy for everything that is only not done yet. */
+  public static final String CONNECT = "the administrators run `mallard connect` in turn";
+
+  private static final String WRONG_ADDRESS =
+      "check both chain files; if they are right, this connection cannot work: deploy again";
+  private static final String FORGED =
+      "check that both RPC nodes are in sync; if they are, see the runbook in docs/SECURITY.md";
+
+  /** In ascending order. */
+  public enum Severity {
+    /** Compared, and found equal. */
+    OK,
+    /** The bridge may work, but holders should know. */
+    WARNING,
+    /** Messages cannot pass until {@code mallard connect} has finished. */
+    INCOMPLETE,
+    /** The two sides, or a file and its chain, disagree. */
+    ERROR
+  }
+
+  /**
+   * The result of one comparison.
+   *
+   * @param part what was compared
+   * @param remedy empty when ok
+   */
+  public record Finding(Severity severity, String part, String detail, String remedy) {}
+
+  private final DeployedChain source;
+  private final DeployedChain destination;
+  private final List<Finding> findings;
+
+  private ConnectionComparison(
+      DeployedChain source, DeployedChain destination, List<Finding> findings) {
+    this.source = source;
+    this.destination = destination;
+    this.findings = findings;
+  }
+
+  /**
+   * Checks each deployment ({@link DeploymentCheck}) and, unless that finds an error, both streams.
+   *
+   * @throws IOException if a chain does not answer
+   */
+  public static List<Finding> compare(DeployedChain one, DeployedChain other) throws IOException {
+    return compare(one, other, true);
+  }
+
+  /** The same without the accumulators, for a caller that compares them at blocks of its own. */
+  public static List<Finding> compareBindings(DeployedChain one, DeployedChain other)
+      throws IOException {
+    return compare(one, other, false);
+  }
+
+  private static List<Finding> compare(
+      DeployedChain one, DeployedChain other, boolean withAccumulators) throws IOException {
+    List<Finding> findings = new ArrayList<>(DeploymentCheck.run(one));
+    findings.addAll(DeploymentCheck.run(other));
+    if (one.id().equals(other.id())) {
+      findings.add(
+          new Finding(
+              Severity.ERROR,
+              "chain files",
+              "both are of chain " + one.id(),
+              "name the files of two different chains"));
+    }
+    if (findings.stream().noneMatch(finding -> finding.severity() == Severity.ERROR)) {
+      new ConnectionComparison(one, other, findings).compareStream(withAccumulators);
+      new ConnectionComparison(other, one, findings).compareStream(withAccumulators);
+    }
+    return List.copyOf(findings);
+  }
+
+  /** Throws the first error among the findings, with its remedy. */
+  public static void requireNoError(List<Finding> findings) throws IOException {
+    for (Finding finding : findings) {
+      if (finding.severity() == Severity.ERROR) {
+        throw new IOException(finding.part() + ": " + finding.detail() + "; " + finding.remedy());
+      }
+    }
+  }
+
+  private void compareStream(boolean withAccumulator) throws IOException {
+    compareOutbox();
+    compareBridge();
+    compareSet();
+    compareTrustingPeriod();
+    if (withAccumulator) {
+      compareAccumulator();
+    }
+  }
+
+  private void compareOutbox() throws IOException {
+    if (source.firstEpoch(destination.id()).signum() == 0) {
+      add(Severity.INCOMPLETE, "the Outbox has not opened it", CONNECT);
+      return;
+    }
+    BridgeAddress inbox =
+        BridgeAddress.fromHex(ask(source.contracts().outbox().inboxAt(destination.id())));
+    BridgeAddress outbox = source.outboxAt(destination.id());
+    requireSame("Inbox", inbox, destination.file().inbox());
+    requireSame("Outbox", outbox, destination.file().outbox());
+    if (!outbox.equals(BridgeAddress.ZERO)) {
+      if (!destination.version().has(OPENING)
+          || (destination.firstEpoch(source.id()).signum() > 0
+              && destination.outboxAt(source.id()).equals(BridgeAddress.ZERO))) {
+        add(
+            Severity.ERROR,
+            "chain " + source.id() + " uses the digest of version 2, and the other that of 1",
+            "no certificate can be accepted: deploy again");
+      }
+    } else if (source.version().has(OPENING)
+        && (inbox.equals(BridgeAddress.ZERO) || destination.version().has(OPENING))) {
+      add(
+          Severity.WARNING,
+          "it was connected without naming the remote contracts in Outbox.open, so attestations do"
+              + " not name their deployment"
+              + (inbox.equals(BridgeAddress.ZERO) ? ", and a forgery cannot be slashed yet" : ""),
+          "use its bridge keys for no other deployment");
+    }
+  }
+
+  private void compareBridge() throws IOException {
+    BridgeAddress peer = source.peer(destination.id());
+    if (peer.equals(BridgeAddress.ZERO)) {
+      add(
+          Severity.WARNING,
+          "chain " + source.id() + " has not bound the remote TokenBridge, so no token can cross",
+          CONNECT);
+    }
+    requireSame("TokenBridge", peer, destination.file().bridge());
+  }
+
+  /** Zero is an address that is not bound yet. */
+  private void requireSame(String contract, BridgeAddress bound, BridgeAddress actual) {
+    if (!bound.equals(BridgeAddress.ZERO) && !bound.equals(actual)) {
+      add(
+          Severity.ERROR,
+          ("chain " + source.id() + " has bound " + bound.toHex() + " as the " + contract)
+              + (" of chain " + destination.id() + ", whose file names " + actual.toHex()),
+          WRONG_ADDRESS);
+    }
+  }
+
+  private void compareSet() throws IOException {
+    RemoteSet set = RemoteSet.read(source, destination);
+    String held = "the Inbox's validator set of epoch " + set.epoch();
+    String stale = held + " cannot certify the stream, which begins in epoch " + set.firstEpoch();
+    String replace = "the administrator of chain " + destination.id() + " must replace the set";
+    findings.add(
+        switch (set.state()) {
+          case MISSING -> finding(Severity.INCOMPLETE, "the Inbox has no validator set", CONNECT);
+          case PROVISIONAL ->
+              finding(Severity.INCOMPLETE, held + " may change before the stream opens", CONNECT);
+          case STALE ->
+              destination.version().has(OPENING)
+                  ? finding(Severity.ERROR, stale, replace)
+                  : finding(Severity.INCOMPLETE, stale, CONNECT);
+          case FOREIGN ->
+              finding(
+                  Severity.ERROR,
+                  held + " is not in the source's registry with these keys, stakes and expiry",
+                  FORGED);
+          case EXPIRED -> finding(Severity.WARNING, held + " has expired", replace);
+          case RIGHT -> finding(Severity.OK, held + " is the source's", "");
+        });
+  }
+
+  /** A first set with a late expiry raises the bound for all later ones, also once it is gone. */
+  private void compareTrustingPeriod() throws IOException {
+    if (!destination.version().has(REWIND)) {
+      return;
+    }
+    Inbox inbox = destination.contracts().inbox();
+    BigInteger longest = ask(inbox.tableSecondsMax(source.id()));
+    if (longest.compareTo(ask(inbox.TABLE_SECONDS_MAX())) > 0) {
+      add(
+          Severity.WARNING,
+          "the Inbox would trust a forged validator set for "
+              + longest.divide(BigInteger.valueOf(Duration.ofDays(1).toSeconds()))
+              + " days, because its first set had so long left",
+          "bridge nothing of value");
+    }
+  }
+
+  private void compareAccumulator() throws IOException {
+    var taken = ask(destination.contracts().inbox().stream(source.id()));
+    BigInteger count = taken.component1();
+    if (count.signum() == 0) {
+      return;
+    }
+    var sent = ask(source.contracts().outbox().stream(destination.id()));
+    String held = "the Inbox's accumulator after " + count + " entries";
+    if (count.compareTo(sent.component1()) > 0) {
+      add(
+          Severity.ERROR,
+          "the Inbox took " + count + " entries, and the Outbox sent " + sent.component1(),
+          FORGED);
+      return;
+    }
+    Optional<byte[]> genuine =
+        count.equals(sent.component1()) ? Optional.of(sent.component2()) : formerAccumulator(count);
+    if (genuine.isEmpty()) {
+      add(
+          Severity.WARNING,
+          "could not compare " + held + ": the source's RPC node did not return that entry",
+          "use a node that keeps logs, or repeat when no message is in flight");
+    } else if (Arrays.equals(genuine.get(), taken.component4())) {
+      add(Severity.OK, held + " is the source's", "");
+    } else {
+      add(Severity.ERROR, held + " is not the source's", FORGED);
+    }
+  }
+
+  private Optional<byte[]> formerAccumulator(BigInteger count) throws IOException {
+    try {
+      return source
+          .chain()
+          .newestLog(
+              source.file().outbox().toHex(),
+              Outbox.SENT_EVENT,
+              List.of(destination.id(), count),
+              source.file().deploymentBlock(),
+              log -> true)
+          .map(log -> Outbox.getSentEventFromLog(log).acc);
+    } catch (IOException pruned) {
+      long _ = source.chain().latestBlock(); // throws if the chain is unreachable
+      return Optional.empty();
+    }
+  }
+
+  private void add(Severity severity, String detail, String remedy) {
+    findings.add(finding(severity, detail, remedy));
+  }
+
+  private Finding finding(Severity severity, String detail, String remedy) {
+    return new Finding(severity, "stream " + source.id() + "-" + destination.id(), detail, remedy);
+  }
+}

@@ -1,0 +1,218 @@
+package dev.mallard.evm.deploy;
+
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.contracts.Council;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.RefusedException;
+import dev.mallard.evm.deploy.ConnectionComparison.Finding;
+import dev.mallard.evm.deploy.ConnectionComparison.Severity;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.web3j.protocol.core.RemoteFunctionCall;
+
+/**
+ * Verifies one chain file against its chain: the chain id, that the four contracts point at each
+ * other, and what the deployment leaves unprotected.
+ */
+public final class DeploymentCheck {
+  private static final String CORRECT =
+      "correct the chain file, or get it again from that chain's administrator";
+
+  private final DeployedChain side;
+  private final ChainFile file;
+  private final ChainContracts contracts;
+  private final List<Finding> findings = new ArrayList<>();
+
+  private DeploymentCheck(DeployedChain side) {
+    this.side = side;
+    this.file = side.file();
+    this.contracts = side.contracts();
+  }
+
+  /**
+   * Errors, or else one finding that all is in place and the warnings.
+   *
+   * @throws IOException if the chain does not answer
+   */
+  public static List<Finding> run(DeployedChain side) throws IOException {
+    DeploymentCheck check = new DeploymentCheck(side);
+    check.run();
+    return List.copyOf(check.findings);
+  }
+
+  private void run() throws IOException {
+    checkPlaces();
+    if (findings.isEmpty()) {
+      checkPointers();
+    }
+    if (findings.isEmpty()) {
+      checkCouncils();
+    }
+    if (findings.isEmpty()) {
+      ContractsVersion version = side.version();
+      add(Severity.OK, "version " + version + ", and they point at each other", "");
+      for (String weakness : version.weaknesses()) {
+        add(
+            Severity.WARNING,
+            "in version " + version + ", " + weakness,
+            "deploy version " + ContractsVersion.CURRENT + ", and see `mallard migrate`");
+      }
+      if (version.protectsHolders()) {
+        checkSafeguards();
+      }
+    }
+  }
+
+  private void checkPlaces() throws IOException {
+    if (side.chain().chainId() != file.id().value()) {
+      add(Severity.ERROR, "the rpc serves chain " + side.chain().chainId(), CORRECT);
+      return;
+    }
+    for (var place :
+        List.of(
+            Map.entry("outbox", file.outbox()),
+            Map.entry("inbox", file.inbox()),
+            Map.entry("registry", file.registry()),
+            Map.entry("bridge", file.bridge()))) {
+      if (!side.chain().hasCode(place.getValue().toHex())) {
+        add(
+            Severity.ERROR,
+            "there is no contract at " + place.getKey() + " " + place.getValue().toHex(),
+            CORRECT);
+      }
+    }
+    for (BridgeAddress token : file.tokens()) {
+      if (!token.equals(BridgeAddress.ZERO) && !side.chain().hasCode(token.toHex())) {
+        add(Severity.ERROR, "there is no contract at token " + token.toHex(), CORRECT);
+      }
+    }
+  }
+
+  /** Each of these three views exists in one contract only, which tells the contracts apart. */
+  private void checkPointers() throws IOException {
+    requireKind("outbox", file.outbox(), "Outbox", contracts.outbox().source());
+    requireKind("inbox", file.inbox(), "Inbox", contracts.inbox().destination());
+    requireKind("bridge", file.bridge(), "TokenBridge", contracts.bridge().chain());
+    if (!findings.isEmpty()) {
+      return;
+    }
+    if (!ChainContracts.isSomewhere(ask(contracts.outbox().inbox()))) {
+      add(Severity.ERROR, "the deployment is unfinished", "repeat `mallard deploy`");
+      return;
+    }
+    requireSame("Outbox's inbox", contracts.outbox().inbox(), file.inbox());
+    requireSame("Outbox's registry", contracts.outbox().registry(), file.registry());
+    requireSame("Inbox's outbox", contracts.inbox().outbox(), file.outbox());
+    requireSame("StakeRegistry's outbox", contracts.registry().outbox(), file.outbox());
+    requireSame("TokenBridge's outbox", contracts.bridge().outbox(), file.outbox());
+    requireSame("TokenBridge's inbox", contracts.bridge().inbox(), file.inbox());
+    if (side.version().has(NOTICE)
+        && ChainContracts.isSomewhere(ask(contracts.outbox().bridge()))) {
+      requireSame("Outbox's bridge", contracts.outbox().bridge(), file.bridge());
+    }
+  }
+
+  private void requireKind(
+      String key, BridgeAddress place, String contract, RemoteFunctionCall<BigInteger> chainId)
+      throws IOException {
+    if (!answer(chainId).equals(Optional.of(side.id()))) {
+      add(Severity.ERROR, key + " " + place.toHex() + " is no " + contract, CORRECT);
+    }
+  }
+
+  private void requireSame(String what, RemoteFunctionCall<String> view, BridgeAddress expected)
+      throws IOException {
+    String found = answer(view).orElse("unknown");
+    if (!found.equalsIgnoreCase(expected.toHex())) {
+      add(Severity.ERROR, "the " + what + " is " + found + ", not " + expected.toHex(), CORRECT);
+    }
+  }
+
+  private void checkCouncils() throws IOException {
+    Set<String> admins = new LinkedHashSet<>();
+    admins.add(ask(contracts.outbox().admin()));
+    admins.add(ask(contracts.inbox().admin()));
+    admins.add(ask(contracts.bridge().admin()));
+    ChainClient chain = side.chain();
+    for (String admin : admins) {
+      if (!chain.isContract(admin)) {
+        continue;
+      }
+      Council council = Council.load(admin, chain.web3j(), chain.reader(), ChainContracts.UNUSED);
+      Optional<String> registry =
+          answer(council.delaySeconds()).isPresent()
+              ? answer(council.registry())
+              : Optional.empty();
+      if (registry.isPresent() && !ChainContracts.isSame(registry.get(), file.registry().toHex())) {
+        add(
+            Severity.ERROR,
+            "the administrator " + admin + " is the council of another registry, " + registry.get(),
+            "ask that chain's validators who administers their contracts");
+      }
+    }
+  }
+
+  private void checkSafeguards() throws IOException {
+    StakeRegistry registry = contracts.registry();
+    RegistryRules.StakePlace place =
+        ChainContracts.isSomewhere(ask(registry.stakeModule()))
+            ? RegistryRules.StakePlace.STAKING_MODULE
+            : RegistryRules.StakePlace.REGISTRY;
+    Safeguards found =
+        new Safeguards(
+            seconds(ask(contracts.outbox().noticeSeconds())),
+            ask(registry.stakeFloor()),
+            seconds(ask(registry.growthSeconds())),
+            ask(registry.needsAdmission()));
+    List<String> delays = new ArrayList<>(found.shortened(place));
+    delays.addAll(
+        RegistryRules.shortened(
+            place,
+            seconds(ask(registry.epochSecondsMin())),
+            seconds(ask(registry.evidenceSeconds()))));
+    for (String shortened : delays) {
+      add(Severity.WARNING, shortened, "bridge nothing of value");
+    }
+    if (!ChainContracts.isSomewhere(ask(contracts.outbox().bridge()))) {
+      add(
+          Severity.WARNING,
+          "the Outbox does not name the TokenBridge, which can neither prolong a pause nor cancel",
+          "repeat `mallard deploy` before any chain is connected; afterwards it is too late");
+    }
+  }
+
+  private static Duration seconds(BigInteger uint64) {
+    return Duration.ofSeconds(uint64.min(BigInteger.valueOf(Long.MAX_VALUE)).longValueExact());
+  }
+
+  /** Empty if the contract has no such view: it reverts, or its answer cannot be decoded. */
+  private static <T> Optional<T> answer(RemoteFunctionCall<T> view) throws IOException {
+    try {
+      return Optional.of(ask(view));
+    } catch (IOException failed) {
+      if (failed instanceof RefusedException || failed.getCause() instanceof RuntimeException) {
+        return Optional.empty();
+      }
+      throw failed;
+    }
+  }
+
+  private void add(Severity severity, String detail, String remedy) {
+    findings.add(new Finding(severity, "contracts of chain " + file.id(), detail, remedy));
+  }
+}

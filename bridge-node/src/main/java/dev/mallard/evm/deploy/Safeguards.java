@@ -1,0 +1,91 @@
+package dev.mallard.evm.deploy;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The deployment parameters that protect holders from administrators and from new stake.
+ *
+ * @param notice between announcing and replacing a remote validator set; to a second
+ * @param stakeFloor least total stake of an epoch, in wei; zero for half of the first epoch's
+ * @param growth in which new bonds may add a tenth to the stake; zero for no cap
+ * @param needsAdmission whether only admitted owners may join after the first epoch began
+ */
+public record Safeguards(
+    Duration notice, BigInteger stakeFloor, Duration growth, boolean needsAdmission) {
+  /** What the contracts have unless told otherwise. */
+  public static final Safeguards DEFAULT =
+      new Safeguards(Duration.ofDays(30), BigInteger.ZERO, Duration.ofDays(7), false);
+
+  static final String TESTS_ONLY = " (for test networks only)";
+  private static final int COIN_DECIMALS = 18;
+
+  /** Stake may come and go at once. */
+  public static Safeguards forTestNetwork(Duration notice) {
+    return new Safeguards(notice, BigInteger.ONE, Duration.ZERO, false);
+  }
+
+  boolean hasDefaultStakeRules() {
+    return equals(new Safeguards(notice, DEFAULT.stakeFloor, DEFAULT.growth, false));
+  }
+
+  String describeNotice() {
+    return "a remote validator set is replaced only after a notice of "
+        + words(notice)
+        + (isNoticeShort() ? TESTS_ONLY : "");
+  }
+
+  String describeStakeRules(RegistryRules.StakePlace place) {
+    return (place == RegistryRules.StakePlace.REGISTRY ? describeGrowth() + "; " : "")
+        + "an epoch needs "
+        + (stakeFloor.signum() == 0
+            ? "half of the first epoch's stake"
+            : "a stake of " + coins(stakeFloor) + " native tokens")
+        + (needsAdmission
+            ? "; only admitted owners may join later"
+            : "; any account may join later");
+  }
+
+  private String describeGrowth() {
+    return (growth.isZero()
+            ? "new stake has no cap"
+            : "new bonds may add a tenth to the stake in " + words(growth))
+        + (isGrowthFast() ? TESTS_ONLY : "");
+  }
+
+  /** The delays that are shorter than the default, one sentence each. */
+  List<String> shortened(RegistryRules.StakePlace place) {
+    List<String> lines = new ArrayList<>();
+    if (isNoticeShort()) {
+      lines.add(describeNotice());
+    }
+    if (place == RegistryRules.StakePlace.REGISTRY && isGrowthFast()) {
+      lines.add(describeGrowth());
+    }
+    return lines;
+  }
+
+  private boolean isNoticeShort() {
+    return notice.compareTo(DEFAULT.notice) < 0;
+  }
+
+  private boolean isGrowthFast() {
+    return growth.compareTo(DEFAULT.growth) < 0;
+  }
+
+  /** Wei in whole native tokens. */
+  public static String coins(BigInteger wei) {
+    return new BigDecimal(wei, COIN_DECIMALS).stripTrailingZeros().toPlainString();
+  }
+
+  static String words(Duration time) {
+    long days = time.toDays();
+    if (days == 0 || !time.equals(Duration.ofDays(days))) {
+      return time.toSeconds() + " s";
+    }
+    return days == 1 ? "1 day" : days + " days";
+  }
+}

@@ -1,0 +1,324 @@
+package dev.mallard.evm.gateway;
+
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.evm.ContractErrors;
+import dev.mallard.config.Eip55;
+import dev.mallard.contracts.Gateway;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.web3j.abi.EventEncoder;
+import org.web3j.abi.datatypes.Event;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+
+/**
+ * The messages that wait in a gateway, for their fee or for a retry. Its logs hold their content.
+ */
+public final class GatewayMessages {
+  /** Of each kind, in one listing. */
+  public static final int LISTED_MAX = 50;
+
+  private static final long PAY_GAS = 120_000;
+  private static final long RETRY_GAS = 2_200_000;
+  private static final int ADDRESSES_BYTES = 2 * BridgeAddress.ADDRESS_BYTES;
+  private static final ContractErrors ERRORS = new ContractErrors();
+
+  private final GatewayContract gateway;
+  private final Gateway contract;
+  private final ChainClient chain;
+
+  /** The two applications of a message. */
+  public record Parties(BridgeAddress sender, BridgeAddress recipient) {
+    static Parties of(byte[] envelope) {
+      return new Parties(
+          BridgeAddress.of(envelope, 0), BridgeAddress.of(envelope, BridgeAddress.ADDRESS_BYTES));
+    }
+
+    boolean include(Optional<BridgeAddress> app) {
+      return app.isEmpty() || app.get().equals(sender) || app.get().equals(recipient);
+    }
+
+    @Override
+    public String toString() {
+      return "from " + Eip55.checksummed(sender) + " to " + Eip55.checksummed(recipient);
+    }
+  }
+
+  /** A message that waits on its source chain for its fee. */
+  public record Unpaid(Hash32 sendId, RsmId destination, Parties parties, String transaction) {}
+
+  /**
+   * A message that is stored on its destination.
+   *
+   * @param reason of its first failure
+   * @param isVoid whether a rewind has undone its entry, so that it cannot run
+   */
+  public record Failed(MessageId id, Parties parties, String reason, boolean isVoid) {}
+
+  /** Reads a log; empty if it does not belong in the result. */
+  @FunctionalInterface
+  private interface Reader<T> {
+    Optional<T> read(Log log) throws IOException;
+  }
+
+  /** Of one gateway. */
+  public GatewayMessages(GatewayContract gateway) {
+    this.gateway = gateway;
+    this.contract = gateway.wrapper();
+    this.chain = gateway.side().chain();
+  }
+
+  /**
+   * The unpaid messages of the last blocks, newest first.
+   *
+   * @param app only those from or to this contract
+   */
+  public List<Unpaid> unpaid(long blocks, Optional<BridgeAddress> app) throws IOException {
+    return newest(
+        Gateway.PAYMENTDUE_EVENT,
+        List.of(),
+        firstOf(blocks),
+        LISTED_MAX,
+        log -> {
+          var due = Gateway.getPaymentDueEventFromLog(log);
+          Parties parties = Parties.of(due.envelope);
+          return parties.include(app)
+                  && isChain(due.destination)
+                  && ask(contract.isUnpaid(due.sendId))
+              ? Optional.of(
+                  new Unpaid(
+                      Hash32.of(due.sendId),
+                      chainOf(due.destination),
+                      parties,
+                      log.getTransactionHash()))
+              : Optional.empty();
+        });
+  }
+
+  /** The same for failed messages. */
+  public List<Failed> failed(long blocks, Optional<BridgeAddress> app) throws IOException {
+    return newest(
+        Gateway.MESSAGEFAILED_EVENT,
+        List.of(),
+        firstOf(blocks),
+        LISTED_MAX,
+        log -> {
+          var failure = Gateway.getMessageFailedEventFromLog(log);
+          Parties parties = Parties.of(failure.envelope);
+          if (!parties.include(app) || !isChain(failure.source) || !isStored(failure)) {
+            return Optional.empty();
+          }
+          StreamId stream = new StreamId(chainOf(failure.source), gateway.chain());
+          MessageId id = new MessageId(stream, failure.index.longValueExact());
+          return Optional.of(
+              new Failed(id, parties, ERRORS.explain(failure.reason), isVoid(failure)));
+        });
+  }
+
+  /**
+   * Pays for waiting messages.
+   *
+   * @param id a send ID, or the hash of a transaction with any number of messages
+   * @param sent hears each message's ID once it has left
+   * @return without steps if none of them waits in this gateway
+   */
+  public TransactionPlan payment(Wallet payer, Hash32 id, Consumer<MessageId> sent)
+      throws IOException {
+    List<Step> steps = new ArrayList<>();
+    BigInteger total = BigInteger.ZERO;
+    for (Log log : dueLogs(id)) {
+      var due = Gateway.getPaymentDueEventFromLog(log);
+      if (!ask(contract.isUnpaid(due.sendId))) {
+        continue;
+      }
+      BigInteger bytes = BigInteger.valueOf(due.envelope.length - ADDRESSES_BYTES);
+      BigInteger fee = ask(contract.quote(due.destination, due.gas, bytes));
+      String call =
+          contract
+              .pay(due.sendId, due.destination, due.gas, due.envelope, fee)
+              .encodeFunctionCall();
+      total = total.add(fee);
+      steps.add(
+          new Step(
+              "pay "
+                  + fee
+                  + " wei for the message "
+                  + Parties.of(due.envelope)
+                  + " on chain "
+                  + due.destination,
+              PAY_GAS,
+              () -> false,
+              () ->
+                  sent.accept(
+                      idIn(chain.transact(payer, contract.getContractAddress(), fee, call)))));
+    }
+    return new TransactionPlan(chain, payer, total, steps);
+  }
+
+  /**
+   * Runs a failed message again.
+   *
+   * @throws IOException if it is not stored, or would fail again
+   */
+  public TransactionPlan retry(Wallet payer, MessageId id) throws IOException {
+    List<Gateway.MessageFailedEventResponse> stored = stored(id, deploymentBlock());
+    if (stored.isEmpty()) {
+      throw new IOException(
+          "the gateway of chain "
+              + gateway.chain()
+              + " has no message "
+              + id
+              + " to retry: it has run, has not arrived, is void, or is no gateway message; see `mallard gateway status`");
+    }
+    var failure = stored.getFirst();
+    String call =
+        contract
+            .retry(failure.source, failure.index, failure.entryHash, failure.envelope)
+            .encodeFunctionCall();
+    Optional<String> refusal = chain.refusal(payer.address(), contract.getContractAddress(), call);
+    if (refusal.isPresent()) {
+      throw new IOException(
+          "message " + id + " stays stored, because it would fail again: " + refusal.get());
+    }
+    Step step =
+        new Step(
+            "retry message " + id + ", " + Parties.of(failure.envelope),
+            RETRY_GAS,
+            () -> false,
+            () -> chain.transact(payer, contract.getContractAddress(), BigInteger.ZERO, call));
+    return new TransactionPlan(chain, payer, BigInteger.ZERO, List.of(step));
+  }
+
+  /**
+   * Why a message failed; empty unless it is stored for a retry.
+   *
+   * @param fromBlock no later than its delivery
+   */
+  public Optional<String> failure(MessageId id, long fromBlock) throws IOException {
+    return stored(id, fromBlock).stream().findFirst().map(one -> ERRORS.explain(one.reason));
+  }
+
+  /** At most one. After a rewind, forged entries share the genuine one's ID. */
+  private List<Gateway.MessageFailedEventResponse> stored(MessageId id, long fromBlock)
+      throws IOException {
+    return newest(
+        Gateway.MESSAGEFAILED_EVENT,
+        List.of(BigInteger.valueOf(id.stream().source().value()), BigInteger.valueOf(id.index())),
+        fromBlock,
+        1,
+        log -> {
+          var failure = Gateway.getMessageFailedEventFromLog(log);
+          return isStored(failure) && !isVoid(failure) ? Optional.of(failure) : Optional.empty();
+        });
+  }
+
+  private List<Log> dueLogs(Hash32 id) throws IOException {
+    if (ask(contract.isUnpaid(id.toBytes()))) {
+      List<BigInteger> topics = List.of(new BigInteger(1, id.toBytes()));
+      List<Log> found =
+          newest(Gateway.PAYMENTDUE_EVENT, topics, deploymentBlock(), 1, Optional::of);
+      if (found.isEmpty()) {
+        throw new IOException(
+            "the RPC of chain "
+                + gateway.chain()
+                + " lacks the log of "
+                + id.toHex()
+                + ": use one that keeps all logs");
+      }
+      return found;
+    }
+    return chain
+        .receipt(id.toHex())
+        .map(receipt -> own(receipt, Gateway.PAYMENTDUE_EVENT))
+        .orElse(List.of());
+  }
+
+  /** Other contracts may emit the same event. */
+  private List<Log> own(TransactionReceipt receipt, Event event) {
+    String kind = EventEncoder.encode(event);
+    return receipt.getLogs().stream()
+        .filter(log -> ChainContracts.isSame(log.getAddress(), contract.getContractAddress()))
+        .filter(log -> log.getTopics().getFirst().equals(kind))
+        .toList();
+  }
+
+  private MessageId idIn(TransactionReceipt payment) {
+    var left =
+        Gateway.getMessageDispatchedEventFromLog(
+            own(payment, Gateway.MESSAGEDISPATCHED_EVENT).getFirst());
+    return new MessageId(
+        new StreamId(gateway.chain(), chainOf(left.destination)), left.index.longValueExact());
+  }
+
+  /**
+   * One that arrived before the link, from another sender than the linked gateway, can never run.
+   */
+  private boolean isStored(Gateway.MessageFailedEventResponse failure) throws IOException {
+    BridgeAddress sender = BridgeAddress.fromHex(failure.gateway);
+    return gateway.linked(chainOf(failure.source)).orElse(sender).equals(sender)
+        && ask(contract.isFailed(failure.receiveId));
+  }
+
+  private boolean isVoid(Gateway.MessageFailedEventResponse failure) throws IOException {
+    return !Hash32.of(failure.entryHash).equals(Hash32.ZERO)
+        && ask(gateway.side().contracts().inbox().isVoid(failure.source, failure.entryHash));
+  }
+
+  private <T> List<T> newest(
+      Event event, List<BigInteger> topics, long fromBlock, int count, Reader<T> reader)
+      throws IOException {
+    List<T> found = new ArrayList<>();
+    try {
+      Optional<Log> _ =
+          chain.newestLog(
+              contract.getContractAddress(),
+              event,
+              topics,
+              fromBlock,
+              log -> {
+                try {
+                  reader.read(log).ifPresent(found::add);
+                } catch (IOException unread) {
+                  throw new UncheckedIOException(unread.getMessage(), unread);
+                }
+                return found.size() == count;
+              });
+    } catch (UncheckedIOException unread) {
+      throw new IOException(unread.getMessage(), unread);
+    }
+    return found;
+  }
+
+  private long firstOf(long blocks) throws IOException {
+    return Math.max(deploymentBlock(), chain.latestBlock() - blocks + 1);
+  }
+
+  private long deploymentBlock() {
+    return gateway.side().file().deploymentBlock();
+  }
+
+  /** The contracts take ids that no node serves. */
+  private static boolean isChain(BigInteger id) {
+    return id.longValue() > 0;
+  }
+
+  private static RsmId chainOf(BigInteger id) {
+    return new RsmId(id.longValue());
+  }
+}

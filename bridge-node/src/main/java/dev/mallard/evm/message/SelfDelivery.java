@@ -1,0 +1,202 @@
+package dev.mallard.evm.message;
+
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+
+import dev.mallard.bundle.BundleSource;
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.DeliveryCost;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.evm.InboxCalls;
+import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.client.SetStanding;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+
+/**
+ * Delivers a stream up to one message from a user's account ([DLV-1]). Nodes supply the bundles and
+ * are not trusted: each transaction is simulated first, and a node whose bundles the Inbox refuses
+ * is passed over.
+ */
+public final class SelfDelivery {
+  private final ChainEnd destination;
+  private final ChainClient chain;
+  private final Inbox inbox;
+  private final MessageId target;
+  private final BigInteger source;
+  private final List<BundleSource> nodes;
+  private long lastReply;
+
+  /** The Inbox's count, last bundle and trusted epoch. */
+  private record Position(long count, long sequence, long epoch) {}
+
+  /**
+   * @param nodes of either chain, asked in this order
+   */
+  public SelfDelivery(ChainEnd destination, MessageId target, List<? extends BundleSource> nodes) {
+    this.destination = destination;
+    this.chain = destination.chain();
+    this.inbox = destination.contracts().inbox();
+    this.target = target;
+    this.source = BigInteger.valueOf(target.stream().source().value());
+    this.nodes = new ArrayList<>(nodes);
+  }
+
+  /** Whether the Inbox has accepted the message. */
+  public boolean isDone() throws IOException {
+    return position().count() >= target.index();
+  }
+
+  /**
+   * The one step that delivers all that is missing.
+   *
+   * @throws IOException if the Inbox would refuse, or no node has one of the bundles
+   */
+  public TransactionPlan work() throws IOException {
+    Position start = position();
+    long gas = 0;
+    int transactions = 0;
+    Position at = start;
+    try {
+      while (at.count() < target.index()) {
+        // Only the first can be simulated before anything is sent.
+        Delivery delivery = transactions == 0 ? accepted(at) : fetch(at, unchecked -> {});
+        gas += Math.min(DeliveryCost.gas(delivery), chain.gasMax());
+        transactions++;
+        at = new Position(delivery.lastIndex(), delivery.sequence(), at.epoch());
+      }
+    } catch (IOException failure) {
+      if (position().equals(start)) {
+        throw failure;
+      }
+      return work(); // another account delivered meanwhile
+    }
+    String what =
+        "deliver "
+            + (at.count() == start.count() + 1
+                ? "message " + at.count()
+                : "messages " + (start.count() + 1) + " to " + at.count())
+            + " from chain "
+            + source
+            + (transactions == 1 ? " in 1 transaction" : " in " + transactions + " transactions");
+    Step step = new Step(what, gas, this::isDone, this::deliverAll);
+    return new TransactionPlan(chain, destination.admin(), BigInteger.ZERO, List.of(step));
+  }
+
+  /** The last entry that this account's deliveries sent back: receipts, refunds. */
+  public Optional<MessageId> reply() {
+    StreamId back = target.stream().reverse();
+    return lastReply == 0 ? Optional.empty() : Optional.of(new MessageId(back, lastReply));
+  }
+
+  private void deliverAll() throws IOException {
+    for (Position at = position(); at.count() < target.index(); at = position()) {
+      try {
+        String call = InboxCalls.deliver(accepted(at));
+        TransactionReceipt receipt =
+            chain.transact(destination.admin(), inbox.getContractAddress(), BigInteger.ZERO, call);
+        SentSearch.in(receipt.getLogs(), destination.file(), source)
+            .forEach(reply -> lastReply = reply.entry().index());
+      } catch (UnconfirmedException pending) {
+        throw pending;
+      } catch (IOException failure) {
+        if (position().count() <= at.count()) { // else another account won the race
+          throw failure;
+        }
+      }
+    }
+  }
+
+  /** The next delivery, which the Inbox accepts in a simulation. */
+  private Delivery accepted(Position at) throws IOException {
+    requireOpenInbox(at);
+    return fetch(
+        at,
+        delivery -> {
+          if (delivery.epoch().number() != at.epoch()) {
+            throw new IOException(
+                "has a certificate of epoch "
+                    + delivery.epoch().number()
+                    + ", and the Inbox trusts the validator set of epoch "
+                    + at.epoch()
+                    + "; after a replacement of the set, only the destination's nodes can have"
+                    + " older messages signed again");
+          }
+          Optional<String> refusal =
+              chain.refusal(
+                  destination.admin().address(),
+                  inbox.getContractAddress(),
+                  InboxCalls.deliver(delivery));
+          if (refusal.isPresent()) {
+            throw new IOException("serves bundles that the Inbox refuses: " + refusal.get());
+          }
+        });
+  }
+
+  /** Throws if a node's delivery is of no use. */
+  @FunctionalInterface
+  private interface Check {
+    void require(Delivery delivery) throws IOException;
+  }
+
+  private Delivery fetch(Position at, Check check) throws IOException {
+    long gasMax = chain.gasMax();
+    StringBuilder reasons = new StringBuilder();
+    for (int tried = 0; tried < nodes.size(); tried++) {
+      BundleSource node = nodes.getFirst();
+      try {
+        Delivery delivery =
+            new BundleFetch(node, target, at.count(), at.sequence(), gasMax).delivery();
+        check.require(delivery);
+        return delivery;
+      } catch (IOException useless) {
+        reasons.append("\n  ").append(node.url()).append(' ').append(useless.getMessage());
+        nodes.add(nodes.removeFirst());
+      }
+    }
+    throw new IOException("no node supplies the bundles up to message " + target + ":" + reasons);
+  }
+
+  private void requireOpenInbox(Position at) throws IOException {
+    String name = "the Inbox of chain " + chain.chainId();
+    if (at.epoch() == 0) {
+      throw new IOException(name + " is not connected to chain " + source);
+    }
+    SetStanding set = SetStanding.read(chain, destination.contracts(), source);
+    if (set.isExpired()) {
+      throw new IOException(
+          set.expiry() + ": nothing can be delivered until the administrator replaces it");
+    }
+    if (ChainContracts.ask(inbox.isPaused(source))) {
+      throw new IOException(
+          name + " is paused for chain " + source + ": try again when the pause has ended");
+    }
+    if (set.version().has(REWIND) && ChainContracts.ask(inbox.recoveryOf(source)).component1()) {
+      throw new IOException(
+          name + " is being rewound after a forgery: try again when that is done");
+    }
+    if (chain.hasCode(destination.admin().address())) {
+      throw new IOException(
+          name + " takes no deliveries from an account with code (EIP-7702): use another --key");
+    }
+  }
+
+  private Position position() throws IOException {
+    var stream = ChainContracts.ask(inbox.stream(source));
+    return new Position(
+        stream.component1().longValueExact(),
+        stream.component2().longValueExact(),
+        stream.component3().longValueExact());
+  }
+}

@@ -1,0 +1,244 @@
+package dev.mallard.evm.message;
+
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.TokenTransfer;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.client.SentSearch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.tuweni.bytes.Bytes;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.utils.Numeric;
+
+/**
+ * The entries of one stream that move tokens, up to a pinned block. Logs are read backwards, and no
+ * further than a question needs.
+ */
+public final class SentEntries {
+  // The layouts of SystemPayload.sol.
+  public static final int ANSWER = 2;
+  private static final int ANSWER_OUTCOME_AT = 9;
+  private static final int EXECUTED = 1;
+  private static final int ANSWER_SENDER_AT = 10;
+  private static final int ANSWER_LENGTH_AT = 30;
+  private static final int ANSWER_HEAD_BYTES = 32;
+  public static final int CANCELLATION = 6;
+
+  /** An entry that moves tokens. */
+  public sealed interface Entry {
+    long index();
+
+    Hash32 hash();
+  }
+
+  /**
+   * A transfer of the source's TokenBridge.
+   *
+   * @param refund names its refund, as {@code SystemPayload.refundOf} does
+   */
+  public record Transfer(long index, Hash32 hash, Hash32 refund, TokenTransfer tokens)
+      implements Entry {}
+
+  /**
+   * The refund of a transfer that came the other way.
+   *
+   * @param whole as the Inbox takes it
+   */
+  public record Answer(
+      long index, Hash32 hash, Hash32 refund, TokenTransfer tokens, Inbox.Entry whole)
+      implements Entry {}
+
+  /** The source has cancelled the payout that {@code cause}, an entry of the other way, brought. */
+  public record Cancellation(long index, Hash32 hash, Hash32 cause) implements Entry {}
+
+  private final PinnedChain source;
+  private final PinnedChain destination;
+  private final long sent;
+  private final long executed;
+  private final Hash32 executedAcc;
+  private final NavigableMap<Long, Entry> byIndex = new TreeMap<>();
+  private final Map<Hash32, Entry> byHash = new HashMap<>();
+  private final Set<Hash32> transfers = new HashSet<>();
+  private final Set<Hash32> answers = new HashSet<>();
+
+  /** The Outbox's accumulator at {@link #executed}, once that is known. */
+  private Optional<Hash32> genuineAcc = Optional.empty();
+
+  /** The lowest index that was read. */
+  private long lowest;
+
+  public SentEntries(PinnedChain source, PinnedChain destination) throws IOException {
+    this.source = source;
+    this.destination = destination;
+    var outbox = ask(source.contracts().outbox().stream(destination.number()));
+    var inbox = ask(destination.contracts().inbox().stream(source.number()));
+    this.sent = outbox.component1().longValueExact();
+    this.executed = inbox.component1().longValueExact();
+    this.executedAcc = Hash32.of(inbox.component4());
+    this.lowest = sent + 1;
+    if (executed == sent) {
+      genuineAcc = Optional.of(Hash32.of(outbox.component2()));
+    } else if (executed == 0) {
+      genuineAcc = Optional.of(Hash32.ZERO);
+    }
+  }
+
+  /** Both counts, and whether the Inbox has executed exactly what the Outbox sent first. */
+  public StreamProgress compare() throws IOException {
+    if (genuineAcc.isEmpty()) {
+      readDownTo(executed);
+    }
+    boolean isGenuine = genuineAcc.equals(Optional.of(executedAcc));
+    return new StreamProgress(source.id(), destination.id(), sent, executed, isGenuine);
+  }
+
+  /** Those that the Inbox has not reached. */
+  public Collection<Entry> undelivered() throws IOException {
+    readDownTo(executed + 1);
+    return List.copyOf(byIndex.tailMap(executed, false).values());
+  }
+
+  /** The entry with an index, if it moves tokens. */
+  public Optional<Entry> at(long index) throws IOException {
+    readDownTo(index);
+    return Optional.ofNullable(byIndex.get(index));
+  }
+
+  /** Empty if the source never sent it, which takes the whole stream to find out. */
+  public Optional<Entry> withHash(Hash32 hash) throws IOException {
+    if (!byHash.containsKey(hash)) {
+      readDownTo(1);
+    }
+    return Optional.ofNullable(byHash.get(hash));
+  }
+
+  /** Whether the stream has the transfer that a refund names. */
+  public boolean hasTransfer(Hash32 refund) throws IOException {
+    readDownTo(1);
+    return transfers.contains(refund);
+  }
+
+  /** Whether the stream has that refund. */
+  public boolean hasAnswer(Hash32 refund) throws IOException {
+    readDownTo(1);
+    return answers.contains(refund);
+  }
+
+  private void readDownTo(long index) throws IOException {
+    long wanted = Math.max(1, index);
+    if (wanted >= lowest) {
+      return;
+    }
+    Optional<Log> _ =
+        source
+            .chain()
+            .newestLog(
+                source.file().outbox().toHex(),
+                Outbox.SENT_EVENT,
+                List.of(destination.number()),
+                source.file().deploymentBlock(),
+                log -> take(log) <= wanted);
+    if (lowest > wanted) {
+      throw new IOException(
+          "the RPC of chain "
+              + source.id()
+              + " did not return entry "
+              + (lowest - 1)
+              + ": use one that keeps all logs, and check deployment-block");
+    }
+  }
+
+  /** Takes a log only if it is the next lower entry, so that a gap shows. The lowest index. */
+  private long take(Log log) {
+    if (Numeric.toBigInt(log.getTopics().get(2)).equals(BigInteger.valueOf(lowest - 1))) {
+      Outbox.SentEventResponse event = Outbox.getSentEventFromLog(log);
+      lowest--;
+      if (lowest == executed) {
+        genuineAcc = Optional.of(Hash32.of(event.acc));
+      }
+      decode(event).ifPresent(this::keep);
+    }
+    return lowest;
+  }
+
+  private void keep(Entry entry) {
+    byIndex.put(entry.index(), entry);
+    byHash.put(entry.hash(), entry);
+    if (entry instanceof Transfer transfer) {
+      transfers.add(transfer.refund());
+    } else if (entry instanceof Answer answer) {
+      answers.add(answer.refund());
+    }
+  }
+
+  /** The Outbox's own system payloads are well formed. */
+  private Optional<Entry> decode(Outbox.SentEventResponse event) {
+    long index = event.index.longValueExact();
+    Bytes payload = Bytes.wrap(event.payload);
+    if ((event.flags.intValue() & OutboxEntry.SYSTEM) == 0) {
+      return TokenTransfer.read(payload)
+          .filter(tokens -> ChainContracts.isSame(event.sender, source.file().bridge().toHex()))
+          .map(tokens -> new Transfer(index, hashOf(event), refundOf(index, payload), tokens));
+    }
+    if (payload.get(0) == CANCELLATION) {
+      return Optional.of(new Cancellation(index, hashOf(event), Hash32.of(event.payload, 1)));
+    }
+    if (payload.get(0) != ANSWER
+        || !ChainContracts.isSame(
+            payload.slice(ANSWER_SENDER_AT, ANSWER_LENGTH_AT - ANSWER_SENDER_AT).toHexString(),
+            destination.file().bridge().toHex())) {
+      return Optional.empty();
+    }
+    if (payload.get(ANSWER_OUTCOME_AT) == EXECUTED && destination.version().has(CLAIMS)) {
+      return Optional.empty(); // it answers a forged message, and only version 1 pays for that
+    }
+    Bytes echo = payload.slice(ANSWER_HEAD_BYTES + payload.slice(ANSWER_LENGTH_AT, 2).toInt());
+    Hash32 refund = refundOf(payload.getLong(1), echo);
+    return TokenTransfer.read(echo)
+        .map(tokens -> new Answer(index, hashOf(event), refund, tokens, wholeOf(event)));
+  }
+
+  private static Inbox.Entry wholeOf(Outbox.SentEventResponse event) {
+    return new Inbox.Entry(
+        event.index,
+        event.sender,
+        event.recipient,
+        event.gasLimit,
+        event.flags,
+        event.deadline,
+        event.fee,
+        event.payload);
+  }
+
+  private Hash32 hashOf(Outbox.SentEventResponse event) {
+    OutboxEntry entry = SentSearch.entry(event);
+    return new KeccakAccumulator().entryHash(new StreamId(source.id(), destination.id()), entry);
+  }
+
+  /** The name of a transfer's refund, as {@code SystemPayload.refundOf} computes it. */
+  public static Hash32 refundOf(long index, Bytes payload) {
+    byte[] words = new byte[2 * Hash32.HASH_BYTES];
+    ByteBuffer.wrap(words).putLong(Hash32.HASH_BYTES - Long.BYTES, index);
+    KeccakAccumulator.keccak(payload.toArray()).copyTo(words, Hash32.HASH_BYTES);
+    return KeccakAccumulator.keccak(words);
+  }
+}

@@ -1,0 +1,216 @@
+package dev.mallard.evm.recovery;
+
+import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
+
+import dev.mallard.c3b.stream.Signature;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.EntryProof;
+import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.tuweni.bytes.Bytes;
+
+/** The false certificates that an Inbox accepted, as evidence for the source ([EPOCH-7]). */
+public final class FalseCertificates {
+  private static final int SIGNERS_A_STEP = 16;
+  private static final long SIGNER_GAS = 200_000;
+
+  private final Divergence divergence;
+  private final DeployedChain source;
+  private final ContractsVersion version;
+  private final StakeRegistry registry;
+  private final List<Forgery> forgeries = new ArrayList<>();
+  private final Set<BridgeAddress> signers = new HashSet<>();
+
+  /** A false certificate, with the signers that no earlier one has. */
+  private record Forgery(
+      Delivery delivery,
+      StakeRegistry.Attestation attestation,
+      Map<BridgeAddress, Signature> signatures) {}
+
+  private FalseCertificates(Divergence divergence) throws IOException {
+    this.divergence = divergence;
+    this.source = divergence.source();
+    this.version = source.version();
+    this.registry = source.contracts().registry();
+  }
+
+  /** Takes them from the delivery transactions. */
+  public static FalseCertificates read(Divergence divergence) throws IOException {
+    FalseCertificates found = new FalseCertificates(divergence);
+    for (Delivery delivery : divergence.falseDeliveries()) {
+      found.add(delivery);
+    }
+    return found;
+  }
+
+  private void add(Delivery delivery) throws IOException {
+    DeliveryCall call = divergence.accepted().call(delivery);
+    DeployedChain destination = divergence.destination();
+    StakeRegistry.Attestation said =
+        new StakeRegistry.Attestation(
+            destination.id(),
+            call.epoch(),
+            BigInteger.valueOf(delivery.sequence()),
+            BigInteger.valueOf(delivery.count()),
+            delivery.acc().toBytes(),
+            call.header());
+    Hash32 digest =
+        Hash32.of(
+            ChainContracts.ask(
+                destination
+                    .contracts()
+                    .inbox()
+                    .attestationDigest(
+                        source.id(),
+                        said.epoch,
+                        said.sequence,
+                        said.count,
+                        said.acc,
+                        said.header)));
+    Map<BridgeAddress, Signature> signatures = new LinkedHashMap<>();
+    for (Signature signature : call.signatures()) {
+      Optional<BridgeAddress> signer = SignatureSchemes.fastest().recover(digest, signature);
+      if (signer.isPresent() && signers.add(signer.get())) {
+        signatures.put(signer.get(), signature);
+      }
+    }
+    if (!signatures.isEmpty()) {
+      forgeries.add(new Forgery(delivery, said, signatures));
+    }
+  }
+
+  /** Whether more of an epoch's stake than may be Byzantine has signed one, or is slashed. */
+  public boolean taint(BigInteger epoch) throws IOException {
+    var table = ChainContracts.ask(registry.table(epoch));
+    List<?> rows = table.component1();
+    BigInteger faulty = BigInteger.ZERO;
+    for (Object row : rows) {
+      StakeRegistry.Validator validator = (StakeRegistry.Validator) row;
+      BridgeAddress key = BridgeAddress.fromHex(validator.bridgeKey);
+      if (signers.contains(key) || isSlashed(key)) {
+        faulty = faulty.add(validator.stake);
+      }
+    }
+    return faulty.compareTo(table.component3()) > 0;
+  }
+
+  /** The signers that still have a bond to lose. */
+  public List<BridgeAddress> slashable() throws IOException {
+    List<BridgeAddress> keys = new ArrayList<>();
+    for (Forgery forgery : forgeries) {
+      keys.addAll(slashable(forgery));
+    }
+    return keys;
+  }
+
+  private List<BridgeAddress> slashable(Forgery forgery) throws IOException {
+    BigInteger now = ChainTime.now(source.chain());
+    List<BridgeAddress> keys = new ArrayList<>();
+    for (BridgeAddress key : forgery.signatures().keySet()) {
+      if (!isSlashed(key)
+          && ChainContracts.ask(registry.bondFreeAt(key.toHex())).compareTo(now) > 0) {
+        keys.add(key);
+      }
+    }
+    return keys;
+  }
+
+  private boolean isSlashed(BridgeAddress key) throws IOException {
+    return version.has(STAKE_LIMITS)
+        ? ChainContracts.ask(registry.isSlashed(key.toHex()))
+        : BridgeAddress.fromHex(ChainContracts.ask(registry.ownerOf(key.toHex())))
+            .equals(RegistryReader.NOBODY);
+  }
+
+  /** Whether the source knows the Inbox that they were signed for; it cannot judge them before. */
+  public boolean canBeJudged() throws IOException {
+    DeployedChain destination = divergence.destination();
+    return ChainContracts.isSame(
+        ChainContracts.ask(source.contracts().outbox().inboxAt(destination.id())),
+        destination.file().inbox().toHex());
+  }
+
+  /**
+   * Slashes the signers; no steps if none has a bond.
+   *
+   * @param reporter an account on the source, which gets the reward
+   */
+  public TransactionPlan reporting(Wallet reporter) throws IOException {
+    List<Step> steps = new ArrayList<>();
+    for (Forgery forgery : forgeries) {
+      List<BridgeAddress> keys = slashable(forgery);
+      if (!keys.isEmpty()) {
+        noting(reporter, forgery.delivery()).ifPresent(steps::add);
+      }
+      for (int from = 0; from < keys.size(); from += SIGNERS_A_STEP) {
+        int to = Math.min(keys.size(), from + SIGNERS_A_STEP);
+        steps.add(slashing(reporter, forgery, keys.subList(from, to)));
+      }
+    }
+    if (!steps.isEmpty() && !canBeJudged()) {
+      throw new IOException(
+          "chain "
+              + source.file().id()
+              + " cannot slash this forgery: its Outbox does not know the Inbox of chain "
+              + divergence.destination().file().id()
+              + ", which version 1 learns only after the connection's first epoch");
+    }
+    return new TransactionPlan(source.chain(), reporter, BigInteger.ZERO, steps);
+  }
+
+  private Step slashing(Wallet reporter, Forgery forgery, List<BridgeAddress> keys) {
+    Bytes signatures =
+        Bytes.concatenate(
+            forgery.signatures().entrySet().stream()
+                .filter(signed -> keys.contains(signed.getKey()))
+                .map(signed -> signed.getValue().compact())
+                .toList());
+    return new Step(
+        "slash "
+            + keys.stream().map(BridgeAddress::toHex).collect(Collectors.joining(", "))
+            + " for the certificate in transaction "
+            + forgery.delivery().transaction(),
+        SIGNER_GAS * (keys.size() + 1),
+        () -> slashable(forgery).stream().noneMatch(keys::contains),
+        ChainContracts.transaction(
+            source.chain(),
+            reporter,
+            registry,
+            registry.report(forgery.attestation(), signatures.toArray())));
+  }
+
+  /** A count that was not reached, or an impossible sequence, needs no note. */
+  private Optional<Step> noting(Wallet reporter, Delivery delivery) throws IOException {
+    if (delivery.count() > divergence.sent().count() || delivery.sequence() > delivery.count()) {
+      return Optional.empty();
+    }
+    SentSearch.Sent genuine =
+        new SentSearch(source.file(), source.chain(), divergence.destination().id())
+            .at(delivery.count())
+            .orElseThrow(() -> new IOException("the source's RPC lacks entry " + delivery.count()));
+    ChainEnd end = new ChainEnd(source.file(), source.chain(), reporter);
+    return Optional.of(new EntryProof(end, genuine).step());
+  }
+}

@@ -1,0 +1,97 @@
+package dev.mallard.evm.recovery;
+
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.recovery.AcceptedHistory.Held;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** Finishes what {@code Inbox.reanchor} began: makes the later entries void, newest first. */
+public final class Rewind {
+  /** Each takes a storage slot; a step fits the smallest supported transaction. */
+  private static final int ENTRIES_A_STEP = 128;
+
+  private static final long ENTRY_GAS = 30_000;
+  private static final long CALL_GAS = 200_000;
+
+  private Rewind() {}
+
+  /** The count that a pending rewind goes back to. */
+  public static OptionalLong target(Divergence divergence) throws IOException {
+    DeployedChain destination = divergence.destination();
+    if (!destination.version().has(REWIND)) {
+      return OptionalLong.empty();
+    }
+    var recovery =
+        ChainContracts.ask(destination.contracts().inbox().recoveryOf(divergence.source().id()));
+    return recovery.component1()
+        ? OptionalLong.of(recovery.component2().longValueExact())
+        : OptionalLong.empty();
+  }
+
+  /**
+   * What is left of a rewind, then the cancellation of the forged payouts that it made void.
+   *
+   * @param payer any account on the destination
+   * @throws IOException if the Inbox has diverged and no rewind has begun
+   */
+  public static TransactionPlan finishing(Divergence divergence, Wallet payer) throws IOException {
+    DeployedChain destination = divergence.destination();
+    OptionalLong target = target(divergence);
+    if (target.isEmpty() && divergence.hasDiverged()) {
+      throw new IOException(
+          "no rewind has begun on chain "
+              + destination.id()
+              + ": `mallard recover status` names the next step");
+    }
+    List<Step> steps = new ArrayList<>();
+    if (target.isPresent()) {
+      List<Held> held = divergence.accepted().after(target.getAsLong());
+      for (int end = held.size(); end > 0; end -= ENTRIES_A_STEP) {
+        steps.add(
+            unwinding(divergence, payer, held.subList(Math.max(0, end - ENTRIES_A_STEP), end)));
+      }
+    }
+    TokenBridge bridge = destination.contracts().bridge();
+    for (ForgedPayout payout : ForgedPayout.find(divergence, divergence.forged())) {
+      steps.add(
+          new Step(
+              "cancel the void payout " + payout.id() + " to " + payout.recipient(),
+              CALL_GAS,
+              () -> ChainContracts.ask(bridge.delayed(payout.id())).component5().signum() == 0,
+              ChainContracts.transaction(
+                  destination.chain(), payer, bridge, bridge.cancel(payout.id()))));
+    }
+    return new TransactionPlan(destination.chain(), payer, BigInteger.ZERO, steps);
+  }
+
+  private static Step unwinding(Divergence divergence, Wallet payer, List<Held> entries) {
+    DeployedChain destination = divergence.destination();
+    Inbox inbox = destination.contracts().inbox();
+    var call =
+        inbox.unwind(
+            divergence.source().id(),
+            entries.getFirst().accBefore().toBytes(),
+            entries.stream().map(held -> held.entry().hash().toBytes()).toList());
+    return new Step(
+        "unwind entries "
+            + entries.getFirst().entry().index()
+            + " to "
+            + entries.getLast().entry().index()
+            + " from chain "
+            + divergence.source().id(),
+        CALL_GAS + ENTRY_GAS * entries.size(),
+        () -> false,
+        ChainContracts.transaction(destination.chain(), payer, inbox, call));
+  }
+}

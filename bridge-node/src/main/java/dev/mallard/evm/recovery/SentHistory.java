@@ -1,0 +1,140 @@
+package dev.mallard.evm.recovery;
+
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.BundleLimitsReader;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.deploy.ChainCapacity;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.web3j.protocol.core.DefaultBlockParameterName;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * What an Outbox has really sent to one chain, from its logs: each entry's hash and accumulator,
+ * and the bundles that honest nodes cut ([OUT-3]). It holds about 100 bytes an entry.
+ */
+public final class SentHistory {
+  private final DeployedChain source;
+  private final StreamId stream;
+  private final BundleLimits limits;
+  private final KeccakAccumulator accumulator = new KeccakAccumulator();
+  private final List<Hash32> hashes = new ArrayList<>();
+  private final List<Hash32> accs = new ArrayList<>(List.of(Hash32.ZERO));
+
+  /** The count at the end of each bundle, by sequence. */
+  private final List<Long> bundleEnds = new ArrayList<>(List.of(0L));
+
+  /** The entries of the block being read. */
+  private final List<OutboxEntry> uncut = new ArrayList<>();
+
+  private long uncutBlock = -1;
+  private long lastBlock;
+
+  private SentHistory(DeployedChain source, StreamId stream, BundleLimits limits) {
+    this.source = source;
+    this.stream = stream;
+    this.limits = limits;
+  }
+
+  static SentHistory read(DeployedChain source, DeployedChain destination) throws IOException {
+    String code =
+        source
+            .chain()
+            .web3j()
+            .ethGetCode(source.file().outbox().toHex(), DefaultBlockParameterName.LATEST)
+            .send()
+            .getCode();
+    BundleLimits limits =
+        code != null && BundleLimitsReader.isVersion1(code)
+            ? BundleLimits.V1
+            : ChainCapacity.recorded(source.contracts(), destination.id());
+    SentHistory history =
+        new SentHistory(source, new StreamId(source.file().id(), destination.file().id()), limits);
+    history.replay();
+    return history;
+  }
+
+  /** Reads all logs, and checks them against the Outbox's accumulator. */
+  private void replay() throws IOException {
+    BigInteger to = BigInteger.valueOf(stream.destination().value());
+    var state = ChainContracts.ask(source.contracts().outbox().stream(to));
+    lastBlock = source.chain().latestBlock();
+    ChainFile file = source.file();
+    source.scan(file.outbox(), Outbox.SENT_EVENT, to, file.deploymentBlock(), lastBlock, this::add);
+    cut();
+    if (!has(state.component1().longValueExact(), Hash32.of(state.component2()))) {
+      throw new IOException(
+          "the logs of chain "
+              + stream.source()
+              + " do not add up to its Outbox's accumulator: use an RPC that has all logs since"
+              + " block "
+              + source.file().deploymentBlock());
+    }
+  }
+
+  private void add(Log log) {
+    long block = log.getBlockNumber().longValueExact();
+    if (block != uncutBlock) {
+      cut();
+      uncutBlock = block;
+    }
+    OutboxEntry entry = entryOf(log);
+    uncut.add(entry);
+    hashes.add(accumulator.entryHash(stream, entry));
+    accs.add(KeccakAccumulator.extend(accs.getLast(), hashes.getLast()));
+  }
+
+  static OutboxEntry entryOf(Log log) {
+    return SentSearch.entry(Outbox.getSentEventFromLog(log));
+  }
+
+  private void cut() {
+    int from = 0;
+    while (from < uncut.size()) {
+      from = limits.cut(uncut, from);
+      bundleEnds.add(uncut.get(from - 1).index());
+    }
+    uncut.clear();
+  }
+
+  /** How many entries were sent. */
+  public long count() {
+    return hashes.size();
+  }
+
+  /** The newest block that was read. */
+  public long lastBlock() {
+    return lastBlock;
+  }
+
+  /** Whether the stream had this accumulator at this count. */
+  boolean has(long count, Hash32 acc) {
+    return count <= count() && accs.get(Math.toIntExact(count)).equals(acc);
+  }
+
+  /** Whether honest validators sign this: the bundle of that sequence ends there. */
+  boolean endsBundle(long count, long sequence, Hash32 acc) {
+    return has(count, acc) && Collections.binarySearch(bundleEnds, count) == sequence;
+  }
+
+  /** Whether this entry was sent at this index. */
+  boolean isSent(long index, Hash32 hash) {
+    return index <= count() && hashes.get(Math.toIntExact(index - 1)).equals(hash);
+  }
+
+  /** Whether this entry was sent at all. */
+  boolean contains(Hash32 hash) {
+    return hashes.reversed().contains(hash);
+  }
+}

@@ -1,0 +1,109 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ReadChain;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/**
+ * A bridge and its successor between the same two chains, seen from the holder of a wrapped token.
+ *
+ * @param holder the old bridge on the chain where the wrapped token is held
+ * @param origin the old bridge on the token's origin chain
+ */
+public record BridgeSuccession(
+    ChainEnd holder, ChainEnd origin, ChainFile newHolder, ChainFile newOrigin) {
+
+  /** Throws unless both bridges are connected, and the successor has current contracts. */
+  public void verify() throws IOException {
+    requireSuccessor(holder, newHolder);
+    requireSuccessor(origin, newOrigin);
+    requirePeer(holder.chain(), holder.file(), origin.file());
+    requirePeer(origin.chain(), origin.file(), holder.file());
+    requirePeer(holder.chain(), newHolder, newOrigin);
+    requirePeer(origin.chain(), newOrigin, newHolder);
+  }
+
+  /** The same with the chains' roles swapped. */
+  public BridgeSuccession reversed() {
+    return new BridgeSuccession(origin, holder, newOrigin, newHolder);
+  }
+
+  /**
+   * The old bridge's wrapped token; empty if the holder's chain has no such token.
+   *
+   * @param token its own address, or that of its original; zero for the native token
+   */
+  public Optional<BridgeAddress> wrapped(BridgeAddress token) throws IOException {
+    if (originOf(token).isPresent()) {
+      return Optional.of(token);
+    }
+    return wrappedBy(holder.file(), token);
+  }
+
+  /** The account's balance of a token on the holder's chain. */
+  public BigInteger balance(BridgeAddress token) throws IOException {
+    return new ReadChain(holder.file(), holder.chain(), holder.contracts())
+        .balance(token, BridgeAddress.fromHex(holder.admin().address()));
+  }
+
+  /** The original of one of the old bridge's wrapped tokens. */
+  Optional<BridgeAddress> originOf(BridgeAddress wrapped) throws IOException {
+    var home = ChainContracts.ask(holder.contracts().bridge().homeOf(wrapped.toHex()));
+    return home.component1().equals(number(origin.file()))
+        ? Optional.of(BridgeAddress.fromHex(home.component2()))
+        : Optional.empty();
+  }
+
+  /** What a bridge on the holder's chain mints for an original. */
+  Optional<BridgeAddress> wrappedBy(ChainFile bridge, BridgeAddress original) throws IOException {
+    ChainClient chain = holder.chain();
+    return TokenRoute.bridged(
+        new ReadChain(bridge, chain, ChainContracts.of(bridge, chain)),
+        number(origin.file()),
+        original);
+  }
+
+  private static void requireSuccessor(ChainEnd old, ChainFile next) throws IOException {
+    if (next.bridge().equals(old.file().bridge())) {
+      throw new IOException(
+          "--successor names the old bridge on chain " + next.id() + ": give the new one's files");
+    }
+    if (!ContractsVersion.read(old.chain().web3j(), next.outbox().toHex()).protectsHolders()) {
+      throw new IOException(
+          "the successor has no version 2 contracts on chain " + next.id() + ": check its file");
+    }
+  }
+
+  private static void requirePeer(ChainClient chain, ChainFile here, ChainFile there)
+      throws IOException {
+    TokenBridge bridge = ChainContracts.of(here, chain).bridge();
+    if (!chain.hasCode(here.bridge().toHex())
+        || !ChainContracts.isSame(
+            ChainContracts.ask(bridge.peers(number(there))), there.bridge().toHex())
+        || !ChainContracts.isSame(ChainContracts.ask(bridge.outbox()), here.outbox().toHex())) {
+      throw new IOException(
+          "bridge "
+              + here.bridge().toHex()
+              + " on chain "
+              + here.id()
+              + " is not connected to "
+              + there.bridge().toHex()
+              + " on chain "
+              + there.id()
+              + ": check the files");
+    }
+  }
+
+  /** A chain's id as contracts take it. */
+  public static BigInteger number(ChainFile file) {
+    return BigInteger.valueOf(file.id().value());
+  }
+}

@@ -1,0 +1,122 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.EntryProof;
+import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+
+/** One open claim for a cancelled payout, with the entry that proves it ([DLV-6]). One use. */
+final class Claim {
+  /** {@code Inbox.RETRY_GAS} must be at hand; a tenth of it is spent. */
+  private static final long GAS = 2_300_000;
+
+  private final ChainEnd end;
+  private final ChainContracts contracts;
+  private final BigInteger other;
+  private final byte[] cause;
+  private final Sent sent;
+  private final boolean isOfRefund;
+  private List<String> next = List.of();
+
+  /**
+   * @param isOfRefund whether this chain cancelled the refund of {@code sent}
+   */
+  Claim(ChainEnd end, byte[] cause, Sent sent, boolean isOfRefund) {
+    this.end = end;
+    this.contracts = end.contracts();
+    this.other = BigInteger.valueOf(sent.stream().destination().value());
+    this.cause = cause.clone();
+    this.sent = sent;
+    this.isOfRefund = isOfRefund;
+  }
+
+  Owed owed() throws IOException {
+    String name = "The claim for " + sent.id() + " on chain " + end.file().id();
+    if (ChainContracts.ask(contracts.inbox().recoveryOf(other)).component1()
+        || ChainContracts.ask(contracts.inbox().isVoid(other, cause))) {
+      return new Owed.Left(
+          name + " waits: the Inbox was rewound, and its cancellation must be delivered again.");
+    }
+    Step settling = new Step(what(), GAS, this::isClosed, this::settle);
+    List<Step> steps = List.of(new EntryProof(end, sent).step(), settling);
+    return new Owed.Due(
+        new TransactionPlan(end.chain(), end.admin(), BigInteger.ZERO, steps), () -> next);
+  }
+
+  private String what() {
+    if (isOfRefund) {
+      return "ask chain " + other + " to confirm the cancelled refund of " + sent.id();
+    }
+    return sent.entry().has(OutboxEntry.SYSTEM)
+        ? "confirm a refund to chain " + other + ", by sending " + sent.id() + " again"
+        : "refund " + sent.id() + ", whose payout chain " + other + " cancelled";
+  }
+
+  private boolean isClosed() throws IOException {
+    return Hash32.of(ChainContracts.ask(contracts.outbox().claims(other, cause)))
+        .equals(Hash32.ZERO);
+  }
+
+  private void settle() throws IOException {
+    String call =
+        contracts
+            .inbox()
+            .claim(other, cause, sent.forInbox(), accBefore().toBytes())
+            .encodeFunctionCall();
+    try {
+      next =
+          next(
+              end.chain().transact(end.admin(), end.file().inbox().toHex(), BigInteger.ZERO, call));
+    } catch (UnconfirmedException pending) {
+      throw pending;
+    } catch (IOException failure) {
+      if (!isClosed()) { // else another account was faster
+        throw failure;
+      }
+    }
+  }
+
+  private Hash32 accBefore() throws IOException {
+    long before = sent.entry().index() - 1;
+    return before == 0
+        ? Hash32.ZERO
+        : new SentSearch(end.file(), end.chain(), other)
+            .at(before)
+            .orElseThrow(() ->
+                new IOException(
+                    "the chain's node lacks the log of entry " + before + ": use an archive RPC"))
+            .acc();
+  }
+
+  private List<String> next(TransactionReceipt receipt) {
+    List<String> lines = new ArrayList<>();
+    TokenBridge.getTransferRefundedEvents(receipt)
+        .forEach(refund -> lines.add(sent.id() + " is refunded to " + refund.refundTo + "."));
+    TokenBridge.getTransferDelayedEvents(receipt)
+        .forEach(delayed ->
+            lines.add(
+                "The refund is a delayed payout. Release it when it is ready:  mallard claim "
+                    + sent.id()));
+    for (Sent told : SentSearch.in(receipt.getLogs(), end.file(), other)) {
+      lines.add(
+          "Next, " + told.id() + " must arrive: by itself, or with  mallard deliver " + told.id());
+      lines.add(
+          isOfRefund
+              ? "Then repeat this command: a claim opens on chain " + other + "."
+              : "Then chain " + other + " pays the refund; repeat this command if it does not.");
+    }
+    return lines;
+  }
+}

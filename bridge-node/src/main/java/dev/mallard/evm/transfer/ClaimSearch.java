@@ -1,0 +1,128 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.evm.message.SentEntries;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.tuweni.bytes.Bytes;
+import org.web3j.protocol.core.methods.response.Log;
+
+/** Finds the open claims of one chain towards another, and the entries that prove them. */
+final class ClaimSearch {
+  private final ChainEnd end;
+  private final Outbox outbox;
+  private final BigInteger other;
+
+  ClaimSearch(ChainEnd end, RsmId other) {
+    this.end = end;
+    this.outbox = end.contracts().outbox();
+    this.other = BigInteger.valueOf(other.value());
+  }
+
+  /**
+   * @param only the transfer whose claims are wanted, sent by either chain
+   */
+  List<Owed> find(Optional<Sent> only) throws IOException {
+    Map<Hash32, List<byte[]>> causes = openCausesBySubject();
+    List<Owed> found = new ArrayList<>();
+    for (Map.Entry<Hash32, Sent> proof : proofs(causes.keySet()).entrySet()) {
+      Sent sent = proof.getValue();
+      for (byte[] cause : Objects.requireNonNull(causes.remove(proof.getKey()))) {
+        if (only.isEmpty() || isAbout(sent, only.get())) {
+          found.add(new Claim(end, cause, sent, !proof.getKey().equals(sent.hash())).owed());
+        }
+      }
+    }
+    if (only.isEmpty()) {
+      causes.values().stream().flatMap(List::stream).map(this::forged).forEach(found::add);
+    }
+    return found;
+  }
+
+  private Owed forged(byte[] cause) {
+    return new Owed.Left(
+        "Claim "
+            + Hash32.of(cause).toHex()
+            + " on chain "
+            + end.file().id()
+            + " matches no transfer to chain "
+            + other
+            + " in the Outbox's logs: its payout was forged. It stays open.");
+  }
+
+  private Map<Hash32, List<byte[]>> openCausesBySubject() throws IOException {
+    Map<Hash32, List<byte[]>> causes = new LinkedHashMap<>();
+    Set<Hash32> seen = new HashSet<>();
+    ChainFile file = end.file();
+    for (Log log :
+        end.chain().logs(file.outbox().toHex(), Outbox.CLAIMOPENED_EVENT, file.deploymentBlock())) {
+      Outbox.ClaimOpenedEventResponse opened = Outbox.getClaimOpenedEventFromLog(log);
+      if (opened.chain.equals(other) && seen.add(Hash32.of(opened.cause))) {
+        Hash32 subject = Hash32.of(ChainContracts.ask(outbox.claims(other, opened.cause)));
+        if (!subject.equals(Hash32.ZERO)) {
+          causes.computeIfAbsent(subject, first -> new ArrayList<>()).add(opened.cause);
+        }
+      }
+    }
+    return causes;
+  }
+
+  /** The entry of each subject that has one, newest first; one pass over the logs. */
+  private Map<Hash32, Sent> proofs(Set<Hash32> subjects) throws IOException {
+    Map<Hash32, Sent> proofs = new LinkedHashMap<>();
+    if (!subjects.isEmpty()) {
+      var _ =
+          new SentSearch(end.file(), end.chain(), other)
+              .newest(sent -> {
+                subjectsOf(sent).stream()
+                    .filter(subjects::contains)
+                    .forEach(subject -> proofs.put(subject, sent));
+                return proofs.size() == subjects.size();
+              });
+    }
+    return proofs;
+  }
+
+  /** Only transfers, answers and cancellations cause payouts; a claim for another is forged. */
+  private List<Hash32> subjectsOf(Sent sent) {
+    OutboxEntry entry = sent.entry();
+    if (entry.has(OutboxEntry.SYSTEM)) {
+      byte kind = entry.payload().get(0);
+      return kind == SentEntries.ANSWER || kind == SentEntries.CANCELLATION
+          ? List.of(sent.hash())
+          : List.of();
+    }
+    if (sent.transfer(end.file()).isEmpty()) {
+      return List.of();
+    }
+    return List.of(sent.hash(), SentEntries.refundOf(entry.index(), entry.payload()));
+  }
+
+  /** Whether an entry is the transfer, or the other chain's answer to it or cancellation of it. */
+  private static boolean isAbout(Sent sent, Sent transfer) {
+    if (sent.stream().equals(transfer.stream())) {
+      return sent.id().equals(transfer.id());
+    }
+    Bytes payload = sent.entry().payload();
+    return sent.entry().has(OutboxEntry.SYSTEM)
+        && (payload.get(0) == SentEntries.ANSWER
+            ? payload.getLong(1) == transfer.entry().index()
+            : payload.slice(1).equals(Bytes.wrap(transfer.hash().toBytes())));
+  }
+}

@@ -1,0 +1,99 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TokenTransfer;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What a holder can collect on the chains of a bridge: claims and delayed payouts. */
+public final class HolderDues {
+  private HolderDues() {}
+
+  /** All open claims between the chains, and the delayed payouts to the paying account. */
+  public static List<Owed> all(List<ChainEnd> ends) throws IOException {
+    List<Owed> found = new ArrayList<>();
+    for (ChainEnd here : ends) {
+      for (ChainEnd there : ends) {
+        if (!here.equals(there)) {
+          found.addAll(on(here, there, Optional.empty(), here.admin().address()));
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Those of one transfer, for any recipient. */
+  public static List<Owed> of(MessageId id, ChainEnd source, ChainEnd destination)
+      throws IOException {
+    Sent sent = SentSearch.of(id, source.deployed());
+    TokenTransfer transfer = transfer(sent, source.deployed());
+    List<Owed> found = new ArrayList<>();
+    found.addAll(on(source, destination, Optional.of(sent), transfer.refundTo().toHex()));
+    found.addAll(on(destination, source, Optional.of(sent), transfer.recipient().toHex()));
+    return found;
+  }
+
+  /** The delayed payout of one transfer on its destination, or its delayed refund on its source. */
+  public static List<DelayedPayouts.Payout> payouts(
+      MessageId id, DeployedChain source, DeployedChain on) throws IOException {
+    TokenTransfer transfer = transfer(SentSearch.of(id, source), source);
+    OptionalLong index = OptionalLong.of(id.index());
+    return on.file().id().equals(source.file().id())
+        ? new DelayedPayouts(on)
+            .waiting(id.stream().destination(), transfer.refundTo().toHex(), index)
+        : new DelayedPayouts(on).waiting(id.stream().source(), transfer.recipient().toHex(), index);
+  }
+
+  private static TokenTransfer transfer(Sent sent, DeployedChain source) throws IOException {
+    return sent.transfer(source.file())
+        .orElseThrow(() ->
+            new IOException(
+                "message " + sent.id() + " is no token transfer: give the transfer's ID"));
+  }
+
+  /** The last entry of each stream that has not arrived: a claim opens only on delivery. */
+  public static List<MessageId> inFlight(List<ChainEnd> ends) throws IOException {
+    List<MessageId> last = new ArrayList<>();
+    for (ChainEnd from : ends) {
+      for (ChainEnd to : ends) {
+        BigInteger sent =
+            ChainContracts.ask(from.contracts().outbox().stream(number(to))).component1();
+        if (sent.compareTo(
+                ChainContracts.ask(to.contracts().inbox().stream(number(from))).component1())
+            > 0) {
+          last.add(
+              new MessageId(new StreamId(from.file().id(), to.file().id()), sent.longValueExact()));
+        }
+      }
+    }
+    return last;
+  }
+
+  /** Version 1 contracts open no claims, so that their logs show none. */
+  private static List<Owed> on(ChainEnd here, ChainEnd there, Optional<Sent> only, String recipient)
+      throws IOException {
+    RsmId other = there.file().id();
+    OptionalLong index = only.stream().mapToLong(sent -> sent.entry().index()).findFirst();
+    List<Owed> found = new ArrayList<>(new ClaimSearch(here, other).find(only));
+    DelayedPayouts delayed = new DelayedPayouts(here.deployed());
+    for (DelayedPayouts.Payout payout : delayed.waiting(other, recipient, index)) {
+      found.add(delayed.owed(payout, here.admin()));
+    }
+    return found;
+  }
+
+  private static BigInteger number(ChainEnd end) {
+    return BigInteger.valueOf(end.file().id().value());
+  }
+}

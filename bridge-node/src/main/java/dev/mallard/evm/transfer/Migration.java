@@ -1,0 +1,187 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.setup.Quote;
+import dev.mallard.setup.QuoteRequest;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.web3j.abi.EventEncoder;
+import org.web3j.abi.TypeEncoder;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.utils.Numeric;
+
+/**
+ * Moves wrapped tokens to a bridge's successor with one transfer: the first leg returns them to a
+ * Migrator on their origin chain, which sends the second leg through the successor. One use.
+ */
+public final class Migration {
+  /** For the Migrator's deposit in the successor, with storage that was never written. */
+  private static final long CALL_GAS = 700_000;
+
+  private final BridgeSuccession bridges;
+  private final MigratorContract migrator;
+  private final BridgeAddress recipient;
+  private final BridgeAddress original;
+  private final BridgeAddress newToken;
+  private final TransferRequest request;
+  private final Transfer firstLeg;
+
+  /**
+   * @param wrapped the old bridge's token
+   * @param recipient of the new tokens
+   * @throws IOException if the successor does not carry the token
+   */
+  public Migration(
+      BridgeSuccession bridges,
+      MigratorContract migrator,
+      BridgeAddress wrapped,
+      BigInteger amount,
+      BridgeAddress recipient)
+      throws IOException {
+    this.bridges = bridges;
+    this.migrator = migrator;
+    this.recipient = recipient;
+    this.original = bridges.originOf(wrapped).orElseThrow();
+    Optional<BridgeAddress> minted = bridges.wrappedBy(bridges.newHolder(), original);
+    if (minted.isEmpty() || !ChainContracts.ask(successor().bridge().isHome(original.toHex()))) {
+      throw new IOException(
+          "the successor does not carry token "
+              + original.toHex()
+              + " of chain "
+              + bridges.newOrigin().id()
+              + ": ask its administrator to register it on both chains");
+    }
+    this.newToken = minted.get();
+    Bytes data = Bytes.fromHexString(TypeEncoder.encode(new Address(recipient.toHex())));
+    this.request = new TransferRequest(wrapped, amount, migrator.address(), 0, CALL_GAS, data);
+    this.firstLeg = new Transfer(bridges.holder(), bridges.origin().file(), request);
+  }
+
+  /** The successor's wrapped token. */
+  public BridgeAddress newToken() {
+    return newToken;
+  }
+
+  /** Whether the second leg's fee comes out of the amount; otherwise it is prepaid. */
+  public boolean isNative() {
+    return original.equals(BridgeAddress.ZERO);
+  }
+
+  /** What either leg would meet, but for the account's means: the plan shows those. */
+  public List<Quote.Warning> warnings() throws IOException {
+    ChainFile holder = bridges.holder().file();
+    ChainFile origin = bridges.origin().file();
+    List<Quote.Warning> warnings = new ArrayList<>();
+    try (QuoteService old = QuoteService.open(List.of(holder, origin));
+        QuoteService next = QuoteService.open(List.of(bridges.newHolder(), bridges.newOrigin()))) {
+      for (Quote.Warning warning :
+          old.quote(
+                  new QuoteRequest.OfTransfer(
+                      holder.id(),
+                      origin.id(),
+                      request.token(),
+                      request.amount(),
+                      CALL_GAS,
+                      request.data().size(),
+                      Optional.empty(),
+                      Optional.empty()))
+              .warnings()) {
+        if (!warning.code().equals(TrustWarnings.OLD_CONTRACTS)) {
+          warnings.add(from("Old bridge: ", warning));
+        }
+      }
+      next.quote(
+              new QuoteRequest.OfTransfer(
+                  origin.id(),
+                  holder.id(),
+                  original,
+                  request.amount(),
+                  0,
+                  0,
+                  Optional.empty(),
+                  Optional.of(recipient)))
+          .warnings()
+          .forEach(warning -> warnings.add(from("Successor: ", warning)));
+    }
+    return warnings;
+  }
+
+  private static Quote.Warning from(String bridge, Quote.Warning warning) {
+    return new Quote.Warning(
+        warning.code(), bridge + warning.text(), warning.remedy(), warning.isFatal());
+  }
+
+  /** The old bridge's fee, in wei of the holder's chain. */
+  public BigInteger firstFee() throws IOException {
+    return firstLeg.fee();
+  }
+
+  /** The successor's fee, in wei of the origin chain. */
+  public BigInteger secondFee() throws IOException {
+    return ChainContracts.ask(Transfer.quote(successor(), bridges.newHolder(), 0, 0));
+  }
+
+  /** What the account does on the origin chain, then on its own. */
+  public List<TransactionPlan> works() throws IOException {
+    BigInteger fee = secondFee();
+    if (isNative() && request.amount().compareTo(fee) <= 0) {
+      throw new IOException(
+          "the amount of "
+              + request.amount()
+              + " wei does not cover the successor's fee of "
+              + fee);
+    }
+    BigInteger prepaid = isNative() ? BigInteger.ZERO : Transfer.value(fee, BigInteger.ZERO);
+    return List.of(migrator.preparation(prepaid), firstLeg.work());
+  }
+
+  /** The first leg, once it is sent. */
+  public MessageId firstLeg() {
+    return firstLeg.id();
+  }
+
+  /**
+   * The second leg. One delivery may carry many migrations: the Migrator sends each right after the
+   * old bridge has released it.
+   *
+   * @param transaction that executed the first leg
+   */
+  public MessageId secondLeg(String transaction) throws IOException {
+    String released = EventEncoder.encode(TokenBridge.TRANSFERRELEASED_EVENT);
+    String sent = EventEncoder.encode(TokenBridge.TRANSFERSENT_EVENT);
+    boolean isReleased = false;
+    for (Log log : bridges.origin().chain().awaitReceipt(transaction).getLogs()) {
+      if (isOf(log, bridges.origin().file(), released)) {
+        isReleased = index(log) == firstLeg.id().index();
+      } else if (isReleased && isOf(log, bridges.newOrigin(), sent)) {
+        return new MessageId(
+            new StreamId(bridges.newOrigin().id(), bridges.newHolder().id()), index(log));
+      }
+    }
+    throw new IOException("transaction " + transaction + " shows no transfer on the successor");
+  }
+
+  private static boolean isOf(Log log, ChainFile file, String topic) {
+    return ChainContracts.isSame(log.getAddress(), file.bridge().toHex())
+        && topic.equals(log.getTopics().getFirst());
+  }
+
+  private static long index(Log log) {
+    return Numeric.toBigInt(log.getTopics().get(2)).longValueExact();
+  }
+
+  private ChainContracts successor() {
+    return ChainContracts.of(bridges.newOrigin(), bridges.origin().chain());
+  }
+}

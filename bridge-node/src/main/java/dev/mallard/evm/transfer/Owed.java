@@ -1,0 +1,18 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.evm.client.TransactionPlan;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Something that the bridge may owe a holder: a claim, or a delayed payout. */
+public sealed interface Owed {
+  /**
+   * It can be collected now.
+   *
+   * @param next what follows, once the work is done; a line each
+   */
+  record Due(TransactionPlan work, Supplier<List<String>> next) implements Owed {}
+
+  /** It cannot, for a reason that is a sentence. */
+  record Left(String why) implements Owed {}
+}

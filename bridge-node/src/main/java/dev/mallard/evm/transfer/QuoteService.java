@@ -1,0 +1,117 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ExpiringCache;
+import dev.mallard.evm.client.ReadChain;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.setup.BridgeDirectory;
+import dev.mallard.setup.BridgeGuide;
+import dev.mallard.setup.Quote;
+import dev.mallard.setup.QuoteRequest;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Asks the chains themselves, by way of the nodes that the chain files name. */
+public final class QuoteService implements BridgeGuide {
+  /** How long the ways of tokens, pauses and limits are believed. */
+  private static final Duration WAY_GOOD = Duration.ofSeconds(5);
+
+  private static final int WAYS_MAX = 256;
+
+  private static final Duration NAME_GOOD = Duration.ofMinutes(10);
+  private static final int NAMES_MAX = 4_096;
+
+  /** How long a request waits for the logs; what takes longer shows in a later one. */
+  private static final Duration SCAN_TIMEOUT = Duration.ofSeconds(4);
+
+  private final List<ReadChain> chains;
+  private final List<TokenScan> scans;
+  private final ExpiringCache<BridgeDirectory.Place, TokenMetadata> names =
+      new ExpiringCache<>(NAME_GOOD, NAMES_MAX, System::nanoTime);
+  private final Map<String, String> abis;
+  private final ExpiringCache<TokenRoute.Key, TokenRoute> ways =
+      new ExpiringCache<>(WAY_GOOD, WAYS_MAX, System::nanoTime);
+
+  private QuoteService(List<ReadChain> chains, Map<String, String> abis) {
+    this.chains = chains;
+    this.scans = chains.stream().map(chain -> new TokenScan(chain.file())).toList();
+    this.abis = abis;
+  }
+
+  /** Asks nothing yet. */
+  public static QuoteService open(List<ChainFile> files) {
+    return new QuoteService(
+        files.stream().map(ReadChain::open).toList(),
+        Map.of(
+            "outbox", abiOf(Outbox.class),
+            "inbox", abiOf(Inbox.class),
+            "bridge", abiOf(TokenBridge.class)));
+  }
+
+  private static String abiOf(Class<?> contract) {
+    String name = contract.getSimpleName() + ".abi";
+    try (InputStream in = contract.getResourceAsStream(name)) {
+      if (in == null) {
+        throw new IllegalStateException("the build left out " + name);
+      }
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException broken) {
+      throw new IllegalStateException("the jar with " + name + " cannot be read", broken);
+    }
+  }
+
+  @Override
+  public List<ChainFile> chains() {
+    return chains.stream().map(ReadChain::file).toList();
+  }
+
+  @Override
+  public BridgeDirectory deployment() {
+    long end = System.nanoTime() + SCAN_TIMEOUT.toNanos();
+    for (TokenScan started : scans.stream().filter(TokenScan::start).toList()) {
+      started.await(Duration.ofNanos(end - System.nanoTime()));
+    }
+    boolean isScanned = scans.stream().allMatch(TokenScan::isComplete);
+    TokenList tokens = new TokenList(chains, names);
+    List<BridgeDirectory.Token> listed = new ArrayList<>();
+    for (int i = 0; i < chains.size(); i++) {
+      listed.addAll(tokens.read(chains.get(i), scans.get(i).tokens()));
+    }
+    return new BridgeDirectory(chains(), listed, isScanned && tokens.isComplete(), abis);
+  }
+
+  @Override
+  public Quote quote(QuoteRequest request) throws IOException {
+    ReadChain here = chain(request.from());
+    ReadChain there = chain(request.to());
+    return switch (request) {
+      case QuoteRequest.OfMessage message -> MessageQuote.read(message, here, there);
+      case QuoteRequest.OfTransfer transfer -> {
+        TokenRoute way =
+            ways.get(
+                new TokenRoute.Key(transfer.from(), transfer.to(), transfer.token()),
+                () -> TokenRoute.read(here, there, transfer.token()));
+        yield new TransferQuote(transfer, way, here, there).read();
+      }
+    };
+  }
+
+  private ReadChain chain(RsmId id) {
+    return chains.stream().filter(chain -> chain.file().id().equals(id)).findAny().orElseThrow();
+  }
+
+  @Override
+  public void close() {
+    scans.forEach(TokenScan::close);
+    chains.forEach(chain -> chain.chain().close());
+  }
+}

@@ -1,0 +1,81 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.evm.client.Later;
+import dev.mallard.evm.client.ReadChain;
+import dev.mallard.evm.client.RefusedException;
+import dev.mallard.setup.Quote.Warning;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** What stands in the way between two chains, as it is found. One use. */
+final class QuoteWarnings {
+  private static final String LATER = "Try again later; a pause ends by itself, in a week at most.";
+
+  private final ReadChain here;
+  private final ReadChain there;
+  private final List<Warning> found = new ArrayList<>();
+
+  QuoteWarnings(ReadChain here, ReadChain there) {
+    this.here = here;
+    this.there = there;
+  }
+
+  List<Warning> found() {
+    return found;
+  }
+
+  void add(String code, String text, String remedy, boolean isFatal) {
+    found.add(new Warning(code, text, remedy, isFatal));
+  }
+
+  void pausedHere() {
+    add(
+        "paused",
+        "Nothing may leave chain " + here.id() + " for chain " + there.id() + " at present.",
+        LATER,
+        true);
+  }
+
+  void pausedThere(boolean isFatal) {
+    add(
+        "paused",
+        "What comes from chain " + here.id() + " waits on chain " + there.id() + " at present.",
+        LATER,
+        isFatal);
+  }
+
+  void tooPoor() {
+    add(
+        "balance",
+        "The account has too little for the fee and what it sends.",
+        "Send less, or give the account more; gas comes on top.",
+        true);
+  }
+
+  void noContract(BridgeAddress recipient) {
+    add(
+        "recipient-has-no-receiver",
+        "There is no contract at " + recipient.toHex() + " on chain " + there.id() + ".",
+        "Name a contract that takes calls from other chains.",
+        true);
+  }
+
+  /** The fee, in wei; empty if the contract names none, because it would refuse now. */
+  Optional<BigInteger> fee(Later<BigInteger> asked) throws IOException {
+    try {
+      return Optional.of(asked.get());
+    } catch (RefusedException refused) {
+      add("backlog", sentence(String.valueOf(refused.getMessage())), "Try again later.", true);
+      return Optional.empty();
+    }
+  }
+
+  static String sentence(String text) {
+    return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1) + ".";
+  }
+}

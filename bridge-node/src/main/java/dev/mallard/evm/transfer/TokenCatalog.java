@@ -1,0 +1,185 @@
+package dev.mallard.evm.transfer;
+
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.RateLimit;
+import dev.mallard.evm.client.ReadChain;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A bridge's tokens as its chains have registered them, for commands. */
+public final class TokenCatalog implements AutoCloseable {
+  private final List<DeployedChain> chains = new ArrayList<>();
+
+  /**
+   * A token with its wrapped tokens.
+   *
+   * @param address on the origin chain; zero for its native token
+   * @param reported by the token itself
+   * @param isRegistered whether it may leave the origin chain
+   */
+  public record Entry(
+      ChainFile origin,
+      BridgeAddress address,
+      TokenMetadata reported,
+      boolean isRegistered,
+      List<Wrapped> wrapped) {
+    public Entry {
+      wrapped = List.copyOf(wrapped);
+    }
+
+    /** What it reports, completed by what its wrapped tokens do. */
+    public TokenMetadata metadata() {
+      return wrapped.stream().map(Wrapped::metadata).reduce(reported, TokenMetadata::or);
+    }
+
+    /** Its address on a chain; empty if it is not there. */
+    public Optional<BridgeAddress> at(RsmId chain) {
+      return chain.equals(origin.id())
+          ? Optional.of(address)
+          : wrapped.stream()
+              .filter(one -> one.chain().id().equals(chain))
+              .map(Wrapped::address)
+              .findFirst();
+    }
+
+    /** What keeps it from crossing, or misleads its holders; one sentence each. */
+    public List<String> warnings() {
+      List<String> warnings = new ArrayList<>();
+      if (!isRegistered || wrapped.isEmpty()) {
+        warnings.add(
+            (isRegistered ? "it has no wrapped token" : "its origin chain has not registered it")
+                + " yet: see `mallard token add`");
+      }
+      for (Wrapped one : wrapped) {
+        String subject = "the wrapped token on chain " + one.chain().id() + " has ";
+        reported
+            .mismatch(one.metadata(), "the original")
+            .or(() -> one.metadata().missing().stream().findFirst().map(value -> "no " + value))
+            .ifPresent(difference -> warnings.add(subject + difference));
+      }
+      return warnings;
+    }
+  }
+
+  /**
+   * A wrapped token.
+   *
+   * @param limit on what arrives on its chain
+   * @param returnLimit on what returns from there to the origin chain
+   */
+  public record Wrapped(
+      ChainFile chain,
+      BridgeAddress address,
+      TokenMetadata metadata,
+      Optional<RateLimit> limit,
+      Optional<RateLimit> returnLimit) {}
+
+  private TokenCatalog() {}
+
+  /** Connects to each chain. */
+  public static TokenCatalog open(List<ChainFile> files) throws IOException {
+    TokenCatalog catalog = new TokenCatalog();
+    try {
+      for (ChainFile file : files) {
+        catalog.chains.add(new DeployedChain(file, ChainClient.connect(file)));
+      }
+      return catalog;
+    } catch (IOException unreachable) {
+      catalog.close();
+      throw unreachable;
+    }
+  }
+
+  /** Each chain's native token, the tokens of its file, and those of its logs. */
+  public List<Entry> all() throws IOException {
+    List<Entry> entries = new ArrayList<>();
+    for (DeployedChain origin : chains) {
+      ChainFile file = origin.file();
+      Set<BridgeAddress> tokens = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
+      tokens.addAll(file.tokens());
+      origin
+          .chain()
+          .logs(file.bridge().toHex(), TokenBridge.HOMEREGISTERED_EVENT, file.deploymentBlock())
+          .forEach(log -> tokens.add(TokenScan.tokenOf(log)));
+      for (BridgeAddress token : tokens) {
+        entries.add(entry(origin, token));
+      }
+    }
+    return entries;
+  }
+
+  /** The registered tokens with a symbol, in either case; several may have the same. */
+  public List<Entry> withSymbol(String symbol) throws IOException {
+    return all().stream()
+        .filter(entry -> entry.isRegistered() && entry.metadata().symbol().equalsIgnoreCase(symbol))
+        .toList();
+  }
+
+  /** The tokens that have an address on any chain, as original or wrapped; reads no logs. */
+  public List<Entry> withAddress(BridgeAddress address) throws IOException {
+    Set<Entry> entries = new LinkedHashSet<>();
+    for (DeployedChain chain : chains) {
+      var home = ask(chain.contracts().bridge().homeOf(address.toHex()));
+      for (DeployedChain origin : chains) {
+        if (origin.id().equals(home.component1())
+            && ask(origin.contracts().bridge().isHome(home.component2()))) {
+          entries.add(entry(origin, BridgeAddress.fromHex(home.component2())));
+        }
+      }
+    }
+    return List.copyOf(entries);
+  }
+
+  private Entry entry(DeployedChain origin, BridgeAddress token) throws IOException {
+    List<Wrapped> wrapped = new ArrayList<>();
+    for (DeployedChain other : chains) {
+      Optional<BridgeAddress> address = wrappedOn(other, origin.id(), token);
+      if (address.isPresent()) {
+        wrapped.add(
+            new Wrapped(
+                other.file(),
+                address.get(),
+                TokenMetadata.read(other.file(), other.chain(), address.get()),
+                limit(other, address.get(), origin.id()),
+                limit(origin, token, other.id())));
+      }
+    }
+    return new Entry(
+        origin.file(),
+        token,
+        TokenMetadata.read(origin.file(), origin.chain(), token),
+        ask(origin.contracts().bridge().isHome(token.toHex())),
+        wrapped);
+  }
+
+  /** The wrapped token that a chain has for a token of another one. */
+  public static Optional<BridgeAddress> wrappedOn(
+      DeployedChain at, BigInteger origin, BridgeAddress token) throws IOException {
+    return TokenRoute.bridged(new ReadChain(at.file(), at.chain(), at.contracts()), origin, token);
+  }
+
+  private static Optional<RateLimit> limit(DeployedChain at, BridgeAddress token, BigInteger from)
+      throws IOException {
+    var limit = ask(at.contracts().bridge().limitOf(token.toHex(), from));
+    return Optional.of(new RateLimit(limit.component1(), limit.component2(), limit.component3()))
+        .filter(set -> set.capacity().signum() != 0);
+  }
+
+  @Override
+  public void close() {
+    chains.forEach(chain -> chain.chain().close());
+  }
+}

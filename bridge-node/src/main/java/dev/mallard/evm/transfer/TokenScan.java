@@ -1,0 +1,149 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.evm.LogSearch;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.web3j.abi.EventEncoder;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * The tokens that one chain's TokenBridge has registered as its own; only logs enumerate them. An
+ * old chain takes many requests, so they are read in the background, once, the newest first. A
+ * reorg may have undone what was found.
+ */
+final class TokenScan implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TokenScan.class);
+  private static final int TOKENS_MAX = 256;
+  private static final long WINDOW_BLOCKS = 10_000;
+
+  /** So many of the newest blocks are read again, because a reorg may have replaced them. */
+  private static final long REORG_BLOCKS = 256;
+
+  private final ChainFile file;
+  private final EvmNode node;
+  private final LogSearch registrations;
+
+  /** With the block of each. */
+  private final Map<BridgeAddress, Long> found = new HashMap<>();
+
+  /** The blocks that were read; none while {@code newest} is negative. One pass at a time. */
+  private long oldest;
+
+  private long newest = -1;
+  private @Nullable Thread pass;
+  private volatile boolean isComplete;
+
+  TokenScan(ChainFile file) {
+    this.file = file;
+    this.node = new EvmNode(file.rpc(), file.profile());
+    this.registrations =
+        node.logs(file.bridge(), List.of(EventEncoder.encode(TokenBridge.HOMEREGISTERED_EVENT)));
+  }
+
+  /** Begins to read what is unread; false if that is going on already. */
+  synchronized boolean start() {
+    if (pass != null && pass.isAlive()) {
+      return false;
+    }
+    isComplete = false;
+    pass = Thread.ofVirtual().name("token-scan-" + file.id()).start(this::readAll);
+    return true;
+  }
+
+  /** Waits for the present pass, so long at most. */
+  void await(Duration timeout) {
+    Thread running = running();
+    try {
+      if (running != null) {
+        boolean _ = running.join(timeout);
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized @Nullable Thread running() {
+    return pass;
+  }
+
+  /** Whether the last pass has ended, with all blocks read. */
+  boolean isComplete() {
+    return isComplete;
+  }
+
+  /** In the order of their registration. */
+  synchronized List<BridgeAddress> tokens() {
+    return found.entrySet().stream()
+        .sorted(
+            Map.Entry.<BridgeAddress, Long>comparingByValue()
+                .thenComparing(Map.Entry::getKey, Comparator.naturalOrder()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private void readAll() {
+    try {
+      readNew();
+      while (oldest > file.deploymentBlock()) {
+        long from = Math.max(file.deploymentBlock(), oldest - WINDOW_BLOCKS);
+        read(from, oldest - 1);
+        oldest = from;
+        readNew();
+      }
+      isComplete = true;
+    } catch (IOException | RuntimeException unread) { // web3j throws the latter for a malformed log
+      LOG.debug("the tokens of chain {} could not be read: {}", file.id(), unread.getMessage());
+    }
+  }
+
+  private void readNew() throws IOException {
+    long head = node.blockNumber();
+    long from =
+        Math.max(
+            file.deploymentBlock(), (newest < 0 ? head : Math.min(newest, head)) - REORG_BLOCKS);
+    if (newest < 0) {
+      oldest = from;
+    }
+    for (; from <= head; from += WINDOW_BLOCKS) {
+      long to = Math.min(head, from + WINDOW_BLOCKS - 1);
+      read(from, to);
+      newest = to;
+    }
+  }
+
+  private void read(long from, long to) throws IOException {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new IOException("the node stops");
+    }
+    registrations.all(from, to).forEach(this::add);
+  }
+
+  private synchronized void add(Log log) {
+    if (found.size() < TOKENS_MAX) {
+      found.putIfAbsent(tokenOf(log), log.getBlockNumber().longValueExact());
+    }
+  }
+
+  /** Of a {@code HomeRegistered} log. */
+  static BridgeAddress tokenOf(Log log) {
+    return BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token);
+  }
+
+  @Override
+  public synchronized void close() {
+    if (pass != null) {
+      pass.interrupt();
+    }
+  }
+}

@@ -1,0 +1,154 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.contracts.BridgedToken;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.NativeToken;
+import dev.mallard.evm.client.RefusedException;
+import dev.mallard.evm.client.SetStanding;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.setup.Quote;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.utils.Numeric;
+
+/**
+ * The calls by which an account makes a transfer, whoever submits them: its own key, a multisig's
+ * owners, a bundler or a sponsor.
+ */
+public final class TransferCalls {
+  private static final long APPROVE_GAS = 60_000;
+  private static final long SEND_GAS = 300_000;
+
+  private final DeployedChain here;
+  private final ChainFile there;
+  private final ChainContracts contracts;
+  private final TransferRequest request;
+  private final BridgeAddress sender;
+
+  /**
+   * One call from the account.
+   *
+   * @param what it does, as a command
+   * @param value in wei
+   * @param gas about what it takes
+   */
+  public record Call(String what, BridgeAddress to, BigInteger value, String data, long gas) {}
+
+  /**
+   * @param here where the account sends
+   * @param there where the recipient is
+   */
+  public TransferCalls(
+      DeployedChain here, ChainFile there, TransferRequest request, BridgeAddress sender) {
+    this.here = here;
+    this.there = there;
+    this.contracts = here.contracts();
+    this.request = request;
+    this.sender = sender;
+  }
+
+  /** What the bridge asks for it now, in wei. */
+  public BigInteger fee() throws IOException {
+    return ChainContracts.ask(
+        Transfer.quote(contracts, there, request.callGas(), request.data().size()));
+  }
+
+  /** The warnings that the sending chain alone can give, for when the other is unreachable. */
+  public List<Quote.Warning> localWarnings() throws IOException {
+    SetStanding set = SetStanding.read(here.chain(), contracts, BridgeSuccession.number(there));
+    return TrustWarnings.of(set, Optional.empty(), isDeposit());
+  }
+
+  /** Whether the tokens are locked; wrapped tokens are burnt. */
+  private boolean isDeposit() throws IOException {
+    return ChainContracts.ask(contracts.bridge().homeOf(request.token().toHex()))
+        .component1()
+        .equals(here.id());
+  }
+
+  /** In order: the approvals that the present allowance makes necessary, then the transfer. */
+  public List<Call> list() throws IOException {
+    TokenMetadata token =
+        request.isCoin()
+            ? new TokenMetadata(
+                "", ChainText.nativeUnit(here.file()), NativeToken.declared(here.file()).decimals())
+            : TokenMetadata.read(here.file(), here.chain(), request.token());
+    String amount = token.format(request.amount());
+    List<Call> calls = new ArrayList<>();
+    if (!request.isCoin() && isDeposit()) {
+      calls.addAll(approvals(amount));
+    }
+    calls.add(send(amount));
+    return calls;
+  }
+
+  private List<Call> approvals(String amount) throws IOException {
+    ChainClient chain = here.chain();
+    BridgedToken token = // any ERC-20 token has these functions
+        BridgedToken.load(
+            request.token().toHex(), chain.web3j(), chain.reader(), ChainContracts.UNUSED);
+    String bridge = here.file().bridge().toHex();
+    BigInteger allowance = ChainContracts.ask(token.allowance(sender.toHex(), bridge));
+    if (allowance.compareTo(request.amount()) >= 0) {
+      return List.of();
+    }
+    Call exact =
+        approval(
+            "approve exactly " + amount + " for the TokenBridge " + bridge,
+            token.approve(bridge, request.amount()).encodeFunctionCall());
+    if (allowance.signum() == 0 || isAccepted(exact)) {
+      return List.of(exact);
+    }
+    return List.of(
+        approval(
+            "reset the TokenBridge's allowance to 0, as this token requires",
+            token.approve(bridge, BigInteger.ZERO).encodeFunctionCall()),
+        exact);
+  }
+
+  private Call approval(String what, String data) {
+    return new Call(what, request.token(), BigInteger.ZERO, data, APPROVE_GAS);
+  }
+
+  /** A token refuses by reverting or by returning false; USDT returns nothing if it accepts. */
+  private boolean isAccepted(Call approval) throws IOException {
+    try {
+      String answer = here.chain().call(sender.toHex(), approval.to().toHex(), approval.data());
+      return Numeric.cleanHexPrefix(answer).isEmpty() || Numeric.toBigInt(answer).signum() != 0;
+    } catch (RefusedException reverted) {
+      return false;
+    }
+  }
+
+  /** Names the sender for refunds: the bridge assumes that only of a transaction's own signer. */
+  private Call send(String amount) throws IOException {
+    String data =
+        contracts
+            .bridge()
+            .send(
+                request.token().toHex(),
+                BridgeSuccession.number(there),
+                request.recipient().toHex(),
+                request.amount(),
+                BigInteger.valueOf(request.deadlineSeconds()),
+                BigInteger.valueOf(request.callGas()),
+                request.data().toArray(),
+                sender.toHex(),
+                BigInteger.ZERO)
+            .encodeFunctionCall();
+    return new Call(
+        "send " + amount + " to " + request.recipient().toHex() + " on " + ChainText.label(there),
+        here.file().bridge(),
+        Transfer.value(fee(), request.isCoin() ? request.amount() : BigInteger.ZERO),
+        data,
+        SEND_GAS);
+  }
+}

@@ -1,0 +1,99 @@
+package dev.mallard.evm.transfer;
+
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.PinnedChain;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * Whether the recipient of an executed transfer has the tokens: a pause or a rate limit turns the
+ * transfer into a delayed payout.
+ *
+ * @param why it is delayed, as in "until the pause ends"; else empty
+ */
+public record TransferPayout(State state, String why) {
+  /** Where the tokens are. */
+  public enum State {
+    PAID,
+    DELAYED,
+    CANCELLED
+  }
+
+  /**
+   * Asks the destination.
+   *
+   * @param transaction that executed the transfer there
+   */
+  public static TransferPayout read(ChainFile destination, MessageId id, String transaction)
+      throws IOException {
+    try (ChainClient chain = ChainClient.connect(destination)) {
+      List<Log> logs =
+          chain
+              .receipt(transaction)
+              .orElseThrow(() ->
+                  new IOException(
+                      "chain " + destination.id() + " has no receipt of " + transaction + " yet"))
+              .getLogs();
+      Optional<Log> delay = delayOf(destination, id, logs);
+      return delay.isEmpty()
+          ? new TransferPayout(State.PAID, "")
+          : ofDelay(new DeployedChain(destination, chain), delay.get());
+    }
+  }
+
+  private static Optional<Log> delayOf(ChainFile at, MessageId id, List<Log> logs) {
+    BigInteger index = BigInteger.valueOf(id.index());
+    for (int i = 0; i < logs.size(); i++) {
+      if (TransferSent.isOf(logs.get(i), at.bridge(), TokenBridge.TRANSFERDELAYED_EVENT)) {
+        var delay = TokenBridge.getTransferDelayedEventFromLog(logs.get(i));
+        // A delayed refund has the same event, with an index of the opposite stream.
+        boolean isRefund =
+            i + 1 < logs.size()
+                && TransferSent.isOf(logs.get(i + 1), at.inbox(), Inbox.ANSWERRECEIVED_EVENT)
+                && Inbox.getAnswerReceivedEventFromLog(logs.get(i + 1)).index.equals(index);
+        if (delay.source.longValue() == id.stream().source().value()
+            && delay.index.equals(index)
+            && !isRefund) {
+          return Optional.of(logs.get(i));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static TransferPayout ofDelay(DeployedChain at, Log log) throws IOException {
+    var delay = TokenBridge.getTransferDelayedEventFromLog(log);
+    TokenBridge bridge = at.contracts().bridge();
+    var waiting = ask(bridge.delayed(delay.id));
+    if (waiting.component5().signum() == 0) {
+      Optional<Log> released =
+          at.chain()
+              .newestLog(
+                  at.file().bridge().toHex(),
+                  TokenBridge.DELAYEDRELEASED_EVENT,
+                  List.of(delay.id),
+                  log.getBlockNumber().longValueExact(),
+                  any -> true);
+      return new TransferPayout(released.isPresent() ? State.PAID : State.CANCELLED, "");
+    }
+    String why = "until an account releases it";
+    if (ask(bridge.isPaused(delay.source))) {
+      why = "until the pause ends";
+    } else if (delay.readyAt.compareTo(ChainTime.now(at.chain())) > 0
+        && ask(bridge.limitOf(waiting.component1(), delay.source)).component1().signum() != 0) {
+      why = "for the rate limit, until " + PinnedChain.instant(delay.readyAt);
+    }
+    return new TransferPayout(State.DELAYED, why);
+  }
+}

@@ -1,0 +1,53 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.abi.EventEncoder;
+import org.web3j.abi.datatypes.Event;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+
+/**
+ * A transfer that has left its chain.
+ *
+ * @param sender the account that called the TokenBridge; not always the transaction's signer
+ */
+public record TransferSent(MessageId id, BridgeAddress sender, String transaction) {
+  /**
+   * The transfers of a transaction, however deep in its calls; empty if the chain has not mined it.
+   */
+  public static Optional<List<TransferSent>> find(ChainFile file, String transaction)
+      throws IOException {
+    try (ChainClient chain = ChainClient.connect(file)) {
+      return chain.receipt(transaction).map(receipt -> in(file, receipt));
+    }
+  }
+
+  static List<TransferSent> in(ChainFile file, TransactionReceipt receipt) {
+    return receipt.getLogs().stream()
+        .filter(log -> isOf(log, file.bridge(), TokenBridge.TRANSFERSENT_EVENT))
+        .map(TokenBridge::getTransferSentEventFromLog)
+        .map(event ->
+            new TransferSent(
+                new MessageId(
+                    new StreamId(file.id(), new RsmId(event.destination.longValueExact())),
+                    event.index.longValueExact()),
+                BridgeAddress.fromHex(event.sender),
+                receipt.getTransactionHash()))
+        .toList();
+  }
+
+  /** Any contract in a transaction can emit an event of the same shape. */
+  static boolean isOf(Log log, BridgeAddress contract, Event event) {
+    return BridgeAddress.fromHex(log.getAddress()).equals(contract)
+        && log.getTopics().indexOf(EventEncoder.encode(event)) == 0;
+  }
+}

@@ -1,0 +1,205 @@
+package dev.mallard.evm.validator;
+
+import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.Destinations;
+import dev.mallard.evm.client.Later;
+import dev.mallard.evm.client.RefusedException;
+import dev.mallard.evm.client.Step;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The fees that a remote chain's Outbox holds for one bridge key, and the claim of them. */
+public final class FeeAccount {
+  /** About what a first {@code payFees} for an epoch takes. */
+  private static final long CLAIM_GAS = 100_000;
+
+  /** Epochs that are asked for at the same time. */
+  private static final int EPOCHS_AT_ONCE = 8;
+
+  /** The Inbox's {@code VALIDATORS_MAX}. */
+  private static final int VALIDATORS_MAX = 700;
+
+  private final ChainClient remote;
+  private final Inbox inbox;
+  private final Outbox outbox;
+  private final boolean paysDeliveries;
+  private final BigInteger home;
+  private final BridgeAddress key;
+
+  /** Where the key was in the set that was read last; it seldom moves far. */
+  private volatile int lastIndex;
+
+  private FeeAccount(ChainClient remote, Inbox inbox, Outbox outbox, RsmId home, BridgeAddress key)
+      throws IOException {
+    this.remote = remote;
+    this.inbox = inbox;
+    this.outbox = outbox;
+    this.home = BigInteger.valueOf(home.value());
+    this.key = key;
+    ContractsVersion version = ContractsVersion.read(remote.web3j(), outbox.getContractAddress());
+    if (version.problem().isPresent()) {
+      throw new IOException(version.problem().get());
+    }
+    this.paysDeliveries = version.has(DELIVERY_FEES);
+  }
+
+  /**
+   * Finds the Outbox that belongs to an Inbox.
+   *
+   * @param remote the chain on which senders paid
+   * @param inbox of that chain
+   * @param home the chain that the key validates
+   */
+  public static FeeAccount open(
+      ChainClient remote, BridgeAddress inbox, RsmId home, BridgeAddress key) throws IOException {
+    Inbox contract = inbox(remote, inbox);
+    Outbox outbox = ChainContracts.outbox(ChainContracts.ask(contract.outbox()), remote);
+    return new FeeAccount(remote, contract, outbox, home, key);
+  }
+
+  /** The chains whose validators can earn fees on a chain. */
+  public static List<RsmId> earners(ChainClient chain, BridgeAddress inbox) throws IOException {
+    String outbox = ChainContracts.ask(inbox(chain, inbox).outbox());
+    return Destinations.of(ChainContracts.outbox(outbox, chain)).stream()
+        .map(id -> new RsmId(id.longValueExact()))
+        .toList();
+  }
+
+  private static Inbox inbox(ChainClient chain, BridgeAddress address) throws IOException {
+    if (!chain.hasCode(address.toHex())) {
+      throw new IOException("there is no Inbox at " + address.toHex());
+    }
+    return Inbox.load(address.toHex(), chain.web3j(), chain.reader(), ChainContracts.UNUSED);
+  }
+
+  /** The newest epoch of the home chain that the remote chain knows; 0 if it knows none. */
+  public long newestEpoch() throws IOException {
+    return ChainContracts.ask(inbox.stream(home)).component3().longValue();
+  }
+
+  /** Those of the epochs {@code first..last} in which the key has earned something, in order. */
+  public List<EpochFees> read(long first, long last) throws IOException {
+    List<EpochFees> earned = new ArrayList<>();
+    for (long done = 0; done <= last - first; done += EPOCHS_AT_ONCE) {
+      List<Later<Optional<EpochFees>>> asked = new ArrayList<>();
+      for (long i = done; i < done + EPOCHS_AT_ONCE && i <= last - first; i++) {
+        long epoch = first + i;
+        asked.add(Later.ask(() -> read(epoch)));
+      }
+      for (Later<Optional<EpochFees>> answer : asked) {
+        answer.get().ifPresent(earned::add);
+      }
+    }
+    return earned;
+  }
+
+  private Optional<EpochFees> read(long number) throws IOException {
+    BigInteger epoch = BigInteger.valueOf(number);
+    BigInteger shared = ChainContracts.ask(outbox.feesEarned(home, epoch));
+    // Every delivery adds to what is shared, too.
+    Optional<Place> place = shared.signum() == 0 ? Optional.empty() : place(epoch);
+    if (place.isEmpty()) {
+      return Optional.empty();
+    }
+    int index = place.get().index();
+    BigInteger share = shared.multiply(place.get().stake()).divide(place.get().total());
+    BigInteger paid = ChainContracts.ask(outbox.feesPaid(home, epoch, key.toHex()));
+    if (!paysDeliveries) {
+      BigInteger due = share.subtract(paid).max(BigInteger.ZERO);
+      return Optional.of(new EpochFees(number, index, share, paid, BigInteger.ZERO, due));
+    }
+    BigInteger unpaid = ChainContracts.ask(outbox.deliveryFees(home, epoch, key.toHex()));
+    BigInteger claimed = ChainContracts.ask(outbox.deliveryFeesPaid(home, epoch, key.toHex()));
+    BigInteger due =
+        ChainContracts.ask(outbox.feesDue(home, epoch, BigInteger.valueOf(index))).component2();
+    return Optional.of(
+        new EpochFees(number, index, share, paid.add(claimed), unpaid.add(claimed), due));
+  }
+
+  private record Place(int index, BigInteger stake, BigInteger total) {}
+
+  /** A binary search, since sets are ordered by key. It tries the last place and its neighbour. */
+  private Optional<Place> place(BigInteger epoch) throws IOException {
+    int low = 0;
+    int high = VALIDATORS_MAX;
+    int index = lastIndex;
+    for (boolean isFirst = true; low < high; isFirst = false) {
+      Optional<Row> row = row(epoch, index);
+      int order = row.map(found -> found.key().compareTo(key)).orElse(1);
+      if (order == 0) {
+        lastIndex = index;
+        return row.map(Row::place);
+      }
+      if (order < 0) {
+        low = index + 1;
+      } else {
+        high = index;
+      }
+      int neighbour = order < 0 ? low : high - 1;
+      index = isFirst ? neighbour : (low + high) / 2;
+    }
+    lastIndex = Math.min(low, VALIDATORS_MAX - 1);
+    return Optional.empty();
+  }
+
+  private record Row(BridgeAddress key, Place place) {}
+
+  /** Empty behind the set's end, and if the remote chain never had a set for the epoch. */
+  private Optional<Row> row(BigInteger epoch, int index) throws IOException {
+    try {
+      var row = ChainContracts.ask(inbox.validatorAt(home, epoch, BigInteger.valueOf(index)));
+      return Optional.of(row.component1())
+          .filter(ChainContracts::isSomewhere)
+          .map(BridgeAddress::fromHex)
+          .map(found -> new Row(found, new Place(index, row.component2(), row.component3())));
+    } catch (RefusedException noSet) {
+      return Optional.empty();
+    }
+  }
+
+  /** What the claim of one epoch costs at the present gas price, in wei. */
+  public BigInteger claimCost() throws IOException {
+    return remote.feePerGas().multiply(BigInteger.valueOf(CLAIM_GAS));
+  }
+
+  /**
+   * One transaction for each epoch. Any account may pay the gas; the bridge key's gets the fees.
+   */
+  public TransactionPlan claim(Wallet payer, List<EpochFees> epochs) {
+    List<Step> steps = new ArrayList<>();
+    for (EpochFees fees : epochs) {
+      Step.Check isPaid = () -> read(fees.epoch()).filter(now -> now.due().signum() > 0).isEmpty();
+      Step.Act pay =
+          ChainContracts.transaction(
+              remote,
+              payer,
+              outbox,
+              outbox.payFees(
+                  home, BigInteger.valueOf(fees.epoch()), BigInteger.valueOf(fees.index())));
+      steps.add(
+          new Step(
+              "claim the fees of epoch " + fees.epoch() + " for " + key.toHex(),
+              CLAIM_GAS,
+              isPaid,
+              () -> {
+                if (!isPaid.holds()) { // another account may have claimed since the plan was shown
+                  pay.carryOut();
+                }
+              }));
+    }
+    return new TransactionPlan(remote, payer, BigInteger.ZERO, steps);
+  }
+}

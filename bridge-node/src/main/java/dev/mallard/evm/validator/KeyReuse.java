@@ -1,0 +1,177 @@
+package dev.mallard.evm.validator;
+
+import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+
+import dev.mallard.chain.TimedWait;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.Destinations;
+import dev.mallard.evm.client.RefusedException;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.web3j.abi.EventEncoder;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * Keeps a bridge key from serving two deployments on one chain. A version 1 attestation does not
+ * name its Outbox, so a true one of one deployment is evidence against the key in the other.
+ *
+ * <p>Only the registries' logs tell: a key signs attestations without ever sending a transaction,
+ * and a registry forgets a key whose bond was withdrawn.
+ */
+public final class KeyReuse {
+  private static final Duration SEARCH_TIMEOUT = Duration.ofMinutes(2);
+
+  /** Any contract can write logs that look like a registry's. */
+  private static final int CONTRACTS_MAX = 64;
+
+  /** Both have the key as their second indexed argument. */
+  private static final List<String> KINDS =
+      List.of(
+          EventEncoder.encode(StakeRegistry.REGISTERED_EVENT),
+          EventEncoder.encode(StakeRegistry.KEYREPLACED_EVENT));
+
+  private static final String ADDRESS_WORD = "0x0{24}\\p{XDigit}{40}";
+
+  private final ChainClient chain;
+  private final BridgeAddress registry;
+  private final Consumer<String> lines;
+
+  /** Which attestations the validators of a deployment sign. */
+  private enum Digests {
+    /** Those of version 1, on some connection. */
+    UNNAMED,
+    /** No chain is connected yet. */
+    UNDECIDED,
+    /** Only such as name the Outbox. */
+    NAMED
+  }
+
+  /**
+   * @param registry that the key is to join
+   * @param lines receives progress and warnings
+   */
+  public KeyReuse(ChainClient chain, BridgeAddress registry, Consumer<String> lines) {
+    this.chain = chain;
+    this.registry = registry;
+    this.lines = lines;
+  }
+
+  /**
+   * Returns if the key may be registered.
+   *
+   * @throws IOException if it could be slashed for a true statement, or if version 1 attestations
+   *     are signed here and the chain's history cannot be searched
+   */
+  public void requireSafe(BridgeAddress key) throws IOException {
+    Digests here = digests(ChainContracts.ask(ChainContracts.registry(registry, chain).outbox()));
+    if (here == Digests.NAMED) {
+      return;
+    }
+    Set<BridgeAddress> writers = new LinkedHashSet<>();
+    Optional<String> gap = search(key, writers);
+    for (BridgeAddress writer : writers) {
+      boolean isRisky = false;
+      try {
+        Optional<String> outbox = outboxOf(writer);
+        isRisky =
+            outbox.isPresent()
+                && (here == Digests.UNNAMED || digests(outbox.get()) == Digests.UNNAMED);
+      } catch (IOException unknown) {
+        gap = Optional.of("contract " + writer.toHex() + ": " + unknown.getMessage());
+      }
+      if (isRisky) {
+        throw new IOException(
+            key.toHex()
+                + " has been registered in another StakeRegistry of this chain, "
+                + writer.toHex()
+                + ", and version 1 attestations let a true statement in one deployment be slashed"
+                + " in the other: make a new key with `mallard init --dir FOLDER`");
+      }
+    }
+    if (gap.isPresent()) {
+      String doubt =
+          "could not find out whether "
+              + key.toHex()
+              + " has served another deployment on this chain ("
+              + gap.get()
+              + ")";
+      if (here == Digests.UNNAMED) {
+        throw new IOException(doubt + ": if it never has, add --unused-key");
+      }
+      lines.accept("Warning: " + doubt + "; if it has, make a new key");
+    }
+  }
+
+  /** Collects the other contracts that logged the key; why some may be missing. */
+  private Optional<String> search(BridgeAddress key, Set<BridgeAddress> writers) {
+    String word = "0x" + "0".repeat(24) + key.toHex().substring(2);
+    TimedWait wait = new TimedWait(SEARCH_TIMEOUT, lines, InstantSource.system());
+    try {
+      return chain
+          .logsAnywhere(KINDS, word)
+          .newest(1, chain.latestBlock(), log -> isFullWith(log, writers), wait)
+          .map(last -> CONTRACTS_MAX + " or more contracts name it");
+    } catch (IOException failed) {
+      return Optional.of(String.valueOf(failed.getMessage()));
+    }
+  }
+
+  private boolean isFullWith(Log log, Set<BridgeAddress> writers) {
+    BridgeAddress writer = BridgeAddress.fromHex(log.getAddress());
+    if (!writer.equals(registry)) {
+      writers.add(writer);
+    }
+    return writers.size() >= CONTRACTS_MAX;
+  }
+
+  /** Empty unless the contract names an Outbox that names it as its registry. */
+  private Optional<String> outboxOf(BridgeAddress contract) throws IOException {
+    Optional<String> outbox =
+        address(contract.toHex(), ChainContracts.registry(contract, chain).outbox());
+    if (outbox.isEmpty()) {
+      return outbox;
+    }
+    return address(outbox.get(), ChainContracts.outbox(outbox.get(), chain).registry())
+        .filter(named -> ChainContracts.isSame(named, contract.toHex()))
+        .flatMap(named -> outbox);
+  }
+
+  /** What a getter of an unknown contract returns, if that is an address. */
+  private Optional<String> address(String contract, RemoteFunctionCall<String> getter)
+      throws IOException {
+    try {
+      return Optional.ofNullable(chain.call(contract, getter.encodeFunctionCall()))
+          .filter(answer -> answer.matches(ADDRESS_WORD))
+          .map(answer -> "0x" + answer.substring(answer.length() - 40));
+    } catch (RefusedException noSuchGetter) {
+      return Optional.empty();
+    }
+  }
+
+  private Digests digests(String address) throws IOException {
+    if (!ContractsVersion.read(chain.web3j(), address).has(OPENING)) {
+      return Digests.UNNAMED;
+    }
+    Outbox outbox = ChainContracts.outbox(address, chain);
+    List<BigInteger> remotes = Destinations.of(outbox);
+    for (BigInteger remote : remotes) {
+      if (!ChainContracts.isSomewhere(ChainContracts.ask(outbox.outboxAt(remote)))) {
+        return Digests.UNNAMED;
+      }
+    }
+    return remotes.isEmpty() ? Digests.UNDECIDED : Digests.NAMED;
+  }
+}

@@ -1,0 +1,118 @@
+package dev.mallard.evm.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.setup.BridgeDirectory;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
+import org.junit.jupiter.api.Test;
+
+/** What tokens and chains are called. */
+final class TokenMetadataTest {
+  private static Bytes utf8(String text) {
+    return Bytes.wrap(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static Bytes word(long number) {
+    return Bytes32.leftPad(Bytes.ofUnsignedLong(number));
+  }
+
+  private static Bytes string(String text) {
+    return Bytes.concatenate(word(32), word(utf8(text).size()), utf8(text), Bytes32.ZERO);
+  }
+
+  @Test
+  void aNameIsAStringOrABytes32() {
+    assertEquals("Tether USD", TokenMetadata.text(string("Tether USD")));
+    assertEquals("MKR", TokenMetadata.text(Bytes32.rightPad(utf8("MKR"))));
+    assertEquals("x".repeat(32), TokenMetadata.text(utf8("x".repeat(32))));
+  }
+
+  @Test
+  void anythingElseIsNoName() {
+    Bytes huge = Bytes32.ZERO.not();
+    for (Bytes answer :
+        List.of(
+            Bytes.EMPTY,
+            Bytes32.ZERO,
+            utf8("MKR"),
+            string(""),
+            string(" \n"),
+            Bytes.concatenate(word(32), word(0)),
+            Bytes.concatenate(word(32), word(1)),
+            Bytes.concatenate(word(64), word(1)),
+            Bytes.concatenate(huge, word(1), word(1)),
+            Bytes.concatenate(word(32), huge, word(1)))) {
+      assertEquals("", TokenMetadata.text(answer), answer::toHexString);
+    }
+  }
+
+  @Test
+  void aNameIsCutToWhatAWrappedTokenHoldsAndShowsAsItIs() {
+    assertEquals("X[31mY", TokenMetadata.text(string("X\u001b[31m\nY")));
+    assertEquals("a" + "🦆".repeat(15), TokenMetadata.text(string("a" + "🦆".repeat(40))));
+  }
+
+  @Test
+  void anAmountIsNotRounded() {
+    TokenMetadata usdt = new TokenMetadata("Tether USD", "USDT", OptionalInt.of(6));
+    assertEquals("100.000001 USDT", usdt.format(BigInteger.valueOf(100_000_001)));
+    assertEquals("100 USDT", usdt.format(BigInteger.valueOf(100_000_000)));
+  }
+
+  private static ChainFile chain(long id, Optional<String> symbol, Optional<URI> explorer) {
+    BridgeAddress any = BridgeAddress.ZERO;
+    return new ChainFile(
+            new RsmId(id), URI.create("http://127.0.0.1:1"), any, any, any, any, 1, List.of())
+        .with(
+            new ChainListing(
+                Optional.empty(), Optional.empty(), symbol, Optional.empty(), explorer));
+  }
+
+  private static String nativeToken(long id, Optional<String> symbol) {
+    return NativeToken.orPlaceholder(chain(id, symbol, Optional.empty())).describe();
+  }
+
+  @Test
+  void aNativeTokenIsNamedByTheChainFileOrAsWalletsKnowIt() {
+    assertEquals("name \"Ether\", symbol \"ETH\", 18 decimals", nativeToken(1, Optional.empty()));
+    assertEquals("name \"Ether\", symbol \"ETH\", 18 decimals", nativeToken(1, Optional.of("ETH")));
+    assertEquals(
+        "name \"FORK\", symbol \"FORK\", 18 decimals", nativeToken(1, Optional.of("FORK")));
+    assertEquals(
+        "name \"Coin of chain 77\", symbol \"C77\", 18 decimals",
+        nativeToken(77, Optional.empty()));
+  }
+
+  @Test
+  void aNativeTokenThatItsFileDoesNotNameIsCalledAsItsWrappedToken() {
+    ChainFile chain = chain(77, Optional.empty(), Optional.empty());
+    var home = new BridgeDirectory.Place(chain.id(), BridgeAddress.ZERO);
+    var token = new BridgeDirectory.Token("DUCK", "Duck", 18, home, List.of(home));
+    assertEquals(
+        new TokenMetadata("Duck", "DUCK", OptionalInt.of(18)),
+        new BridgeDirectory(List.of(chain), List.of(token), true, Map.of()).nativeToken(chain));
+  }
+
+  @Test
+  void aTransactionIsBelowTheExplorersPath() {
+    Map.of(
+            "https://scan.example", "https://scan.example/tx/0x12",
+            "https://scan.example/l2/", "https://scan.example/l2/tx/0x12",
+            "https://scan.example/?net=b", "https://scan.example/tx/0x12?net=b")
+        .forEach((base, page) ->
+            assertEquals(
+                Optional.of(page),
+                ChainText.transactionUrl(
+                    chain(1, Optional.empty(), Optional.of(URI.create(base))), "0x12")));
+  }
+}

@@ -1,0 +1,36 @@
+package dev.mallard.evm.deploy;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.math.BigInteger;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("EPOCH-5")
+final class RegistryRulesTest {
+  /** Nobody is believed whose stake is free, and a pause of a week ends no table. */
+  @ParameterizedTest
+  @ValueSource(ints = {14, 21, 28, 365})
+  void tablesEndBeforeStakeIsFree(int days) {
+    Duration unbonding = Duration.ofDays(days);
+    RegistryRules rules = RegistryRules.withStakingModule(BigInteger.ONE, unbonding);
+    Duration noticed = Duration.ofHours(1);
+    assertTrue(
+        rules.table().plus(rules.evidence()).plus(noticed).compareTo(unbonding) < 0,
+        rules::toString);
+    assertTrue(rules.table().minus(rules.epochMax()).toDays() >= 7, rules::toString);
+    assertTrue(rules.epochMin().compareTo(rules.epochMax()) < 0, rules::toString);
+    assertTrue(rules.table().compareTo(RegistryRules.TABLE_MAX) <= 0, rules::toString);
+  }
+
+  @Test
+  void tooShortAnUnbondingIsRefused() {
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> RegistryRules.withStakingModule(BigInteger.ONE, Duration.ofDays(13)));
+  }
+}

@@ -1,0 +1,182 @@
+package dev.mallard.evm.transfer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.setup.Quote;
+import dev.mallard.setup.QuoteRequest;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Two chains behind a node that says 1 to everything, or fails where it is told to. */
+final class BusyNodeTest {
+  private static final RsmId A = new RsmId(1);
+  private static final RsmId B = new RsmId(2);
+  private static final JsonObject BUSY = error(-32005, "limit exceeded");
+  private static final BridgeAddress INBOX =
+      BridgeAddress.fromHex("0x00000000000000000000000000000000000000aa");
+  private static final BridgeAddress OTHER =
+      BridgeAddress.fromHex("0x00000000000000000000000000000000000000bb");
+
+  /** {@code name()} of a token. */
+  private static final String NAME = "0x06fdde03";
+
+  private static final String SYMBOL = "0x95d89b41";
+  private static final String ONE = "0".repeat(63) + "1";
+
+  /** "A", as contracts return it. */
+  private static final String TEXT = "0x" + "0".repeat(62) + "20" + ONE + "41" + "0".repeat(62);
+
+  @SuppressWarnings("NullAway.Init")
+  private HttpServer node;
+
+  private final AtomicInteger refusals = new AtomicInteger();
+  private volatile String failing = "nothing";
+  private volatile JsonObject failure = BUSY;
+
+  private static JsonObject error(int code, String message) {
+    return new JsonObject()
+        .put("error", new JsonObject().put("code", code).put("message", message));
+  }
+
+  @BeforeEach
+  void start() throws IOException {
+    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext(
+        "/",
+        exchange -> {
+          String text =
+              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+          byte[] answer = answer(text).getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(200, answer.length);
+          exchange.getResponseBody().write(answer);
+          exchange.close();
+        });
+    node.start();
+  }
+
+  @AfterEach
+  void stop() {
+    node.stop(0);
+  }
+
+  private String answer(String text) {
+    if (text.startsWith("{")) {
+      return answer(new JsonObject(text)).encode();
+    }
+    JsonArray answers = new JsonArray();
+    new JsonArray(text).forEach(call -> answers.add(answer((JsonObject) call)));
+    return answers.encode();
+  }
+
+  private JsonObject answer(JsonObject call) {
+    String text = call.encode();
+    if (text.contains("eth_getTransactionReceipt") && refusals.getAndDecrement() <= 0) {
+      return new JsonObject()
+          .put("jsonrpc", "2.0")
+          .put("id", call.getValue("id"))
+          .put("result", new JsonObject().put("status", "0x1"));
+    }
+    String result =
+        text.contains(NAME) || text.contains(SYMBOL)
+            ? TEXT
+            : text.contains("eth_call") ? "0x" + ONE.repeat(3) : "0x1";
+    JsonObject block = new JsonObject().put("number", "0x1").put("timestamp", "0x1");
+    Object value =
+        text.contains("eth_getLogs")
+            ? new JsonArray()
+            : text.contains("eth_getBlockByNumber") ? block : result;
+    JsonObject answer =
+        text.contains(failing) ? failure.copy() : new JsonObject().put("result", value);
+    return answer.put("jsonrpc", "2.0").put("id", call.getValue("id"));
+  }
+
+  private ChainFile chain(RsmId id, List<BridgeAddress> tokens) {
+    URI rpc = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+    return new ChainFile(id, rpc, OTHER, INBOX, OTHER, OTHER, 1, tokens);
+  }
+
+  private Quote quote() throws IOException {
+    try (QuoteService guide =
+        QuoteService.open(List.of(chain(A, List.of()), chain(B, List.of())))) {
+      return guide.quote(
+          new QuoteRequest.OfTransfer(
+              A,
+              B,
+              BridgeAddress.ZERO,
+              BigInteger.ONE,
+              0,
+              0,
+              Optional.of(OTHER),
+              Optional.of(OTHER)));
+    }
+  }
+
+  private boolean isListComplete() {
+    try (QuoteService guide = QuoteService.open(List.of(chain(A, List.of(OTHER))))) {
+      return guide.deployment().isComplete();
+    }
+  }
+
+  private static boolean isRefused(Quote quote) {
+    return quote.warnings().stream()
+        .anyMatch(warning -> warning.code().equals("recipient-not-allowed"));
+  }
+
+  /** Only the try of the arrival comes from the Inbox. */
+  @Test
+  void aNodeThatIsTooBusySaysNothingAboutTheRecipient() throws IOException {
+    assertFalse(isRefused(quote()));
+    failing = "\"from\":\"" + INBOX.toHex();
+    assertThrows(IOException.class, this::quote);
+    failure = error(3, "execution reverted");
+    assertTrue(isRefused(quote()));
+  }
+
+  @Test
+  void aTokenListIsWholeOnlyIfTheNodeAnsweredEverything() {
+    assertTrue(isListComplete());
+    failing = NAME;
+    assertFalse(isListComplete());
+    failure = error(3, "execution reverted");
+    assertTrue(isListComplete(), "a token without a name never gets one");
+  }
+
+  /** Who believes that it was not sent sends it twice. */
+  @Test
+  void whatWasSentIsAwaitedWhileTheNodeIsBusy() throws IOException {
+    refusals.set(3);
+    failing = "eth_getTransactionReceipt";
+    try (ChainClient chain =
+        ChainClient.open(1, "http://127.0.0.1:" + node.getAddress().getPort())) {
+      assertTrue(chain.awaitReceipt("0x" + ONE).isStatusOK());
+    }
+    assertTrue(refusals.get() < 0);
+  }
+
+  @Test
+  void whatATokenCallsItselfIsShortAndSeen() {
+    assertEquals("USD €", TokenMetadata.legible("U\u202eS\u200bD\n €\u0007"));
+    assertEquals("🦆".repeat(64), TokenMetadata.legible("🦆".repeat(100_000)));
+  }
+}

@@ -1,0 +1,140 @@
+package dev.mallard.evm.transfer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.web3j.abi.EventEncoder;
+
+/** A chain on which each token's address is the number of the block that registered it. */
+@SuppressWarnings("NullAway.Init")
+final class TokenScanTest {
+  private static final long DEPLOYMENT = 100;
+
+  private final NavigableSet<Long> registered = new ConcurrentSkipListSet<>();
+  private final AtomicLong oldestAsked = new AtomicLong(Long.MAX_VALUE);
+  private volatile long head = 25_000;
+  private volatile long oldestKept;
+  private HttpServer node;
+  private TokenScan scan;
+
+  @BeforeEach
+  void start() throws IOException {
+    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext(
+        "/",
+        exchange -> {
+          String text =
+              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+          byte[] answer = answer(new JsonObject(text)).encode().getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(200, answer.length);
+          exchange.getResponseBody().write(answer);
+          exchange.close();
+        });
+    node.start();
+    URI rpc = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+    BridgeAddress any = token(1);
+    scan =
+        new TokenScan(new ChainFile(new RsmId(5), rpc, any, any, any, any, DEPLOYMENT, List.of()));
+  }
+
+  @AfterEach
+  void stop() {
+    scan.close();
+    node.stop(0);
+  }
+
+  private JsonObject answer(JsonObject call) {
+    JsonObject answer = new JsonObject().put("jsonrpc", "2.0").put("id", call.getValue("id"));
+    if (call.getString("method").equals("eth_blockNumber")) {
+      return answer.put("result", "0x" + Long.toHexString(head));
+    }
+    JsonObject filter = call.getJsonArray("params").getJsonObject(0);
+    long from = Long.decode(filter.getString("fromBlock"));
+    oldestAsked.accumulateAndGet(from, Math::min);
+    if (from < oldestKept) {
+      return answer.put(
+          "error", new JsonObject().put("code", 4444).put("message", "pruned history unavailable"));
+    }
+    JsonArray logs = new JsonArray();
+    for (long block :
+        registered.subSet(from, true, Long.decode(filter.getString("toBlock")), true)) {
+      List<String> topics =
+          List.of(
+              EventEncoder.encode(TokenBridge.HOMEREGISTERED_EVENT),
+              String.format(Locale.ROOT, "0x%064x", block));
+      logs.add(
+          new JsonObject()
+              .put("blockNumber", "0x" + Long.toHexString(block))
+              .put("data", "0x")
+              .put("topics", new JsonArray(topics)));
+    }
+    return answer.put("result", logs);
+  }
+
+  private static BridgeAddress token(long block) {
+    return BridgeAddress.fromHex(String.format(Locale.ROOT, "0x%040x", block));
+  }
+
+  private void assertFinds(long... blocks) {
+    assertTrue(scan.start());
+    scan.await(Duration.ofMinutes(2));
+    assertEquals(LongStream.of(blocks).mapToObj(TokenScanTest::token).toList(), scan.tokens());
+  }
+
+  @Test
+  void historyIsReadOnceAndTheNewestBlocksAgain() {
+    registered.addAll(List.of(DEPLOYMENT, 14_743L, 14_744L, head));
+    assertFinds(DEPLOYMENT, 14_743, 14_744, 25_000);
+    assertTrue(scan.isComplete());
+    assertEquals(DEPLOYMENT, oldestAsked.getAndSet(Long.MAX_VALUE));
+
+    registered.addAll(List.of(24_990L, 40_000L)); // the first one by a reorg
+    head = 40_000;
+    assertFinds(DEPLOYMENT, 14_743, 14_744, 24_990, 25_000, 40_000);
+    assertTrue(oldestAsked.get() > 24_000, oldestAsked::toString);
+  }
+
+  @Test
+  void prunedHistoryDoesNotHideNewTokens() {
+    oldestKept = 14_744;
+    registered.addAll(List.of(DEPLOYMENT, 20_000L, head));
+    assertFinds(20_000, 25_000);
+    assertFalse(scan.isComplete());
+
+    oldestKept = 0;
+    assertFinds(DEPLOYMENT, 20_000, 25_000);
+    assertTrue(scan.isComplete());
+  }
+
+  @Test
+  void theListIsBounded() {
+    head = 1_000;
+    LongStream.range(DEPLOYMENT, head).forEach(registered::add);
+    assertTrue(scan.start());
+    scan.await(Duration.ofMinutes(2));
+    assertEquals(256, scan.tokens().size());
+  }
+}

@@ -1,0 +1,85 @@
+package dev.mallard.evm.validator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.evm.validator.EpochOutlook.Member;
+import dev.mallard.stake.BridgeAddress;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What follows from an outlook: when silence ends an epoch, and what a full set takes. */
+final class EpochOutlookTest {
+  private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
+
+  /** Its heartbeat is recent if it has 30 days left. */
+  private static Member member(long stake, int daysLeft) {
+    BigInteger wei = BigInteger.valueOf(stake);
+    return new Member(
+        BridgeAddress.ZERO,
+        wei,
+        wei,
+        wei,
+        stake > 0,
+        false,
+        false,
+        NOW,
+        daysLeft == 30,
+        after(daysLeft),
+        false,
+        Optional.empty());
+  }
+
+  private static Instant after(int days) {
+    return NOW.plus(Duration.ofDays(days));
+  }
+
+  /** With an allowance of 10 in 10 days. */
+  private static EpochOutlook outlook(long floor, long room, Member... members) {
+    StakeLimits.Cap cap =
+        new StakeLimits.Cap(BigInteger.valueOf(room), BigInteger.TEN, Duration.ofDays(10));
+    return new EpochOutlook(
+        1,
+        1,
+        NOW,
+        NOW,
+        Optional.empty(),
+        false,
+        true,
+        List.of(members),
+        List.of(),
+        Duration.ofDays(7),
+        ContractsVersion.CURRENT,
+        Optional.of(new StakeLimits(BigInteger.valueOf(floor), Optional.of(cap), false)));
+  }
+
+  @Test
+  void onlyAsManySilentValidatorsAreWaitedForAsAreNeeded() {
+    Member[] members = {member(60, 30), member(20, 9), member(10, 2), member(10, 5)};
+    assertEquals(Optional.of(after(5)), outlook(50, 0, members).endWithoutSilent());
+    assertEquals(Optional.empty(), outlook(81, 0, members).endWithoutSilent());
+  }
+
+  @Test
+  void nobodyWaitsForLessThanAThirdOrForHalf() {
+    assertEquals(Optional.empty(), outlook(1, 0, member(67, 30), member(33, 2)).endWithoutSilent());
+    assertEquals(Optional.empty(), outlook(1, 0, member(50, 30), member(50, 2)).endWithoutSilent());
+  }
+
+  @Test
+  void aPlaceInAFullSetIsSoldOnlyWhileTheAllowanceIsUnused() {
+    BigInteger price = BigInteger.valueOf(41);
+    assertEquals(new BondPlan.Part(price, after(35)), planInFullSet(10, 45));
+    assertEquals(new BondPlan.Whole(), planInFullSet(10, 41));
+    assertEquals(new BondPlan.NotYet(price, after(3)), planInFullSet(7, 45));
+  }
+
+  private static BondPlan planInFullSet(long room, long wanted) {
+    EpochOutlook outlook = outlook(50, room, member(60, 30), member(40, 30));
+    return BondPlan.of(outlook, member(0, 30), BigInteger.valueOf(wanted), BigInteger.ONE, 2);
+  }
+}
