@@ -3,7 +3,7 @@ package dev.mallard.app;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.ChainListener;
-import dev.mallard.net.LogPace;
+import dev.mallard.limit.LogThrottle;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -17,7 +17,7 @@ final class FollowerThread implements AutoCloseable {
   private final ChainFollower follower;
   private final ChainListener listener;
   private final Semaphore hints = new Semaphore(0);
-  private final LogPace<String> bugs = new LogPace<>();
+  private final LogThrottle<String> bugs = new LogThrottle<>();
   private final Thread thread;
   private volatile boolean closed;
   private volatile boolean hinted;

@@ -1,9 +1,9 @@
 package dev.mallard.app;
 
+import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.MessageIndex;
 import dev.mallard.store.StoreException;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -22,15 +22,7 @@ final class KeptMessages {
   private final StreamId stream;
 
   /** Until when each is watched. */
-  private final Map<Long, Long> open =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Long> eldest) {
-          return size() > OPEN_MAX;
-        }
-      };
+  private final Map<Long, Long> open = BoundedMap.fifo(OPEN_MAX);
 
   /**
    * Takes up the answers that the index remembers; blocks.

@@ -2,10 +2,10 @@ package dev.mallard.app;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.MessageIndex;
 import dev.mallard.store.StoreException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,15 +20,7 @@ final class OpenDelays {
 
   private final MessageIndex index;
   private final boolean isFinal;
-  private final Map<Long, Waiting> open =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Waiting> eldest) {
-          return size() > OPEN_MAX;
-        }
-      };
+  private final Map<Long, Waiting> open = BoundedMap.fifo(OPEN_MAX);
 
   private record Waiting(MessageId message, TransferDelay delay) {}
 

@@ -1,6 +1,6 @@
 package dev.mallard.app;
 
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Claimant;
 import dev.mallard.certify.SignatureScheme;

@@ -6,6 +6,8 @@ import dev.mallard.c3b.ack.FormerAcks;
 import dev.mallard.c3b.ack.LastCrossing;
 import dev.mallard.c3b.ack.PhiBuilder;
 import dev.mallard.c3b.ack.PhiList;
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.StepClock;
 import dev.mallard.c3b.receive.HeldBundles;
 import dev.mallard.c3b.receive.OfferCheck;
 import dev.mallard.c3b.receive.SourceProgress;

@@ -3,6 +3,7 @@ package dev.mallard.c3b;
 import dev.mallard.c3b.ack.LastCrossing;
 import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.stake.Epoch;

@@ -1,5 +1,7 @@
 package dev.mallard.c3b;
 
+import dev.mallard.c3b.base.StepClock;
+
 /**
  * A rising number, read with a delay: what it was at least a while ago. What lags behind the
  * settled value is late; what lags behind the present one may simply be on its way.

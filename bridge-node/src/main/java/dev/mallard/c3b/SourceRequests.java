@@ -1,5 +1,7 @@
 package dev.mallard.c3b;
 
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.StepClock;
 import dev.mallard.c3b.receive.ServeBudget;
 import dev.mallard.stake.StakeTable;
 import java.util.OptionalInt;

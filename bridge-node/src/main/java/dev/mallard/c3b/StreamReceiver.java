@@ -1,5 +1,8 @@
 package dev.mallard.c3b;
 
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.PeerFault;
+import dev.mallard.c3b.base.StepClock;
 import dev.mallard.c3b.receive.Crossings;
 import dev.mallard.c3b.receive.FetchPlan;
 import dev.mallard.c3b.receive.HeldBundles;

@@ -2,6 +2,9 @@ package dev.mallard.c3b;
 
 import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.Invariant;
+import dev.mallard.c3b.base.StepClock;
 import dev.mallard.c3b.loss.LossJudge;
 import dev.mallard.c3b.quack.QuackSharing;
 import dev.mallard.c3b.quack.QuackTracker;

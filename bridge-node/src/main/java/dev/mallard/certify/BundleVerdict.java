@@ -1,6 +1,6 @@
 package dev.mallard.certify;
 
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.OutboxEntry;
 import java.util.List;

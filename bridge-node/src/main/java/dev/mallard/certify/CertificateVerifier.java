@@ -1,7 +1,7 @@
 package dev.mallard.certify;
 
 import dev.mallard.bundle.EntriesCodec;
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.Certificate;
@@ -10,6 +10,7 @@ import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.Quorum;
@@ -20,9 +21,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.BitSet;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -43,16 +42,7 @@ public final class CertificateVerifier {
    * Digests of valid certificates: their signatures are checked once, whoever sends them. What was
    * refused leaves nothing behind, or a liar could fill the memory with it.
    */
-  private final Set<Hash32> valid =
-      Collections.newSetFromMap(
-          new LinkedHashMap<>(16, 0.75f, true) {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<Hash32, Boolean> eldest) {
-              return size() > REMEMBERED_MAX;
-            }
-          });
+  private final Set<Hash32> valid = Collections.newSetFromMap(BoundedMap.lru(REMEMBERED_MAX));
 
   /** A verifier by the source's stake tables. */
   public CertificateVerifier(

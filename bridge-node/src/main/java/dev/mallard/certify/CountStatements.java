@@ -1,10 +1,10 @@
 package dev.mallard.certify;
 
 import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.ReplicaId;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -21,17 +21,8 @@ final class CountStatements {
   /** Of one replica; a liar can make no more of them be kept. */
   static final int REMEMBERED_MAX = 16;
 
-  private static final class Recent extends LinkedHashMap<Long, SignedAttestation> {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    protected boolean removeEldestEntry(Map.Entry<Long, SignedAttestation> eldest) {
-      return size() > REMEMBERED_MAX;
-    }
-  }
-
   private final NavigableMap<Long, Long> builtSequences = new TreeMap<>();
-  private final Map<ReplicaId, Recent> odd = new HashMap<>();
+  private final Map<ReplicaId, Map<Long, SignedAttestation>> odd = new HashMap<>();
   private final Set<ReplicaId> convicted = new HashSet<>();
   private final Set<ReplicaId> punishable = new HashSet<>();
 
@@ -53,7 +44,7 @@ final class CountStatements {
 
   /** What the replica said of the count before under another number, where no bundle knows it. */
   Optional<SignedAttestation> saidBefore(ReplicaId replica, Attestation theirs) {
-    @Nullable Recent recent = odd.get(replica);
+    @Nullable Map<Long, SignedAttestation> recent = odd.get(replica);
     return recent == null
         ? Optional.empty()
         : Optional.ofNullable(recent.get(theirs.count()))
@@ -65,7 +56,8 @@ final class CountStatements {
     Attestation said = signed.attestation();
     Long built = builtSequences.get(said.count());
     if (built == null || built != said.sequence()) {
-      odd.computeIfAbsent(replica, any -> new Recent()).putIfAbsent(said.count(), signed);
+      odd.computeIfAbsent(replica, any -> BoundedMap.fifo(REMEMBERED_MAX))
+          .putIfAbsent(said.count(), signed);
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.mallard.config;
 
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.wire.WireLimits;
 import java.util.Locale;
 import java.util.Optional;

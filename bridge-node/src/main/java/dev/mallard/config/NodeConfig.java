@@ -1,6 +1,6 @@
 package dev.mallard.config;
 
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.Introduction;
 import dev.mallard.certify.Protection;
 import dev.mallard.certify.SigningDomain;

@@ -59,16 +59,11 @@ public final class DeliveryPlan {
   private int behind;
 
   private int usuallyBehind;
-  private boolean isNewcomer;
 
-  /** It has not seen the whole turn, so the chain tells who delivers. */
-  private boolean isUnsure;
+  private SubmitterState state;
 
   /** The last bundle that the chain has told the submitter of; 0 for none. */
   private long deliveredTo;
-
-  /** Somebody else delivers in this replica's turn: two need not go on, as long as he does. */
-  private boolean isBeaten;
 
   // Of this replica's own transactions.
   private long sent;
@@ -101,7 +96,7 @@ public final class DeliveryPlan {
     this.self = self;
     this.held = held;
     this.sentMost = highest;
-    this.isNewcomer = highest > 0;
+    this.state = highest > 0 ? SubmitterState.JOINING : SubmitterState.ACTIVE;
   }
 
   // --- what happens ---
@@ -124,8 +119,7 @@ public final class DeliveryPlan {
       boolean isBusy = underWay > 0;
       takeovers = isBusy ? (int) turns.takeovers(accepted + 1, self.key()).orElse(0) : 0;
       turnSinceBlock = block;
-      isBeaten = false;
-      isUnsure = !isBusy;
+      state = state.inNewTurn(!isBusy);
       if (!isBusy) {
         notBeforeBlock = Math.max(notBeforeBlock, block + LOOK_ON_BLOCKS);
       }
@@ -175,8 +169,7 @@ public final class DeliveryPlan {
    */
   private void onStalled() {
     notBeforeBlock = 0;
-    isNewcomer = false;
-    isBeaten = false;
+    state = state.resumed();
     if (underWay == 0 && !isPreparing) {
       sent = 0;
     }
@@ -189,8 +182,7 @@ public final class DeliveryPlan {
   private void advance(long sequence, long blockNumber) {
     if (!isInboxSeen()) {
       accepted = sequence;
-      isUnsure = sequence > 0;
-      isNewcomer |= isUnsure;
+      state = sequence > 0 ? SubmitterState.JOINING_UNSURE : state;
       turnSinceBlock = blockNumber;
       notBeforeBlock = sequence < sentMost ? blockNumber + limits.takeoverBlocks() : 0;
     } else if (blockNumber < block) {
@@ -218,15 +210,13 @@ public final class DeliveryPlan {
     deliveredTo = sequence;
     boolean isOwnPast = submitter.equals(self.key()) && sequence < sentMost;
     boolean isInTurn = turns.turnOf(from) == turns.turnOf(sequence + 1);
-    if (isUnsure && sequence == accepted && isInTurn && !isOwnPast) {
+    if (state.isUnsure() && sequence == accepted && isInTurn && !isOwnPast) {
       turns
           .takeovers(sequence, submitter)
           .ifPresent(count -> {
             takeovers = (int) count;
             turnSinceBlock = block;
-            isNewcomer = false;
-            isBeaten = false;
-            isUnsure = false;
+            state = SubmitterState.ACTIVE;
           });
     }
   }
@@ -248,7 +238,7 @@ public final class DeliveryPlan {
 
   private void onMoved(long sequence) {
     boolean isSameTurn = turns.turnOf(sequence + 1) == turns.turnOf(accepted + 1);
-    boolean isMine = submitter(accepted + 1).equals(self);
+    boolean isMine = sequence > accepted && submitter(accepted + 1).equals(self);
     failures = 0;
     notBeforeBlock = 0;
     if (sequence > accepted && behind < pace.patience()) {
@@ -259,14 +249,16 @@ public final class DeliveryPlan {
       takeovers = 0;
       behindMost = 0;
       turnSinceBlock = block;
-      isBeaten = false;
-      isUnsure = sequence < accepted; // a reorganisation: of that turn nothing is remembered
-    } else if (isMine && sequence > accepted && isNewcomer) {
-      takeOver(); // another one has stepped in
-    } else {
-      isBeaten |= isMine && sequence > accepted && sequence > sentMost;
+      // After a reorganisation nothing is remembered of that turn.
+      state = state.resumed().inNewTurn(sequence < accepted);
+    } else if (state.isJoining()) {
+      state = state.resumed();
+      if (isMine) {
+        takeOver(); // another one has stepped in
+      }
+    } else if (isMine && sequence > sentMost) {
+      state = state.beaten();
     }
-    isNewcomer = false;
     accepted = sequence;
   }
 
@@ -274,8 +266,9 @@ public final class DeliveryPlan {
   private void judge() {
     behind = pace.behind(turnSinceBlock);
     int looksOn = Math.min(LOOK_ON_BLOCKS + usuallyBehind, pace.patience());
-    isNewcomer &= behind < looksOn || block < notBeforeBlock;
-    isBeaten &= behind < looksOn;
+    if (behind >= looksOn && (!state.isJoining() || block >= notBeforeBlock)) {
+      state = state.resumed();
+    }
     if (takeovers == 0) {
       behindMost = Math.max(behindMost, behind);
     }
@@ -302,8 +295,7 @@ public final class DeliveryPlan {
         || isPreparing
         || underWay == UNDER_WAY_MAX
         || from > held
-        || isNewcomer
-        || isBeaten
+        || !state.isActive()
         || block < notBeforeBlock
         || !submitter(from).equals(self)) {
       return Optional.empty();
@@ -340,7 +332,7 @@ public final class DeliveryPlan {
   /** The same, but the Inbox had it already: whoever was faster may go on. */
   public void onBeaten() {
     onMined();
-    isBeaten = submitter(accepted + 1).equals(self);
+    state = submitter(accepted + 1).equals(self) ? state.beaten() : state.resumed();
   }
 
   /**

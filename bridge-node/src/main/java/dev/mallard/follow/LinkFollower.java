@@ -8,9 +8,9 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StreamId;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,15 +40,7 @@ public final class LinkFollower {
   private final OutboxRecovery recovery;
 
   /** The Inbox at the newest blocks that were looked at. */
-  private final Map<BlockRef, InboxState> seen =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<BlockRef, InboxState> eldest) {
-          return size() > SEEN_BLOCKS_MAX;
-        }
-      };
+  private final Map<BlockRef, InboxState> seen = BoundedMap.fifo(SEEN_BLOCKS_MAX);
 
   private @Nullable OutboxCursor cursor;
   private @Nullable ChainHeads told;

@@ -2,7 +2,7 @@ package dev.mallard.metrics;
 
 import dev.mallard.api.NodeView;
 import dev.mallard.api.PeerSide;
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import java.util.List;
 
 /**

@@ -1,5 +1,7 @@
 package dev.mallard.net;
 
+import dev.mallard.limit.BoundedMap;
+import dev.mallard.limit.TokenBucket;
 import dev.mallard.stake.ReplicaId;
 import java.util.Collection;
 import java.util.HashMap;
@@ -46,19 +48,11 @@ final class AdmissionGate {
   private final Map<String, List<String>> hosts = new HashMap<>();
 
   private final Map<String, Origin> homes = new HashMap<>();
-  private final MessageRate homesPace;
+  private final TokenBucket homesPace;
 
   private final Origin strangers;
-  private final MessageRate strangersPace;
-  private final Map<String, MessageRate> strangersPaces =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, MessageRate> eldest) {
-          return size() > STRANGERS_MAX;
-        }
-      };
+  private final TokenBucket strangersPace;
+  private final Map<String, TokenBucket> strangersPaces = BoundedMap.lru(STRANGERS_MAX);
 
   AdmissionGate(NetLimits.Admission limits, long nowNanos) {
     this.limits = limits;
@@ -153,7 +147,7 @@ final class AdmissionGate {
     }
   }
 
-  private static MessageRate pace(int perSecond, long nowNanos) {
-    return new MessageRate(perSecond, 2 * perSecond, nowNanos);
+  private static TokenBucket pace(int perSecond, long nowNanos) {
+    return new TokenBucket(perSecond, 2 * perSecond, nowNanos);
   }
 }

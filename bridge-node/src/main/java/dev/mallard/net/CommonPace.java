@@ -1,5 +1,6 @@
 package dev.mallard.net;
 
+import dev.mallard.limit.TokenBucket;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
@@ -17,7 +18,7 @@ final class CommonPace {
    */
   static final int FORMER_AT_ONCE = 1;
 
-  private final MessageRate rate;
+  private final TokenBucket rate;
   private final int perSecond;
   private final IntSupplier peers;
 
@@ -31,7 +32,7 @@ final class CommonPace {
   CommonPace(NetLimits.Inbound limits, int atOnce, IntSupplier peers, long nowNanos) {
     this.perSecond = atOnce * limits.perSecond();
     this.peers = peers;
-    this.rate = new MessageRate(perSecond, atOnce * limits.burst(), nowNanos);
+    this.rate = new TokenBucket(perSecond, atOnce * limits.burst(), nowNanos);
   }
 
   /** Counts what a peer has said; for how long it should say no more. */

@@ -1,5 +1,6 @@
 package dev.mallard.net;
 
+import dev.mallard.limit.TokenBucket;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ final class ContactGossip {
   private final ContactBook book;
   private final BiConsumer<ReplicaId, PeerMessage> send;
   private final RandomGenerator random;
-  private final MessageRate books;
+  private final TokenBucket books;
 
   /** Connected peers that were not told everything. */
   private final Set<ReplicaId> behind = new HashSet<>();
@@ -44,7 +45,7 @@ final class ContactGossip {
     this.book = book;
     this.send = send;
     this.random = random;
-    this.books = new MessageRate(BOOKS_PER_SECOND, FAN_OUT, nowNanos);
+    this.books = new TokenBucket(BOOKS_PER_SECOND, FAN_OUT, nowNanos);
     this.caughtUpNanos = nowNanos;
   }
 

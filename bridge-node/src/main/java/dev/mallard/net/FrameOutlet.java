@@ -6,7 +6,7 @@ import dev.mallard.wire.PeerMessage;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
-import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
@@ -21,7 +21,7 @@ final class FrameOutlet {
   /** Then other connections of the event loop have their turn. */
   private static final int FRAMES_PER_TURN_MAX = 16;
 
-  private final NetSocketInternal socket;
+  private final NetSocket socket;
   private final EventLoop loop;
   private final FrameCodec codec;
   private final NetLimits.Outbound limits;
@@ -38,12 +38,9 @@ final class FrameOutlet {
 
   /** {@code inFlightShare} may change with the number of peers. */
   FrameOutlet(
-      NetSocketInternal socket,
-      FrameCodec codec,
-      NetLimits.Outbound limits,
-      IntSupplier inFlightShare) {
+      NetSocket socket, FrameCodec codec, NetLimits.Outbound limits, IntSupplier inFlightShare) {
     this.socket = socket;
-    this.loop = socket.channelHandlerContext().channel().eventLoop();
+    this.loop = VertxInternals.netty(socket).channel().eventLoop();
     this.codec = codec;
     this.limits = limits;
     this.inFlightShare = inFlightShare;
@@ -119,7 +116,7 @@ final class FrameOutlet {
 
   private void write(ByteBuf bytes) {
     // A failure shows as the end of the connection.
-    var _ = socket.writeMessage(bytes);
+    VertxInternals.write(socket, bytes);
     wroteNanos = System.nanoTime();
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.net;
 
-import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.Vertx;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -22,7 +22,7 @@ final class HostFinder {
   private static final int RETRY_MILLIS_MIN = 1_000;
   private static final int LOOK_MILLIS = 60_000;
 
-  private final VertxInternal vertx;
+  private final Vertx vertx;
   private final Predicate<String> isWanted;
   private final BiConsumer<String, List<String>> onFound;
   private final Set<String> sought = ConcurrentHashMap.newKeySet();
@@ -35,8 +35,7 @@ final class HostFinder {
    * @param onFound told a host and its addresses, each time that it was found; none once it is not
    *     wanted any more
    */
-  HostFinder(
-      VertxInternal vertx, Predicate<String> isWanted, BiConsumer<String, List<String>> onFound) {
+  HostFinder(Vertx vertx, Predicate<String> isWanted, BiConsumer<String, List<String>> onFound) {
     this.vertx = vertx;
     this.isWanted = isWanted;
     this.onFound = onFound;
@@ -71,16 +70,15 @@ final class HostFinder {
   }
 
   private void resolve(String name, Backoff backoff) {
-    vertx
-        .nameResolver()
-        .resolveAll(
-            name,
-            looked -> {
-              if (looked.succeeded()) {
-                found(name, looked.result().stream().map(InetSocketAddress::getAddress).toList());
-              }
-              lookAgain(name, backoff, looked.succeeded() ? LOOK_MILLIS : backoff.nextMillis());
-            });
+    VertxInternals.resolveAll(
+        vertx,
+        name,
+        looked -> {
+          if (looked.succeeded()) {
+            found(name, looked.result().stream().map(InetSocketAddress::getAddress).toList());
+          }
+          lookAgain(name, backoff, looked.succeeded() ? LOOK_MILLIS : backoff.nextMillis());
+        });
   }
 
   private void found(String host, List<InetAddress> addresses) {

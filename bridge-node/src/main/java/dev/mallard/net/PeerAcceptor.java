@@ -2,7 +2,6 @@ package dev.mallard.net;
 
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,10 +28,10 @@ final class PeerAcceptor {
   }
 
   /** A socket was accepted; on its event loop, before anything was read. */
-  void onSocket(NetSocket accepted) {
-    NetSocketInternal socket = (NetSocketInternal) accepted;
-    limit.install(socket.channelHandlerContext().channel());
-    if (!socket.channelHandlerContext().channel().isActive()) {
+  void onSocket(NetSocket socket) {
+
+    limit.install(VertxInternals.netty(socket).channel());
+    if (!VertxInternals.netty(socket).channel().isActive()) {
       // Too late for a close handler to be called, which would leave the gate.
       return;
     }
@@ -57,7 +56,7 @@ final class PeerAcceptor {
     return overLimit.get();
   }
 
-  private void refuse(NetSocketInternal socket, String reason) {
+  private void refuse(NetSocket socket, String reason) {
     refused.incrementAndGet();
     LOG.atDebug().addKeyValue("address", socket.remoteAddress()).log("refused: {}", reason);
     var _ = socket.close();
@@ -65,12 +64,12 @@ final class PeerAcceptor {
 
   /** One accepted socket; run, it ends. */
   private final class Visit implements Runnable {
-    private final NetSocketInternal socket;
+    private final NetSocket socket;
     private final String source;
     private final AtomicBoolean isRefused = new AtomicBoolean();
     private @Nullable PeerConnection connection;
 
-    Visit(NetSocketInternal socket) {
+    Visit(NetSocket socket) {
       this.socket = socket;
       this.source = socket.remoteAddress().hostAddress();
     }

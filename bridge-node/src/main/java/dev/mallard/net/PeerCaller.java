@@ -5,7 +5,6 @@ import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.wire.PeerMessage;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import java.util.Objects;
@@ -63,9 +62,9 @@ final class PeerCaller {
         .onFailure(error -> ended.onEnded(TlsFailure.reason(error), 0, false));
   }
 
-  private void onConnected(NetSocket connected, Call call, Ended ended) {
-    NetSocketInternal socket = (NetSocketInternal) connected;
-    if (!socket.channelHandlerContext().channel().isActive()) {
+  private void onConnected(NetSocket socket, Call call, Ended ended) {
+
+    if (!VertxInternals.netty(socket).channel().isActive()) {
       // Too late for a close handler to be called.
       ended.onEnded("closed by the peer at once", 0, false);
       return;
@@ -78,13 +77,13 @@ final class PeerCaller {
 
   /** One connected socket, from its TLS handshake to its end. */
   private final class Attempt {
-    private final NetSocketInternal socket;
+    private final NetSocket socket;
     private final Call call;
     private final Ended ended;
     private @Nullable PeerConnection connection;
     private String error = "closed by the peer during the TLS handshake";
 
-    Attempt(NetSocketInternal socket, Call call, Ended ended) {
+    Attempt(NetSocket socket, Call call, Ended ended) {
       this.socket = socket;
       this.call = call;
       this.ended = ended;

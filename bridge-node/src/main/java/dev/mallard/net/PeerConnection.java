@@ -1,6 +1,6 @@
 package dev.mallard.net;
 
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.Introduction;
 import dev.mallard.certify.SignedContact;
 import dev.mallard.stake.Hash32;
@@ -15,7 +15,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.util.ReferenceCountUtil;
-import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +55,7 @@ final class PeerConnection implements FrameIntake.Sink {
     CLOSED
   }
 
-  private final NetSocketInternal socket;
+  private final NetSocket socket;
   private final EventLoop loop;
   private final Hash32 tlsKey;
   private final ConnectionContext setting;
@@ -99,13 +99,13 @@ final class PeerConnection implements FrameIntake.Sink {
    * @param onGreeted told who the peer is, once it has said a fitting Hello
    */
   PeerConnection(
-      NetSocketInternal socket,
+      NetSocket socket,
       Hash32 tlsKey,
       ConnectionContext setting,
       Optional<PeerLink> called,
       Consumer<ReplicaId> onGreeted) {
     this.socket = socket;
-    this.loop = socket.channelHandlerContext().channel().eventLoop();
+    this.loop = VertxInternals.netty(socket).channel().eventLoop();
     this.tlsKey = tlsKey;
     this.setting = setting;
     this.peer = called.orElse(null);
@@ -120,8 +120,8 @@ final class PeerConnection implements FrameIntake.Sink {
 
   void start() {
     setting.traffic().onHandshake();
-    socket.channelHandlerContext().pipeline().addFirst(meter);
-    socket.messageHandler(this::onSocketMessage);
+    VertxInternals.netty(socket).pipeline().addFirst(meter);
+    VertxInternals.onMessage(socket, this::onSocketMessage);
   }
 
   void sayHello(PeerMessage.Hello hello) {
@@ -485,7 +485,7 @@ final class PeerConnection implements FrameIntake.Sink {
     }
     LOG.debug("connection ({}) closed: {}", peer == null ? "unauthenticated" : peer.name(), reason);
     var _ = socket.close(); // waits for the peer to read
-    ChannelHandlerContext channel = socket.channelHandlerContext();
+    ChannelHandlerContext channel = VertxInternals.netty(socket);
     if (channel.channel().isActive()) {
       Runnable close =
           () -> {

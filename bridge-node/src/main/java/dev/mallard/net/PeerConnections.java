@@ -3,7 +3,7 @@ package dev.mallard.net;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.wire.PeerMessage;
-import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,7 +24,7 @@ final class PeerConnections {
    * @param tlsKey that he called with
    * @param onGreeted told who it is, once he has shown it
    */
-  PeerConnection accepted(NetSocketInternal socket, Hash32 tlsKey, Consumer<ReplicaId> onGreeted) {
+  PeerConnection accepted(NetSocket socket, Hash32 tlsKey, Consumer<ReplicaId> onGreeted) {
     return start(new PeerConnection(socket, tlsKey, setting, Optional.empty(), onGreeted));
   }
 
@@ -34,7 +34,7 @@ final class PeerConnections {
    * @param called who should be there; empty for a visit to somebody not known
    */
   PeerConnection dialed(
-      NetSocketInternal socket, Hash32 tlsKey, Optional<PeerLink> called, PeerMessage.Hello hello) {
+      NetSocket socket, Hash32 tlsKey, Optional<PeerLink> called, PeerMessage.Hello hello) {
     PeerConnection connection =
         start(new PeerConnection(socket, tlsKey, setting, called, peer -> {}));
     connection.sayHello(hello);

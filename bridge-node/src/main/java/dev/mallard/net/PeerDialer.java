@@ -1,7 +1,7 @@
 package dev.mallard.net;
 
 import dev.mallard.stake.registry.Endpoint;
-import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.Context;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -27,7 +27,7 @@ final class PeerDialer {
   private final PeerLink link;
   private final BooleanSupplier isPresent;
   private final PeerCaller caller;
-  private final ContextInternal context;
+  private final Context context;
   private final Backoff backoff;
   private final int stableMillis;
   private boolean isCalling;
@@ -41,7 +41,7 @@ final class PeerDialer {
       PeerLink link,
       BooleanSupplier isPresent,
       PeerCaller caller,
-      ContextInternal context,
+      Context context,
       Backoff backoff,
       int stableMillis) {
     this.link = link;
@@ -89,7 +89,9 @@ final class PeerDialer {
       boolean isGone = !error.isEmpty() && !isPresent.getAsBoolean();
       long millisMin =
           isSomebodyElse ? SOMEBODY_ELSE_MILLIS : isGone ? FORMER_MILLIS : link.penaltyMillis();
-      timer = context.setTimer(Math.max(millisMin, backoff.nextMillis()), ignored -> dial());
+      timer =
+          VertxInternals.setTimer(
+              context, Math.max(millisMin, backoff.nextMillis()), ignored -> dial());
     }
   }
 }

@@ -1,8 +1,9 @@
 package dev.mallard.net;
 
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.Introduction;
 import dev.mallard.certify.SigningDomain;
+import dev.mallard.limit.TokenBucket;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -37,8 +38,8 @@ final class PeerLink {
   private final OutboundQueue queue;
   private final int messageBytesMax;
   private final Penalty penalty;
-  private final MessageRate connections;
-  private final MessageRate pace;
+  private final TokenBucket connections;
+  private final TokenBucket pace;
   private final Supplier<CommonPace> commonPace;
   private final TrafficCounter traffic;
   private final PeerLog log;
@@ -74,7 +75,7 @@ final class PeerLink {
       OutboundQueue queue,
       int messageBytesMax,
       Penalty penalty,
-      MessageRate pace,
+      TokenBucket pace,
       Supplier<CommonPace> commonPace,
       TrafficCounter traffic) {
     this.traffic = traffic;
@@ -87,7 +88,7 @@ final class PeerLink {
     this.penalty = penalty;
     this.pace = pace;
     this.commonPace = commonPace;
-    this.connections = new MessageRate(CONNECTIONS_PER_SECOND, CONNECTIONS_MAX, System.nanoTime());
+    this.connections = new TokenBucket(CONNECTIONS_PER_SECOND, CONNECTIONS_MAX, System.nanoTime());
     this.log = new PeerLog(this::name);
   }
 

@@ -1,6 +1,7 @@
 package dev.mallard.net;
 
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
+import dev.mallard.limit.LogThrottle;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -27,7 +28,7 @@ final class PeerLog {
   private static final Logger LOG = LoggerFactory.getLogger(PeerLog.class);
 
   private final Supplier<String> name;
-  private final LogPace<PeerFault> faults = new LogPace<>();
+  private final LogThrottle<PeerFault> faults = new LogThrottle<>();
 
   /** Why it is away, as far as the log has said so; empty once it is back. */
   private final Set<String> reasonsTold = new HashSet<>();

@@ -1,9 +1,10 @@
 package dev.mallard.net;
 
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.Introduction;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.limit.TokenBucket;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
@@ -17,7 +18,6 @@ import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServer;
@@ -47,7 +47,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private static final int CLOSE_SECONDS_MAX = 5;
   private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final VertxInternal vertx;
+  private final Vertx vertx;
   private final PeerNetworkOptions options;
   private final PeerListener listener;
   private final ReplicaId self;
@@ -101,7 +101,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
       PeerListener listener,
       Consumer<Channel> onSocket,
       TlsEngine engine) {
-    this.vertx = (VertxInternal) vertx;
+    this.vertx = vertx;
     this.options = options;
     this.listener = listener;
     this.engine = engine;
@@ -147,12 +147,12 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     gate = new AdmissionGate(limits.admission(), nowNanos);
     hosts =
         new HostFinder(
-            this.vertx,
+            vertx,
             this::isPeerAt,
             (host, addresses) -> gate.onHostFound(host, addresses, System.nanoTime()));
     client = vertx.createNetClient(clientOptions());
     caller = new PeerCaller(client, tls, connections, newPacer());
-    visits = new PeerVisits(self, peers, caller, this.vertx.createEventLoopContext());
+    visits = new PeerVisits(self, peers, caller, VertxInternals.newEventLoopContext(vertx));
     AcceptLimit limit = new AcceptLimit(() -> limits.socketsMax(peers.size()));
     acceptor = new PeerAcceptor(connections, tls, gate, limit);
     server = vertx.createNetServer(serverOptions()).connectHandler(acceptor::onSocket);
@@ -220,7 +220,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
             sendBudget),
         limits.wire().frameBytesMax(),
         new Penalty(limits.retry(), nowNanos),
-        new MessageRate(limits.inbound().perSecond(), limits.inbound().burst(), nowNanos),
+        new TokenBucket(limits.inbound().perSecond(), limits.inbound().burst(), nowNanos),
         () -> peers.isPresent(id) ? commonPace : formerPace,
         traffic);
   }
@@ -234,7 +234,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
               link,
               () -> peers.isPresent(link.id()),
               caller,
-              vertx.createEventLoopContext(),
+              VertxInternals.newEventLoopContext(vertx),
               new Backoff(retry.millisMin(), retry.millisMax(), new SplittableRandom()),
               retry.stableMillis()));
     }

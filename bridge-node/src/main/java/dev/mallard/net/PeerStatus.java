@@ -1,6 +1,6 @@
 package dev.mallard.net;
 
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.stake.ReplicaId;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.wire.PeerMessage;
-import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.Context;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class PeerVisits {
   private final ReplicaId self;
   private final PeerTable peers;
   private final PeerCaller caller;
-  private final ContextInternal context;
+  private final Context context;
 
   /** Where a chain's validators may be, and what is said to whoever is there. */
   private final Map<RsmId, Begin> begins = new ConcurrentHashMap<>();
@@ -47,7 +47,7 @@ final class PeerVisits {
     private long untilNanos = System.nanoTime();
   }
 
-  PeerVisits(ReplicaId self, PeerTable peers, PeerCaller caller, ContextInternal context) {
+  PeerVisits(ReplicaId self, PeerTable peers, PeerCaller caller, Context context) {
     this.self = self;
     this.peers = peers;
     this.caller = caller;

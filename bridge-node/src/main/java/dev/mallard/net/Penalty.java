@@ -1,6 +1,7 @@
 package dev.mallard.net;
 
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
+import dev.mallard.limit.TokenBucket;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,7 +23,7 @@ final class Penalty {
 
   private final long nanosMin;
   private final long nanosMax;
-  private final MessageRate forgiven;
+  private final TokenBucket forgiven;
   private long nanos;
   private long startNanos;
   private volatile long suspectUntilNanos;
@@ -30,7 +31,7 @@ final class Penalty {
   Penalty(NetLimits.Retry limits, long nowNanos) {
     this.nanosMin = TimeUnit.MILLISECONDS.toNanos(limits.penaltyMillisMin());
     this.nanosMax = TimeUnit.MILLISECONDS.toNanos(limits.penaltyMillisMax());
-    this.forgiven = new MessageRate(FAULTS_PER_SECOND, FAULTS_MAX, nowNanos);
+    this.forgiven = new TokenBucket(FAULTS_PER_SECOND, FAULTS_MAX, nowNanos);
     this.suspectUntilNanos = nowNanos;
   }
 

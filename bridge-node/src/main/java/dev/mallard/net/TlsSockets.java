@@ -4,7 +4,7 @@ import dev.mallard.stake.Hash32;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
-import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
@@ -30,31 +30,29 @@ final class TlsSockets {
   }
 
   /** For a socket that was just accepted, before anything was read from it. */
-  void secureAccepted(
-      NetSocketInternal socket, Consumer<Hash32> onSecured, Consumer<Throwable> onFailed) {
-    var allocator = socket.channelHandlerContext().alloc();
+  void secureAccepted(NetSocket socket, Consumer<Hash32> onSecured, Consumer<Throwable> onFailed) {
+    var allocator = VertxInternals.netty(socket).alloc();
     secure(socket, tls.map(t -> t.newServerHandler(allocator)), onSecured, onFailed);
   }
 
   /** For a socket that was just connected. */
-  void secureDialed(
-      NetSocketInternal socket, Consumer<Hash32> onSecured, Consumer<Throwable> onFailed) {
-    var allocator = socket.channelHandlerContext().alloc();
+  void secureDialed(NetSocket socket, Consumer<Hash32> onSecured, Consumer<Throwable> onFailed) {
+    var allocator = VertxInternals.netty(socket).alloc();
     secure(socket, tls.map(t -> t.newClientHandler(allocator)), onSecured, onFailed);
   }
 
   private void secure(
-      NetSocketInternal socket,
+      NetSocket socket,
       Optional<SslHandler> encryption,
       Consumer<Hash32> onSecured,
       Consumer<Throwable> onFailed) {
     if (encryption.isEmpty()) {
-      onSocket.accept(socket.channelHandlerContext().channel());
+      onSocket.accept(VertxInternals.netty(socket).channel());
       onSecured.accept(NO_KEY);
       return;
     }
     SslHandler handler = encryption.get();
-    socket.messageHandler(ReferenceCountUtil::release);
+    VertxInternals.onMessage(socket, ReferenceCountUtil::release);
     handler
         .handshakeFuture()
         .addListener(handshake -> {
@@ -64,8 +62,8 @@ final class TlsSockets {
             onFailed.accept(handshake.cause());
           }
         });
-    socket.channelHandlerContext().pipeline().addFirst(HANDLER, handler);
-    onSocket.accept(socket.channelHandlerContext().channel());
+    VertxInternals.netty(socket).pipeline().addFirst(HANDLER, handler);
+    onSocket.accept(VertxInternals.netty(socket).channel());
   }
 
   /** Tells the key that the other side has proven to have. */

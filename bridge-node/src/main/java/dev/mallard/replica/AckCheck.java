@@ -1,7 +1,7 @@
 package dev.mallard.replica;
 
-import dev.mallard.c3b.PeerFault;
 import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.SignerCheck;
 import dev.mallard.net.PeerTransport;

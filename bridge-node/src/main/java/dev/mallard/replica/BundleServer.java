@@ -2,7 +2,7 @@ package dev.mallard.replica;
 
 import dev.mallard.c3b.Effect;
 import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.net.LogPace;
+import dev.mallard.limit.LogThrottle;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.StoreException;
@@ -18,7 +18,7 @@ final class BundleServer {
   private final StreamLoop loop;
   private final PeerTransport peers;
   private final Shelf shelf;
-  private final LogPace<StreamId> unread = new LogPace<>();
+  private final LogThrottle<StreamId> unread = new LogThrottle<>();
 
   /** Where the bundles are. */
   @FunctionalInterface

@@ -1,7 +1,7 @@
 package dev.mallard.replica;
 
 import dev.mallard.bundle.BuiltBundle;
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.CertifiedBundle;
@@ -16,7 +16,7 @@ import dev.mallard.certify.EquivocationEvidence;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.certify.SignerAwayException;
 import dev.mallard.certify.SignerCheck;
-import dev.mallard.net.LogPace;
+import dev.mallard.limit.LogThrottle;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
@@ -48,7 +48,7 @@ final class Certification {
   private final Workers workers;
   private final Workers signing;
 
-  private final LogPace<ReplicaId> disagreements = new LogPace<>();
+  private final LogThrottle<ReplicaId> disagreements = new LogThrottle<>();
 
   private StreamLoop loop;
   private CertifiedSink certified;

@@ -2,7 +2,7 @@ package dev.mallard.replica;
 
 import dev.mallard.bundle.EpochEnd;
 import dev.mallard.c3b.Effect;
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.OfferedBundle;

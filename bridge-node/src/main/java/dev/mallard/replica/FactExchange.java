@@ -2,6 +2,7 @@ package dev.mallard.replica;
 
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
+import dev.mallard.limit.BoundedMap;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.Quorum;
 import dev.mallard.stake.ReplicaId;
@@ -65,10 +66,10 @@ public final class FactExchange {
   private final Workers workers;
   private final LongSupplier clockMillis;
 
-  private final Map<MessageId, Asked> open = newest(OPEN_MAX);
+  private final Map<MessageId, Asked> open = BoundedMap.fifo(OPEN_MAX);
 
   /** What the other chain has said may change: tokens wait, a receipt is to come. */
-  private final Map<MessageId, Asked> answered = newest(ANSWERED_MAX);
+  private final Map<MessageId, Asked> answered = BoundedMap.fifo(ANSWERED_MAX);
 
   /** Questions in this second: our own under our own name. */
   private final Map<ReplicaId, Integer> counts = new HashMap<>();
@@ -98,17 +99,6 @@ public final class FactExchange {
     this.peers = peers;
     this.workers = workers;
     this.clockMillis = clockMillis;
-  }
-
-  private static <V> Map<MessageId, V> newest(int max) {
-    return new LinkedHashMap<>() {
-      private static final long serialVersionUID = 1L;
-
-      @Override
-      protected boolean removeEldestEntry(Map.Entry<MessageId, V> eldest) {
-        return size() > max;
-      }
-    };
   }
 
   // --- what we want to know ---

@@ -1,6 +1,6 @@
 package dev.mallard.replica;
 
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.chain.PeerChannel;
 import dev.mallard.net.PeerListener;
 import dev.mallard.net.PeerTransport;

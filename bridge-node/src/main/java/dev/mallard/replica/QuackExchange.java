@@ -2,8 +2,8 @@ package dev.mallard.replica;
 
 import dev.mallard.c3b.Effect;
 import dev.mallard.c3b.Input;
-import dev.mallard.c3b.PeerFault;
 import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.QuackCertificate;
 import dev.mallard.net.PeerTransport;

@@ -1,6 +1,6 @@
 package dev.mallard.replica;
 
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.certify.AttestationDigest;
 import dev.mallard.certify.RenewedCertificate;

@@ -5,7 +5,7 @@ import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.certify.AttestationDigest;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignedAttestation;
-import dev.mallard.net.LogPace;
+import dev.mallard.limit.LogThrottle;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
@@ -34,7 +34,7 @@ final class RenewalServer {
   private final Workers signing;
   private final PeerTransport peers;
   private final Map<Attestation, SignedAttestation> signed = new ConcurrentHashMap<>();
-  private final LogPace<StreamId> unread = new LogPace<>();
+  private final LogThrottle<StreamId> unread = new LogThrottle<>();
 
   RenewalServer(
       StreamId stream,

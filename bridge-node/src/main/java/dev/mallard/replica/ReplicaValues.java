@@ -1,6 +1,6 @@
 package dev.mallard.replica;
 
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.Routing;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.NamedOutboxes;

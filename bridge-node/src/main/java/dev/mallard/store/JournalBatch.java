@@ -1,6 +1,6 @@
 package dev.mallard.store;
 
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.stake.StreamId;
 import java.util.ArrayList;

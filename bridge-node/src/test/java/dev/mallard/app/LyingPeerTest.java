@@ -10,7 +10,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.mallard.bundle.Blocks;
 import dev.mallard.bundle.BuiltBundle;
 import dev.mallard.bundle.BundleBuilder;
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.OfferedBundle;

@@ -3,7 +3,7 @@ package dev.mallard.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.replica.SharedBytes;
 import dev.mallard.replica.StreamMemory;
 import org.junit.jupiter.api.Tag;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.fixture.Tables;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;

@@ -3,6 +3,8 @@ package dev.mallard.c3b;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.fixture.FakeStream;
 import dev.mallard.c3b.fixture.Tables;
 import dev.mallard.c3b.receive.Crossings;

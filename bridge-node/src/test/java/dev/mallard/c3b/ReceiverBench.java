@@ -1,5 +1,6 @@
 package dev.mallard.c3b;
 
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.fixture.FakeStream;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.CertifiedBundle;

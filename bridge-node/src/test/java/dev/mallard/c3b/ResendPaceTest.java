@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.c3b.ack.LastCrossing;
 import dev.mallard.c3b.ack.PhiList;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.fixture.Tables;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.stake.StakeTable;

@@ -2,6 +2,7 @@ package dev.mallard.c3b;
 
 import dev.mallard.c3b.ack.LastCrossing;
 import dev.mallard.c3b.ack.PhiList;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.fixture.FakeStream;
 import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.stake.EpochTables;

@@ -3,6 +3,7 @@ package dev.mallard.c3b;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.c3b.ack.PhiList;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.fixture.Tables;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.stake.StakeTable;

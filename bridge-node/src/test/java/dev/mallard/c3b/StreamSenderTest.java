@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.c3b.ack.PhiList;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.fixture.FakeStream;
 import dev.mallard.c3b.fixture.Tables;
 import dev.mallard.stake.ReplicaId;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.Blocks;
 import dev.mallard.bundle.BuiltBundle;
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.Certificate;

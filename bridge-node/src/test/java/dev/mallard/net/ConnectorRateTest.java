@@ -3,6 +3,7 @@ package dev.mallard.net;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.limit.TokenBucket;
 import dev.mallard.wire.MessageSize;
 import dev.mallard.wire.PeerMessage;
 import dev.mallard.wire.PeerMessages;
@@ -17,7 +18,7 @@ class ConnectorRateTest {
     PeerMessage message = new PeerMessage.ConnectorMessage(Bytes.wrap(new byte[1_500_000]));
     int work = InboundWork.of(List.of(message), MessageSize.bytes(message));
     NetLimits.Inbound limits = NetLimits.defaults().inbound();
-    MessageRate rate = new MessageRate(limits.perSecond(), limits.burst(), 0);
+    TokenBucket rate = new TokenBucket(limits.perSecond(), limits.burst(), 0);
 
     for (int millis = 0; millis < 600_000; millis += 10) {
       assertEquals(0, rate.takeNanos(work, TimeUnit.MILLISECONDS.toNanos(millis)));

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
-import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +38,7 @@ class HostFinderTest {
                         .setHostsRefreshPeriod(1)
                         .addServer("127.0.0.1:" + NetworkFixture.freePort())
                         .setQueryTimeout(50)));
-    finder = new HostFinder((VertxInternal) vertx, wanted::contains, found::put);
+    finder = new HostFinder(vertx, wanted::contains, found::put);
   }
 
   @AfterEach

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
+import dev.mallard.limit.LogThrottle;
+import dev.mallard.limit.TokenBucket;
 import dev.mallard.wire.PeerMessage;
 import dev.mallard.wire.WireLimits;
 import java.util.List;
@@ -72,7 +74,7 @@ class NetBoundsTest {
 
   @Test
   void aRateAllowsItsBurstAndThenWhatTimeBrings() {
-    MessageRate rate = new MessageRate(100, 50, 0);
+    TokenBucket rate = new TokenBucket(100, 50, 0);
     assertTrue(rate.isWithin(50, 0));
     assertFalse(rate.isWithin(1, 0));
     assertFalse(rate.isWithin(1, SECOND / 101));
@@ -83,7 +85,7 @@ class NetBoundsTest {
 
   @Test
   void frequentLooksDoNotSlowARateDown() {
-    MessageRate rate = new MessageRate(1000, 10, 0);
+    TokenBucket rate = new TokenBucket(1000, 10, 0);
     int allowed = 0;
     for (long now = 0; now < SECOND; now += SECOND / 7001) {
       allowed += rate.isWithin(1, now) ? 1 : 0;
@@ -115,7 +117,7 @@ class NetBoundsTest {
 
   @Test
   void aDebtIsWaitedFor() {
-    MessageRate rate = new MessageRate(100, 50, 0);
+    TokenBucket rate = new TokenBucket(100, 50, 0);
     assertEquals(0, rate.takeNanos(50, 0));
     assertEquals(SECOND / 2, rate.takeNanos(50, 0));
     assertFalse(rate.isWithin(1, SECOND / 2));
@@ -175,25 +177,25 @@ class NetBoundsTest {
 
   @Test
   void aSubjectHasOneLineAtOnceAndThenOneInAWhile() {
-    LogPace<String> pace = new LogPace<>();
+    LogThrottle<String> pace = new LogThrottle<>();
     assertEquals(1, pace.due("a", 5));
     for (int i = 0; i < 1000; i++) {
       assertEquals(0, pace.due("a", 6 + i));
     }
     assertEquals(1, pace.due("b", 6));
-    assertEquals(1001, pace.due("a", 5 + LogPace.PAUSE_MILLIS));
+    assertEquals(1001, pace.due("a", 5 + LogThrottle.PAUSE_MILLIS));
   }
 
   @Test
   void whatGoesOnAllDayHasALineAnHour() {
-    LogPace<String> pace = new LogPace<>();
+    LogThrottle<String> pace = new LogThrottle<>();
     int lines = 0;
     for (long millis = 0; millis < 86_400_000; millis += 1_000) {
       lines += pace.due("a", millis) > 0 ? 1 : 0;
     }
     assertTrue(lines <= 24 + 6, lines + " lines");
     assertTrue(pace.due("a", 2 * 86_400_000) > 0);
-    assertEquals(1, pace.due("a", 2 * 86_400_000 + LogPace.PAUSE_MILLIS));
+    assertEquals(1, pace.due("a", 2 * 86_400_000 + LogThrottle.PAUSE_MILLIS));
   }
 
   @Test

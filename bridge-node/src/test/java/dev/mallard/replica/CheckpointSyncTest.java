@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.Blocks;
 import dev.mallard.bundle.BuiltBundle;
-import dev.mallard.c3b.PeerFault;
 import dev.mallard.c3b.ack.LastCrossing;
 import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.OfferedBundle;

@@ -1,8 +1,8 @@
 package dev.mallard.replica;
 
 import dev.mallard.bundle.Blocks;
-import dev.mallard.c3b.C3bParameters;
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.certify.SignatureSchemes;

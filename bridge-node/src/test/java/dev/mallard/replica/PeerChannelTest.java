@@ -3,7 +3,7 @@ package dev.mallard.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.chain.PeerChannel;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.BridgeAddress;

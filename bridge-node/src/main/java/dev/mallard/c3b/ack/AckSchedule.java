@@ -1,6 +1,6 @@
 package dev.mallard.c3b.ack;
 
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.IntConsumer;

@@ -1,7 +1,7 @@
 package dev.mallard.c3b.ack;
 
-import dev.mallard.c3b.C3bParameters;
-import dev.mallard.c3b.StepClock;
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.StepClock;
 import dev.mallard.c3b.schedule.Schedule;
 import java.util.Arrays;
 import java.util.BitSet;

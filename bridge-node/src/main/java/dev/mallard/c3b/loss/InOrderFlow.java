@@ -1,6 +1,6 @@
 package dev.mallard.c3b.loss;
 
-import dev.mallard.c3b.StepClock;
+import dev.mallard.c3b.base.StepClock;
 
 /**
  * Whether a replica is working through a backlog: it acknowledges many first transmissions, in

@@ -1,9 +1,9 @@
 package dev.mallard.c3b.loss;
 
-import dev.mallard.c3b.C3bParameters;
-import dev.mallard.c3b.StepClock;
 import dev.mallard.c3b.ack.LastCrossing;
 import dev.mallard.c3b.ack.PhiList;
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.StepClock;
 import dev.mallard.c3b.schedule.Schedule;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.c3b.send.OutboundBundle;

@@ -1,6 +1,6 @@
 package dev.mallard.c3b.quack;
 
-import dev.mallard.c3b.StepClock;
+import dev.mallard.c3b.base.StepClock;
 
 /**
  * When a source replica shares a quack that it has gathered from acks ([QUACK-3]): as the bundle's

@@ -1,6 +1,6 @@
 package dev.mallard.c3b.receive;
 
-import dev.mallard.c3b.Invariant;
+import dev.mallard.c3b.base.Invariant;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.stake.Hash32;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.mallard.c3b.receive;
 
-import dev.mallard.c3b.C3bParameters;
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;

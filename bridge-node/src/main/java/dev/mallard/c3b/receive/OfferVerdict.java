@@ -1,6 +1,6 @@
 package dev.mallard.c3b.receive;
 
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 
 /** What to do with an offered bundle, as far as its header tells ([RECV-1]). */
 public sealed interface OfferVerdict {

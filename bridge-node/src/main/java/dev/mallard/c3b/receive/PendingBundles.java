@@ -1,6 +1,6 @@
 package dev.mallard.c3b.receive;
 
-import dev.mallard.c3b.Invariant;
+import dev.mallard.c3b.base.Invariant;
 import dev.mallard.c3b.receive.PendingBundle.Offer;
 import dev.mallard.c3b.receive.PendingBundle.Stage;
 import dev.mallard.c3b.stream.OfferedBundle;

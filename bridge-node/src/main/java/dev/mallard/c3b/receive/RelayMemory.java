@@ -1,6 +1,6 @@
 package dev.mallard.c3b.receive;
 
-import dev.mallard.c3b.StepClock;
+import dev.mallard.c3b.base.StepClock;
 import java.util.TreeMap;
 
 /**

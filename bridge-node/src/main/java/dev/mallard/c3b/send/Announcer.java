@@ -1,6 +1,6 @@
 package dev.mallard.c3b.send;
 
-import dev.mallard.c3b.StepClock;
+import dev.mallard.c3b.base.StepClock;
 import java.util.Arrays;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;

@@ -1,6 +1,6 @@
 package dev.mallard.c3b.send;
 
-import dev.mallard.c3b.Invariant;
+import dev.mallard.c3b.base.Invariant;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.Epoch;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package dev.mallard.c3b.send;
 
-import dev.mallard.c3b.C3bParameters;
-import dev.mallard.c3b.StepClock;
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.StepClock;
 import java.util.function.Function;
 
 /**

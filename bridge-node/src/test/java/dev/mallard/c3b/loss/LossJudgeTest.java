@@ -2,9 +2,9 @@ package dev.mallard.c3b.loss;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.c3b.C3bParameters;
-import dev.mallard.c3b.StepClock;
 import dev.mallard.c3b.ack.PhiList;
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.StepClock;
 import dev.mallard.c3b.fixture.FakeStream;
 import dev.mallard.c3b.fixture.Tables;
 import dev.mallard.c3b.schedule.SendPair;

@@ -3,7 +3,7 @@ package dev.mallard.testnet.bench;
 import dev.mallard.app.LoopLimits;
 import dev.mallard.app.ThreadLoop;
 import dev.mallard.app.ThreadWorkers;
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Claimant;
 import dev.mallard.certify.Protection;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim;
 
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 
 /**
  * How often one replica may acknowledge to each replica of a source ([ACK-2]), by what it went

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim;
 
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.follow.ChainFollower;

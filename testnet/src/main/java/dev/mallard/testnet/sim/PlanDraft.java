@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim;
 
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.mallard.testnet.sim;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;

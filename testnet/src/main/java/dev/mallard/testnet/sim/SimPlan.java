@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim;
 
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim;
 
-import dev.mallard.c3b.C3bParameters;
 import dev.mallard.c3b.StreamSender;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.replica.BridgeReplica;

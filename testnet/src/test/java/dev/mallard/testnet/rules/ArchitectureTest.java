@@ -122,6 +122,17 @@ final class ArchitectureTest {
   }
 
   @Test
+  void oneAdapterUsesVertxInternals() {
+    noClasses()
+        .that()
+        .doNotHaveFullyQualifiedName("dev.mallard.net.VertxInternals")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.vertx..internal..", "io.vertx..impl..")
+        .check(all);
+  }
+
+  @Test
   void rocksDbStaysInTheStore() {
     noClasses()
         .that(not(resideInAnyPackage("dev.mallard.store..")))

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.bench.parts;
 
 import dev.mallard.bundle.EntriesCodec;
-import dev.mallard.c3b.C3bParameters;
 import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.quack.QuackTracker;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.c3b.schedule.TransmissionSchedule;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.app.NodeEnvironment;
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.chain.ChainConnector;

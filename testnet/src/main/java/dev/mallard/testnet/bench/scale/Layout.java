@@ -1,6 +1,6 @@
 package dev.mallard.testnet.bench.scale;
 
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.Protection;
 import dev.mallard.certify.SignatureScheme;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.c3b.C3bParameters;
 import dev.mallard.c3b.StreamReceiver;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.Certifier;
 import dev.mallard.certify.Routing;
 import dev.mallard.replica.ReplicaPorts;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.c3b.C3bParameters;
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.replica.ReplicaValues;
 import dev.mallard.testnet.sim.Altered;
 import dev.mallard.testnet.sim.Mutant;

@@ -1,4 +1,4 @@
-package dev.mallard.c3b;
+package dev.mallard.c3b.base;
 
 /** Why something a peer sent was turned down ([RECV-1]); counted against the peer, never fatal. */
 public enum PeerFault {

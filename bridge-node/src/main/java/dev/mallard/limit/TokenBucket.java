@@ -1,9 +1,9 @@
-package dev.mallard.net;
+package dev.mallard.limit;
 
 import java.util.concurrent.TimeUnit;
 
 /** A bucket that fills with time: lets a burst pass and bounds the rate. Not thread-safe. */
-final class MessageRate {
+public final class TokenBucket {
   private static final long NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final int perSecond;
@@ -12,7 +12,8 @@ final class MessageRate {
   private long left;
   private long filledNanos;
 
-  MessageRate(int perSecond, int burst, long nowNanos) {
+  /** Starts full. */
+  public TokenBucket(int perSecond, int burst, long nowNanos) {
     this.perSecond = perSecond;
     this.burst = burst;
     this.fillNanos = NANOS * burst / perSecond;
@@ -21,19 +22,19 @@ final class MessageRate {
   }
 
   /** Whether so many more are within the rate; they are counted if so. */
-  boolean isWithin(int messages, long nowNanos) {
+  public boolean isWithin(int tokens, long nowNanos) {
     fill(nowNanos);
-    if (messages > left) {
+    if (tokens > left) {
       return false;
     }
-    left -= messages;
+    left -= tokens;
     return true;
   }
 
   /** Counts so many in any case; returns for how long no more should come, 0 if they may. */
-  long takeNanos(int messages, long nowNanos) {
+  public long takeNanos(int tokens, long nowNanos) {
     fill(nowNanos);
-    left -= messages;
+    left -= tokens;
     return left >= 0 ? 0 : -left * NANOS / perSecond;
   }
 

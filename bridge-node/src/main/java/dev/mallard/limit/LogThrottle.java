@@ -1,6 +1,5 @@
-package dev.mallard.net;
+package dev.mallard.limit;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -10,7 +9,7 @@ import java.util.Map;
  *
  * @param <S> what lines are about, for example a peer's kind of fault
  */
-public final class LogPace<S> {
+public final class LogThrottle<S> {
   /** Between the first two lines on one subject. */
   public static final long PAUSE_MILLIS = 60_000;
 
@@ -25,15 +24,7 @@ public final class LogPace<S> {
     private long silent;
   }
 
-  private final Map<S, Line> lines =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<S, Line> eldest) {
-          return size() > SUBJECTS_MAX;
-        }
-      };
+  private final Map<S, Line> lines = BoundedMap.fifo(SUBJECTS_MAX);
 
   /**
    * Counts one more event.

@@ -1,4 +1,4 @@
-package dev.mallard.c3b;
+package dev.mallard.c3b.base;
 
 /**
  * Time as one state machine sees it, in milliseconds from an arbitrary start that is far above

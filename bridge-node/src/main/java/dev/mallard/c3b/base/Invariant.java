@@ -1,4 +1,4 @@
-package dev.mallard.c3b;
+package dev.mallard.c3b.base;
 
 import java.util.function.Supplier;
 

@@ -1,4 +1,4 @@
-package dev.mallard.c3b;
+package dev.mallard.c3b.base;
 
 /**
  * Limits and times of one stream; the same at all replicas where a sentence says so.

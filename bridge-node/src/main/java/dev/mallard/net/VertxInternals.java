@@ -1,0 +1,49 @@
+package dev.mallard.net;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Context;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
+import java.net.InetSocketAddress;
+import java.util.List;
+
+/** The only user of {@code io.vertx.core.internal}, which any Vert.x release may change. */
+final class VertxInternals {
+  private VertxInternals() {}
+
+  /** The socket's place in its Netty pipeline. */
+  static ChannelHandlerContext netty(NetSocket socket) {
+    return ((NetSocketInternal) socket).channelHandlerContext();
+  }
+
+  /** Receives Netty's buffers without a copy; the handler releases them. */
+  static void onMessage(NetSocket socket, Handler<Object> handler) {
+    ((NetSocketInternal) socket).messageHandler(handler);
+  }
+
+  /** Writes a Netty buffer without a copy. */
+  static void write(NetSocket socket, Object buffer) {
+    var _ = ((NetSocketInternal) socket).writeMessage(buffer);
+  }
+
+  /** A context on the next event loop, whichever thread calls. */
+  static Context newEventLoopContext(Vertx vertx) {
+    return ((VertxInternal) vertx).createEventLoopContext();
+  }
+
+  /** A timer that fires on the given context; returns its id. */
+  static long setTimer(Context context, long millis, Handler<Long> handler) {
+    return ((ContextInternal) context).setTimer(millis, handler);
+  }
+
+  /** Looks up all addresses of a name without blocking. */
+  static void resolveAll(
+      Vertx vertx, String name, Handler<AsyncResult<List<InetSocketAddress>>> handler) {
+    ((VertxInternal) vertx).nameResolver().resolveAll(name, handler);
+  }
+}
