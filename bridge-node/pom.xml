@@ -412,6 +412,8 @@
                 <configuration>
                   <systemPropertyVariables>
                     <mallard.tarball>${project.build.directory}/mallard-${project.version}-linux-x64.tar.gz</mallard.tarball>
+                    <mallard.version>${project.version}</mallard.version>
+                    <mallard.repository>${settings.localRepository}</mallard.repository>
                   </systemPropertyVariables>
                 </configuration>
               </execution>

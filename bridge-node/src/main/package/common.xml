@@ -20,6 +20,7 @@
         <include>completion.bash</include>
         <include>mallard.service</include>
         <include>monitoring/*</include>
+        <include>plugins/README.md</include>
       </includes>
     </fileSet>
     <fileSet>

@@ -8,6 +8,9 @@ import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.SignerAwayException;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.node.Connectors;
+import dev.mallard.node.ContractServices;
+import dev.mallard.node.MallardNode;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
@@ -42,6 +45,6 @@ public final class ConfiguredParts implements NodeParts {
   @Override
   public Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
       throws IOException {
-    return Connectors.remoteRegistry(chain, registry);
+    return ContractServices.installed().remoteRegistry(chain, registry);
   }
 }

@@ -35,8 +35,9 @@ import dev.mallard.app.cli.TransferCommand;
 import dev.mallard.app.cli.ValidatorCommand;
 import dev.mallard.certify.SignerAwayException;
 import dev.mallard.chain.Printable;
-import dev.mallard.config.LedgerUrl;
 import dev.mallard.config.PrivateKeys;
+import dev.mallard.node.MallardNode;
+import dev.mallard.provider.FileLedgerProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -148,8 +149,8 @@ public final class Mallard implements Runnable {
   private static void warnOfFileUrls(CommandLine command) {
     command.getParseResult().matchedArgs().stream()
         .flatMap(argument -> argument.typedValues().stream())
-        .flatMap(
-            value -> value instanceof URI url ? LedgerUrl.warning(url).stream() : Stream.empty())
+        .flatMap(value ->
+            value instanceof URI url ? FileLedgerProvider.warning(url).stream() : Stream.empty())
         .distinct()
         .forEach(warning -> command.getErr().println("warning: " + warning));
     command.getErr().flush();

@@ -1,7 +1,4 @@
-/**
- * The runtime around the core: loops, workers, and who is wired to whom. Starts at {@link
- * dev.mallard.app.MallardNode}.
- */
+/** The main class, and what only the command line needs. */
 @NullMarked
 package dev.mallard.app;
 

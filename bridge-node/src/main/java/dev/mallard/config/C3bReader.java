@@ -17,10 +17,10 @@ final class C3bReader {
   private static final int QUANTUM_MAX = 65_536;
   private static final int MILLIS_MAX = 3_600_000;
 
-  private final ConfigFields fields;
+  private final TomlFields fields;
   private boolean isSound = true;
 
-  C3bReader(ConfigFields fields) {
+  C3bReader(TomlFields fields) {
     this.fields = fields;
   }
 
@@ -83,17 +83,15 @@ final class C3bReader {
         : Optional.empty();
   }
 
-  private int integer(ConfigKey key, int max, int fallback) {
+  private int integer(String key, int max, int fallback) {
     return fields.integer(key, 1, max, fallback);
   }
 
-  private void noteUnless(
-      boolean holds, ConfigKey key, String relation, ConfigKey other, int bound) {
+  private void noteUnless(boolean holds, String key, String relation, String other, int bound) {
     if (!holds) {
       isSound = false;
       fields.note(
-          key,
-          String.format(Locale.ROOT, "make it %s %s, which is %d", relation, other.key(), bound));
+          key, String.format(Locale.ROOT, "make it %s %s, which is %d", relation, other, bound));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.mallard.config;
 
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.TextFile;
+import dev.mallard.chain.spi.ConnectorProvider;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Reads a node's configuration: a TOML file, over it environment variables ({@code
@@ -33,7 +36,16 @@ public final class ConfigFile {
   public static ConfigReading read(
       Path file, Map<String, String> environment, Map<String, String> flags) {
     List<Mistake> mistakes = new ArrayList<>();
-    ConfigLayers layers = new ConfigLayers(mistakes);
+    Map<String, ConnectorProvider> families;
+    try {
+      families = families();
+    } catch (IOException broken) {
+      return new ConfigReading.Unsound(
+          List.of(new Mistake("plugins", "*.jar", String.valueOf(broken.getMessage()))));
+    }
+    Map<String, ConfigKey.Echo> keys = ConfigKey.all(families.values());
+    Function<String, ConfigKey.Echo> echo = key -> keys.getOrDefault(key, ConfigKey.Echo.NEVER);
+    ConfigLayers layers = new ConfigLayers(keys.keySet(), mistakes);
     if (!text(file, mistakes).map(layers::addFile).orElse(false)) {
       return new ConfigReading.Unsound(mistakes);
     }
@@ -41,20 +53,28 @@ public final class ConfigFile {
     layers.addFlags(flags);
     Path base = Optional.ofNullable(file.toAbsolutePath().getParent()).orElseThrow();
     layers.addContactsOfValidatorsFiles(base);
-    ConfigFields fields = new ConfigFields(layers.settings(), base, mistakes);
-    List<ConfigFields> remotes =
+    TomlFields fields = new TomlFields(layers.settings(), echo, "", base, mistakes);
+    List<TomlFields> remotes =
         layers.remotes().stream()
-            .map(settings -> new ConfigFields(settings, base, mistakes))
+            .map(settings -> new TomlFields(settings, echo, "", base, mistakes))
             .toList();
-    Optional<NodeConfig> config = new ConfigReader(fields, remotes, mistakes).read();
+    Optional<NodeConfig> config = new ConfigReader(fields, remotes, mistakes).read(families);
     if (!mistakes.isEmpty() || config.isEmpty()) {
       return new ConfigReading.Unsound(mistakes);
     }
     List<String> warnings = new ArrayList<>(layers.warnings());
-    if (config.get().chain().place() instanceof NodeConfig.Ledger ledger) {
-      LedgerUrl.warning(ledger.url()).ifPresent(text -> warnings.add("chain.ledger: " + text));
-    }
+    warnings.addAll(config.get().chain().place().warnings());
     return new ConfigReading.Sound(config.get(), warnings);
+  }
+
+  /** Every key, with those of the installed chain families. */
+  public static Set<String> keys() throws IOException {
+    return ConfigKey.all(families().values()).keySet();
+  }
+
+  private static Map<String, ConnectorProvider> families() throws IOException {
+    return Plugins.load(
+        ConnectorProvider.class, ChainReader.FAMILIES, provider -> Set.of(provider.family()));
   }
 
   /**

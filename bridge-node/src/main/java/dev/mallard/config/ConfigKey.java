@@ -1,87 +1,78 @@
 package dev.mallard.config;
 
-import java.util.Arrays;
+import dev.mallard.chain.spi.ConnectorProvider;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Every key of a node's configuration; {@code node.example.toml} says what each means. */
-enum ConfigKey {
-  DATA_FOLDER("data-folder"),
+/** The keys that every node has; {@code node.example.toml} says what each means. */
+final class ConfigKey {
+  private static final Map<String, Echo> OWN = new LinkedHashMap<>();
 
-  IDENTITY_KEYSTORE("identity.keystore"),
-  IDENTITY_PASSWORD_FILE("identity.password-file", Echo.NEVER),
-  IDENTITY_SIGNER("identity.signer", Echo.WITHOUT_CREDENTIALS),
-  IDENTITY_SIGNER_KEY("identity.signer-key"),
+  static final String DATA_FOLDER = key("data-folder");
 
-  CHAIN_ID("chain.id"),
-  CHAIN_LEDGER("chain.ledger", Echo.WITHOUT_CREDENTIALS),
-  CHAIN_RPC_URLS("chain.rpc-urls", Echo.WITHOUT_CREDENTIALS),
-  CHAIN_WEB_SOCKET_URL("chain.web-socket-url", Echo.WITHOUT_CREDENTIALS),
-  CHAIN_OUTBOX("chain.outbox"),
-  CHAIN_INBOX("chain.inbox"),
-  CHAIN_REGISTRY("chain.registry"),
-  CHAIN_BRIDGE("chain.bridge"),
-  CHAIN_DEPLOYMENT_BLOCK("chain.deployment-block"),
-  CHAIN_POLL_MILLIS("chain.poll-millis"),
-  CHAIN_HEAD_AGE_SECONDS_MAX("chain.head-age-seconds-max"),
-  CHAIN_FINALITY("chain.finality"),
-  CHAIN_TRANSACTION_TYPE("chain.transaction-type"),
-  CHAIN_EVM_VERSION("chain.evm-version"),
-  CHAIN_TRANSACTION_GAS_MAX("chain.transaction-gas-max"),
-  CHAIN_TRANSACTION_BYTES_MAX("chain.transaction-bytes-max"),
-  CHAIN_EMPTY_BLOCKS("chain.empty-blocks"),
-  CHAIN_LOG_RANGE_BLOCKS_MAX("chain.log-range-blocks-max"),
-  CHAIN_BATCH_CALLS_MAX("chain.batch-calls-max"),
-  CHAIN_TIP_WEI_MIN("chain.tip-wei-min"),
-  CHAIN_FEE_WEI_MAX("chain.fee-wei-max"),
-  CHAIN_COMET_URLS("chain.comet-urls", Echo.WITHOUT_CREDENTIALS),
-  CHAIN_ABCI_URLS("chain.abci-urls", Echo.WITHOUT_CREDENTIALS),
-  CHAIN_TRUSTED_BLOCK("chain.trusted-block"),
-  CHAIN_TRUSTING_DAYS("chain.trusting-days"),
+  static final String IDENTITY_KEYSTORE = key("identity.keystore");
+  static final String IDENTITY_PASSWORD_FILE = key("identity.password-file", Echo.NEVER);
+  static final String IDENTITY_SIGNER = key("identity.signer", Echo.WITHOUT_CREDENTIALS);
+  static final String IDENTITY_SIGNER_KEY = key("identity.signer-key");
 
-  REMOTE_ID("remote.id"),
-  REMOTE_INBOX("remote.inbox"),
-  REMOTE_BRIDGE("remote.bridge"),
-  REMOTE_CONTACTS("remote.contacts"),
-  REMOTE_REGISTRY("remote.registry"),
-  REMOTE_RPC_URLS("remote.rpc-urls", Echo.WITHOUT_CREDENTIALS),
+  static final String CHAIN_ID = key("chain.id");
+  static final String CHAIN_FAMILY = key("chain.family");
+  static final String CHAIN_POLL_MILLIS = key("chain.poll-millis");
+  static final String CHAIN_HEAD_AGE_SECONDS_MAX = key("chain.head-age-seconds-max");
 
-  NET_ENDPOINT("net.endpoint"),
-  NET_LISTEN_HOST("net.listen-host"),
-  NET_PORT("net.port"),
-  NET_PROTECTION("net.protection"),
+  static final String REMOTE_ID = key("remote.id");
+  static final String REMOTE_INBOX = key("remote.inbox");
+  static final String REMOTE_BRIDGE = key("remote.bridge");
+  static final String REMOTE_CONTACTS = key("remote.contacts");
+  static final String REMOTE_REGISTRY = key("remote.registry");
+  static final String REMOTE_RPC_URLS = key("remote.rpc-urls", Echo.WITHOUT_CREDENTIALS);
 
-  API_HOST("api.host"),
-  API_PORT("api.port"),
-  API_TOKEN_FILE("api.token-file", Echo.NEVER),
-  API_PUBLIC("api.public"),
-  API_ALLOWED_ORIGINS("api.allowed-origins"),
-  API_CHAIN_FILES("api.chain-files"),
+  static final String NET_ENDPOINT = key("net.endpoint");
+  static final String NET_LISTEN_HOST = key("net.listen-host");
+  static final String NET_PORT = key("net.port");
+  static final String NET_PROTECTION = key("net.protection");
 
-  C3B_WINDOW_BUNDLES("c3b.window-bundles"),
-  C3B_WINDOW_BYTES("c3b.window-bytes"),
-  C3B_PHI_BITS("c3b.phi-bits"),
-  C3B_QUANTUM("c3b.quantum"),
-  C3B_TICK_MILLIS("c3b.tick-millis"),
-  C3B_LOSS_TIMEOUT_MILLIS_INITIAL("c3b.loss-timeout-millis-initial"),
-  C3B_LOSS_TIMEOUT_MILLIS_MIN("c3b.loss-timeout-millis-min"),
-  C3B_LOSS_TIMEOUT_MILLIS_MAX("c3b.loss-timeout-millis-max"),
-  C3B_ACK_INTERVAL_MILLIS("c3b.ack-interval-millis"),
-  C3B_HEARTBEAT_MILLIS("c3b.heartbeat-millis"),
-  C3B_FETCH_BATCH_BUNDLES("c3b.fetch-batch-bundles"),
+  static final String API_HOST = key("api.host");
+  static final String API_PORT = key("api.port");
+  static final String API_TOKEN_FILE = key("api.token-file", Echo.NEVER);
+  static final String API_PUBLIC = key("api.public");
+  static final String API_ALLOWED_ORIGINS = key("api.allowed-origins");
+  static final String API_CHAIN_FILES = key("api.chain-files");
 
-  DELIVERY_TAKEOVER_BLOCKS("delivery.takeover-blocks"),
-  DELIVERY_GAS_MAX("delivery.gas-max"),
-  DELIVERY_RETENTION_BUNDLES("delivery.retention-bundles"),
-  DELIVERY_WAIT_SECONDS_MAX("delivery.wait-seconds-max");
+  static final String C3B_WINDOW_BUNDLES = key("c3b.window-bundles");
+  static final String C3B_WINDOW_BYTES = key("c3b.window-bytes");
+  static final String C3B_PHI_BITS = key("c3b.phi-bits");
+  static final String C3B_QUANTUM = key("c3b.quantum");
+  static final String C3B_TICK_MILLIS = key("c3b.tick-millis");
+  static final String C3B_LOSS_TIMEOUT_MILLIS_INITIAL = key("c3b.loss-timeout-millis-initial");
+  static final String C3B_LOSS_TIMEOUT_MILLIS_MIN = key("c3b.loss-timeout-millis-min");
+  static final String C3B_LOSS_TIMEOUT_MILLIS_MAX = key("c3b.loss-timeout-millis-max");
+  static final String C3B_ACK_INTERVAL_MILLIS = key("c3b.ack-interval-millis");
+  static final String C3B_HEARTBEAT_MILLIS = key("c3b.heartbeat-millis");
+  static final String C3B_FETCH_BATCH_BUNDLES = key("c3b.fetch-batch-bundles");
+
+  static final String DELIVERY_TAKEOVER_BLOCKS = key("delivery.takeover-blocks");
+  static final String DELIVERY_GAS_MAX = key("delivery.gas-max");
+  static final String DELIVERY_RETENTION_BUNDLES = key("delivery.retention-bundles");
+  static final String DELIVERY_WAIT_SECONDS_MAX = key("delivery.wait-seconds-max");
+
+  /** A provider's key that the rules of {@code [net]} refer to. */
+  static final String CHAIN_LEDGER = "chain.ledger";
+
+  /** The table in which providers have their keys. */
+  static final String CHAIN = "chain";
 
   /** How much of a value may appear in a message: logs and terminals are read by others. */
   enum Echo {
     /** As it stands. */
     FULL,
+    /** As it stands, unless it looks like a URL. */
+    WITHOUT_URLS,
     /** URLs: scheme, host and port; providers put keys into the rest. */
     WITHOUT_CREDENTIALS,
     /** Nothing: where a file with a secret is named, people write the secret itself. */
@@ -94,50 +85,37 @@ enum ConfigKey {
   /** Environment variables that may set keys start with this. */
   static final String VARIABLE_PREFIX = "MALLARD_";
 
-  private final String key;
-  private final Echo echo;
+  private ConfigKey() {}
 
-  ConfigKey(String key) {
-    this(key, Echo.FULL);
+  private static String key(String key) {
+    return key(key, Echo.FULL);
   }
 
-  ConfigKey(String key, Echo echo) {
-    this.key = key;
-    this.echo = echo;
-  }
-
-  /** As the file and {@code --set} spell it: {@code net.port}. */
-  String key() {
+  private static String key(String key, Echo echo) {
+    OWN.put(key, echo);
     return key;
   }
 
-  Echo echo() {
-    return echo;
+  /** These keys and those of the providers, as the file and {@code --set} spell them. */
+  static Map<String, Echo> all(Collection<ConnectorProvider> providers) {
+    Map<String, Echo> all = new LinkedHashMap<>(OWN);
+    for (ConnectorProvider provider : providers) {
+      new TreeSet<>(provider.keys()).forEach(key -> all.putIfAbsent(CHAIN + "." + key, Echo.FULL));
+      provider.secretKeys().forEach(key -> all.put(CHAIN + "." + key, Echo.WITHOUT_CREDENTIALS));
+    }
+    return all;
   }
 
-  /** Whether it stands in a table of the list {@code [[remote]]}, of which there may be several. */
-  boolean isOfRemote() {
-    return key.startsWith(REMOTE + ".");
-  }
-
-  /** The environment variable that overrides it: {@code MALLARD_NET_PORT}. */
-  String variable() {
-    return variableOf(key);
-  }
-
+  /** The environment variable that overrides a key: {@code MALLARD_NET_PORT}. */
   static String variableOf(String key) {
     return VARIABLE_PREFIX + key.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
   }
 
-  static Optional<ConfigKey> find(String key) {
-    return Arrays.stream(values()).filter(known -> known.key.equals(key)).findAny();
-  }
-
   /** The tables of the file: {@code net}, {@code api} … */
   static Set<String> sections() {
-    return Arrays.stream(values())
-        .filter(known -> known.key.indexOf('.') > 0)
-        .map(known -> known.key.substring(0, known.key.indexOf('.')))
+    return OWN.keySet().stream()
+        .filter(key -> key.indexOf('.') > 0)
+        .map(key -> key.substring(0, key.indexOf('.')))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 }

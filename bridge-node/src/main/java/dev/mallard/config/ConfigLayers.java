@@ -3,7 +3,7 @@ package dev.mallard.config;
 import dev.mallard.chain.Mistake;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.tuweni.toml.TomlArray;
 import org.apache.tuweni.toml.TomlParseResult;
-import org.apache.tuweni.toml.TomlPosition;
 import org.apache.tuweni.toml.TomlTable;
 
 /**
@@ -19,9 +18,10 @@ import org.apache.tuweni.toml.TomlTable;
  * mistake.
  */
 final class ConfigLayers {
+  private final Set<String> keys;
   private final List<Mistake> mistakes;
-  private final Map<ConfigKey, Setting> settings = new EnumMap<>(ConfigKey.class);
-  private final List<Map<ConfigKey, Setting>> remotes = new ArrayList<>();
+  private final Map<String, Setting> settings = new HashMap<>();
+  private final List<Map<String, Setting>> remotes = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
   /** By position in {@link #remotes}. */
@@ -32,16 +32,17 @@ final class ConfigLayers {
    */
   private boolean hasSingleRemote;
 
-  ConfigLayers(List<Mistake> mistakes) {
+  ConfigLayers(Set<String> keys, List<Mistake> mistakes) {
+    this.keys = keys;
     this.mistakes = mistakes;
   }
 
-  Map<ConfigKey, Setting> settings() {
+  Map<String, Setting> settings() {
     return settings;
   }
 
   /** Those of each table {@code [[remote]]}; only the file has them. */
-  List<Map<ConfigKey, Setting>> remotes() {
+  List<Map<String, Setting>> remotes() {
     return remotes;
   }
 
@@ -52,7 +53,7 @@ final class ConfigLayers {
   /** After all layers: gives contacts to remotes that only name a validators file. */
   void addContactsOfValidatorsFiles(Path base) {
     validatorsFiles.forEach((position, file) -> {
-      Map<ConfigKey, Setting> remote = remotes.get(position);
+      Map<String, Setting> remote = remotes.get(position);
       if (!remote.containsKey(ConfigKey.REMOTE_CONTACTS)
           && !remote.containsKey(ConfigKey.REMOTE_REGISTRY)) {
         ValidatorsFile.contacts(file, base, mistakes)
@@ -82,20 +83,20 @@ final class ConfigLayers {
       hasSingleRemote = true;
       warnings.add(
           "[remote] ("
-              + position(file, List.of(ConfigKey.REMOTE))
+              + Setting.position(file, List.of(ConfigKey.REMOTE))
               + ") is deprecated: write [[remote]]");
       addRemote(table);
     } else if (file.contains(List.of(ConfigKey.REMOTE))) {
       mistakes.add(
           new Mistake(
-              ConfigKey.REMOTE + " (" + position(file, List.of(ConfigKey.REMOTE)) + ")",
+              ConfigKey.REMOTE + " (" + Setting.position(file, List.of(ConfigKey.REMOTE)) + ")",
               Setting.NOT_SHOWN,
               "write [[remote]]: a node may serve several chains, each in a table of its own"));
     }
   }
 
   private void addRemote(TomlTable table) {
-    Map<ConfigKey, Setting> remote = new EnumMap<>(ConfigKey.class);
+    Map<String, Setting> remote = new HashMap<>();
     remotes.add(remote);
     table.keyPathSet(true).stream()
         .sorted(ConfigLayers::byPosition)
@@ -114,29 +115,24 @@ final class ConfigLayers {
   }
 
   private void addPath(
-      String prefix, TomlTable file, List<String> path, Map<ConfigKey, Setting> into) {
+      String prefix, TomlTable file, List<String> path, Map<String, Setting> into) {
     Object value = file.get(path);
     String key = prefix + String.join(".", path);
-    Optional<ConfigKey> known = ConfigKey.find(key);
     Optional<RetiredKey> retired = RetiredKey.find(key);
-    if (known.isPresent() && value != null) {
-      into.put(known.get(), new Setting(value, position(file, path)));
+    if (keys.contains(key) && value != null) {
+      into.put(key, Setting.at(file, path));
     } else if (retired.isPresent() && value != null) {
-      addRetired(retired.get(), new Setting(value, position(file, path)));
+      addRetired(retired.get(), Setting.at(file, path));
     } else if (!(value instanceof TomlTable) || isUnknownTable(path)) {
-      String origin = position(file, path);
+      String origin = Setting.position(file, path);
       mistakes.add(
-          new Mistake(key + " (" + origin + ")", Setting.NOT_SHOWN, NearestKey.remedyFor(key)));
+          new Mistake(
+              key + " (" + origin + ")", Setting.NOT_SHOWN, NearestKey.remedyFor(key, keys)));
     }
   }
 
   private static boolean isUnknownTable(List<String> path) {
     return path.size() == 1 && !ConfigKey.sections().contains(path.getFirst());
-  }
-
-  private static String position(TomlTable file, List<String> path) {
-    TomlPosition position = file.inputPositionOf(path);
-    return position == null ? "file" : "line " + position.line();
   }
 
   /**
@@ -145,13 +141,11 @@ final class ConfigLayers {
    */
   void addEnvironment(Map<String, String> environment) {
     Set<String> sections = ConfigKey.sections();
-    Map<String, ConfigKey> byVariable = new TreeMap<>();
-    for (ConfigKey key : ConfigKey.values()) {
-      byVariable.put(key.variable(), key);
-    }
+    Map<String, String> byVariable = new TreeMap<>();
+    keys.forEach(key -> byVariable.put(ConfigKey.variableOf(key), key));
     ServiceLinks.removedFrom(environment)
         .forEach((name, value) -> {
-          ConfigKey key = byVariable.get(name);
+          String key = byVariable.get(name);
           Optional<RetiredKey> retired = RetiredKey.findVariable(name);
           Setting setting = new Setting(value, "environment " + name);
           if (key != null) {
@@ -159,15 +153,16 @@ final class ConfigLayers {
           } else if (retired.isPresent()) {
             override(retired.get(), name, setting);
           } else if (sections.stream().anyMatch(section -> isOfSection(name, section))) {
-            mistakes.add(new Mistake(name, Setting.NOT_SHOWN, NearestKey.remedyForVariable(name)));
+            mistakes.add(
+                new Mistake(name, Setting.NOT_SHOWN, NearestKey.remedyForVariable(name, keys)));
           } else {
             LogSettings.check(name, value, mistakes, warnings);
           }
         });
   }
 
-  private void override(ConfigKey key, String name, Setting setting) {
-    if (!key.isOfRemote()) {
+  private void override(String key, String name, Setting setting) {
+    if (!key.startsWith(ConfigKey.REMOTE + ".")) {
       settings.put(key, setting);
     } else if (hasSingleRemote) {
       remotes.getFirst().put(key, setting);
@@ -201,16 +196,15 @@ final class ConfigLayers {
   }
 
   private void addFlag(String name, String value) {
-    Optional<ConfigKey> key = ConfigKey.find(name);
     Optional<RetiredKey> retired = RetiredKey.find(name);
     Setting setting = new Setting(value, "--set");
     String shown = name + " (--set)";
-    if (key.isPresent()) {
-      override(key.get(), shown, setting);
+    if (keys.contains(name)) {
+      override(name, shown, setting);
     } else if (retired.isPresent()) {
       override(retired.get(), shown, setting);
     } else {
-      mistakes.add(new Mistake(shown, Setting.NOT_SHOWN, NearestKey.remedyFor(name)));
+      mistakes.add(new Mistake(shown, Setting.NOT_SHOWN, NearestKey.remedyFor(name, keys)));
     }
   }
 }

@@ -3,11 +3,13 @@ package dev.mallard.config;
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.Protection;
 import dev.mallard.chain.Mistake;
+import dev.mallard.chain.spi.ConnectorProvider;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -36,23 +38,23 @@ final class ConfigReader {
       "\"https://app.example.org\", in lower case and without a path or a slash at the end; or \"*\" for all";
   private static final Set<String> HTTP = Set.of("http", "https");
 
-  private final ConfigFields fields;
-  private final List<ConfigFields> remotes;
+  private final TomlFields fields;
+  private final List<TomlFields> remotes;
   private final List<Mistake> mistakes;
 
   /** {@code remotes}: the fields of each table {@code [[remote]]}. */
-  ConfigReader(ConfigFields fields, List<ConfigFields> remotes, List<Mistake> mistakes) {
+  ConfigReader(TomlFields fields, List<TomlFields> remotes, List<Mistake> mistakes) {
     this.fields = fields;
     this.remotes = List.copyOf(remotes);
     this.mistakes = mistakes;
   }
 
   /** Empty if a mistake was noted on the way. */
-  Optional<NodeConfig> read() {
+  Optional<NodeConfig> read(Map<String, ConnectorProvider> families) {
     Optional<Path> dataFolder =
         fields.path(ConfigKey.DATA_FOLDER, "the folder that this node keeps its records in");
     Optional<NodeConfig.Identity> identity = identity();
-    Optional<NodeConfig.Chain> chain = new ChainReader(fields).read();
+    Optional<NodeConfig.Chain> chain = new ChainReader(fields, families).read();
     List<NodeConfig.Remote> served = new RemotesReader(fields, remotes, mistakes).read();
     Optional<NodeConfig.Net> net = net();
     Optional<NodeConfig.Api> api = api();
@@ -94,7 +96,7 @@ final class ConfigReader {
   }
 
   private Optional<KeyPlace> keyAtSigner() {
-    for (ConfigKey key : List.of(ConfigKey.IDENTITY_KEYSTORE, ConfigKey.IDENTITY_PASSWORD_FILE)) {
+    for (String key : List.of(ConfigKey.IDENTITY_KEYSTORE, ConfigKey.IDENTITY_PASSWORD_FILE)) {
       if (fields.has(key)) {
         fields.note(key, "remove it: the bridge key is at identity.signer");
       }
@@ -210,9 +212,9 @@ final class ConfigReader {
     noteSameFile(ConfigKey.IDENTITY_PASSWORD_FILE, ConfigKey.IDENTITY_KEYSTORE);
   }
 
-  private void noteSameFile(ConfigKey key, ConfigKey other) {
+  private void noteSameFile(String key, String other) {
     if (fields.has(key) && fields.value(key).equals(fields.value(other))) {
-      fields.note(key, "write another file: this is " + other.key());
+      fields.note(key, "write another file: this is " + other);
     }
   }
 }

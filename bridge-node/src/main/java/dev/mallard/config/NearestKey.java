@@ -1,9 +1,10 @@
 package dev.mallard.config;
 
-import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** Finds what a misspelt name was meant to be. */
 final class NearestKey {
@@ -12,19 +13,18 @@ final class NearestKey {
   private NearestKey() {}
 
   /** The remedy for an unknown key. */
-  static String remedyFor(String unknown) {
-    List<String> known = Arrays.stream(ConfigKey.values()).map(ConfigKey::key).toList();
-    return "no such key; did you mean " + nearest(unknown, known) + "? Else remove it";
+  static String remedyFor(String unknown, Set<String> keys) {
+    return "no such key; did you mean " + nearest(unknown, keys) + "? Else remove it";
   }
 
   /** The remedy for an unknown environment variable. */
-  static String remedyForVariable(String unknown) {
-    List<String> known = Arrays.stream(ConfigKey.values()).map(ConfigKey::variable).toList();
+  static String remedyForVariable(String unknown, Set<String> keys) {
+    List<String> known = keys.stream().map(ConfigKey::variableOf).toList();
     return "no such variable; did you mean " + nearest(unknown, known) + "? Else unset it";
   }
 
   /** The name with the fewest single-letter edits; camel case counts as kebab case. */
-  static String nearest(String unknown, List<String> names) {
+  static String nearest(String unknown, Collection<String> names) {
     String cut = unknown.length() > NAME_CHARS_MAX ? unknown.substring(0, NAME_CHARS_MAX) : unknown;
     String folded = fold(cut);
     return names.stream()

@@ -4,12 +4,10 @@ import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.Introduction;
 import dev.mallard.certify.Protection;
 import dev.mallard.certify.SigningDomain;
-import dev.mallard.chain.cometbft.LightClientOptions;
-import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,10 +49,7 @@ public record NodeConfig(
   /** The TokenBridges that it knows of, by their chains. */
   public Map<RsmId, BridgeAddress> tokenBridges() {
     Map<RsmId, BridgeAddress> bridges = new HashMap<>();
-    chain
-        .contracts()
-        .flatMap(Contracts::bridge)
-        .ifPresent(bridge -> bridges.put(chain.id(), bridge));
+    chain.place().bridge().ifPresent(bridge -> bridges.put(chain.id(), bridge));
     remotes.forEach(remote -> remote.bridge().ifPresent(b -> bridges.put(remote.id(), b)));
     return bridges;
   }
@@ -77,69 +72,12 @@ public record NodeConfig(
    * @param pollMillis between looks at the chain when no hint comes
    * @param headAgeSecondsMax an older newest block makes the node unhealthy
    */
-  public record Chain(RsmId id, Place place, int pollMillis, int headAgeSecondsMax) {
+  public record Chain(RsmId id, ConfiguredChain place, int pollMillis, int headAgeSecondsMax) {
     /** What certificates for this chain are bound to. */
     public BridgeAddress inbox() {
-      return place.inbox();
-    }
-
-    /** Its contracts, if it has any. */
-    public Optional<Contracts> contracts() {
-      return place instanceof Contracts contracts ? Optional.of(contracts) : Optional.empty();
-    }
-
-    /**
-     * Its contracts, for what can't be done without.
-     *
-     * @throws IOException if it has none
-     */
-    public Contracts requireContracts() throws IOException {
-      return contracts()
-          .orElseThrow(
-              () -> new IOException("chain " + id + " has no contracts: there this can't be done"));
+      return place.inbox(id);
     }
   }
-
-  /** Where a chain keeps what the bridge needs of it. */
-  public sealed interface Place {
-    /** What certificates for this chain are bound to. */
-    BridgeAddress inbox();
-  }
-
-  /** In the state of a CometBFT application, which proves all that is read of it. */
-  public record Abci(LightClientOptions proofs, BridgeAddress inbox) implements Place {}
-
-  /**
-   * In contracts.
-   *
-   * @param registry its StakeRegistry contract: the local validators and their endpoints
-   * @param bridge its TokenBridge, so that transfers are known as such; only for people
-   * @param deploymentBlock where reading the Outbox starts
-   * @param proofs how final blocks are proven; empty if the chain's own node is trusted
-   * @param profile overrides; always names the finality rule
-   */
-  public record Contracts(
-      List<URI> rpcUrls,
-      Optional<URI> webSocketUrl,
-      BridgeAddress outbox,
-      BridgeAddress inbox,
-      BridgeAddress registry,
-      Optional<BridgeAddress> bridge,
-      long deploymentBlock,
-      Optional<LightClientOptions> proofs,
-      ChainProfile profile)
-      implements Place {
-    public Contracts {
-      rpcUrls = List.copyOf(rpcUrls);
-    }
-  }
-
-  /**
-   * In a ledger of its own.
-   *
-   * @param url {@code file:}, or {@code http:} for etcd
-   */
-  public record Ledger(URI url, BridgeAddress inbox) implements Place {}
 
   /**
    * Another chain that this node serves. Who validates there the local Inbox says.

@@ -19,13 +19,13 @@ final class RemotesReader {
   /** Written in the place of its Inbox' address if a chain has none. */
   private static final String NO_CONTRACTS = "none";
 
-  private final ConfigFields node;
-  private final List<ConfigFields> tables;
+  private final TomlFields node;
+  private final List<TomlFields> tables;
   private final List<Mistake> mistakes;
   private final Set<Object> ids = new HashSet<>();
 
   /** {@code node}: the fields of the rest of the file. */
-  RemotesReader(ConfigFields node, List<ConfigFields> tables, List<Mistake> mistakes) {
+  RemotesReader(TomlFields node, List<TomlFields> tables, List<Mistake> mistakes) {
     this.node = node;
     this.tables = List.copyOf(tables);
     this.mistakes = mistakes;
@@ -47,7 +47,7 @@ final class RemotesReader {
     return remotes;
   }
 
-  private Optional<NodeConfig.Remote> read(ConfigFields table) {
+  private Optional<NodeConfig.Remote> read(TomlFields table) {
     Optional<RsmId> id = table.number(ConfigKey.REMOTE_ID, 1, Long.MAX_VALUE).map(RsmId::new);
     Optional<Object> written = table.value(ConfigKey.REMOTE_ID);
     if (written.isPresent() && !ids.add(written.get())) {
@@ -73,11 +73,11 @@ final class RemotesReader {
         : Optional.empty();
   }
 
-  static boolean hasNoContracts(ConfigFields table) {
+  static boolean hasNoContracts(TomlFields table) {
     return table.value(ConfigKey.REMOTE_INBOX).equals(Optional.of(NO_CONTRACTS));
   }
 
-  private static Optional<NodeConfig.RemoteRegistry> registry(ConfigFields table) {
+  private static Optional<NodeConfig.RemoteRegistry> registry(TomlFields table) {
     if (!table.has(ConfigKey.REMOTE_REGISTRY) && !table.has(ConfigKey.REMOTE_RPC_URLS)) {
       return Optional.empty();
     }

@@ -2,7 +2,10 @@ package dev.mallard.config;
 
 import dev.mallard.chain.http.HttpEndpoint;
 import java.net.URI;
+import java.util.List;
+import java.util.Objects;
 import org.apache.tuweni.toml.TomlArray;
+import org.apache.tuweni.toml.TomlPosition;
 import org.apache.tuweni.toml.TomlTable;
 
 /**
@@ -15,11 +18,23 @@ import org.apache.tuweni.toml.TomlTable;
 record Setting(Object value, String origin) {
   static final String NOT_SHOWN = "(not shown)";
 
+  /** The value at a path that the table has. */
+  static Setting at(TomlTable table, List<String> path) {
+    return new Setting(Objects.requireNonNull(table.get(path)), position(table, path));
+  }
+
+  static String position(TomlTable table, List<String> path) {
+    TomlPosition position = table.inputPositionOf(path);
+    return position == null ? "file" : "line " + position.line();
+  }
+
   /** What a message may show of it. */
   String shown(ConfigKey.Echo echo) {
     return switch (echo) {
       case NEVER -> NOT_SHOWN;
       case WITHOUT_CREDENTIALS -> withoutCredentials();
+      case WITHOUT_URLS ->
+          value.toString().matches("(?s).*[@/].*") ? withoutCredentials() : shownInFull();
       case FULL -> shownInFull();
     };
   }

@@ -1,68 +1,312 @@
 package dev.mallard.config;
 
 import dev.mallard.chain.Mistake;
+import dev.mallard.chain.spi.ChainSettings;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.registry.Endpoint;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.toml.TomlArray;
-import org.apache.tuweni.toml.TomlPosition;
 import org.apache.tuweni.toml.TomlTable;
 
 /**
- * Reads the fields of one TOML table; whatever is wrong is noted as a {@link Mistake} and read on.
+ * Reads the settings one by one; what is wrong is noted as a {@link Mistake} with its remedy and
+ * read on.
  */
-public final class TomlFields {
+public final class TomlFields implements ChainSettings {
+  /** RPC URLs of a chain at the most: each is polled. */
+  static final int RPC_URLS_MAX = 8;
 
-  private final TomlTable table;
+  /** Where to begin to look for a chain's nodes: one answers for all. */
+  static final int CONTACTS_MAX = 16;
+
+  private static final Pattern HOST = Pattern.compile("[0-9a-zA-Z_:.-]{1,253}");
+  private static final Pattern PUBLIC_KEY = Pattern.compile("0x[0-9a-fA-F]{128}");
+  private static final Pattern DECIMAL = Pattern.compile("-?[0-9]{1,18}");
+  private static final String ADDRESS_REMEDY =
+      "write a contract's or account's address: 0x and 40 hex digits";
+
+  private final Map<String, Setting> settings;
+  private final Function<String, ConfigKey.Echo> echo;
   private final String prefix;
+  private final Path base;
   private final List<Mistake> mistakes;
 
   /**
+   * The fields of one table of a file that has no layers.
+   *
    * @param prefix of the keys in messages, for example {@code validator[2].}
    * @param mistakes where mistakes are noted
    */
   public TomlFields(TomlTable table, String prefix, List<Mistake> mistakes) {
-    this.table = table;
+    this(new TreeMap<>(), _ -> ConfigKey.Echo.WITHOUT_URLS, prefix, Path.of(""), mistakes);
+    table.keySet().forEach(key -> settings.put(prefix + key, Setting.at(table, List.of(key))));
+  }
+
+  /** Settings by their full keys; relative paths start at {@code base}. */
+  TomlFields(
+      Map<String, Setting> settings,
+      Function<String, ConfigKey.Echo> echo,
+      String prefix,
+      Path base,
+      List<Mistake> mistakes) {
+    this.settings = settings;
+    this.echo = echo;
     this.prefix = prefix;
+    this.base = base;
     this.mistakes = mistakes;
   }
 
-  /** Whether the key is there. */
-  public boolean has(String key) {
-    return table.contains(List.of(key));
+  /** The same settings, by their keys within a table. */
+  TomlFields section(String name) {
+    return new TomlFields(settings, echo, prefix + name + ".", base, mistakes);
+  }
+
+  boolean hasMistakes() {
+    return !mistakes.isEmpty();
   }
 
   /** What the parser read. */
   public Optional<Object> raw(String key) {
-    return Optional.ofNullable(table.get(List.of(key)));
+    return Optional.ofNullable(settings.get(prefix + key)).map(Setting::value);
   }
 
   /** A required number from 1 up to 2^63 − 1, also in quotes. */
   public Optional<Long> positive(String key, String remedy) {
-    return required(key, remedy, raw -> ConfigFields.numberOf(raw, 1, Long.MAX_VALUE));
+    return required(key, remedy, raw -> numberOf(raw, 1, Long.MAX_VALUE));
+  }
+
+  @Override
+  public boolean has(String key) {
+    return raw(key).isPresent();
+  }
+
+  @Override
+  public Optional<Object> value(String key) {
+    return raw(key).map(Object::toString);
+  }
+
+  @Override
+  public Optional<Long> number(String key, long min, long max) {
+    return required(key, numberRemedy(min, max), raw -> numberOf(raw, min, max));
+  }
+
+  /** A number that has a default. */
+  long number(String key, long min, long max, long fallback) {
+    return has(key) ? number(key, min, max).orElse(fallback) : fallback;
+  }
+
+  @Override
+  public int integer(String key, int min, int max, int fallback) {
+    return Math.toIntExact(number(key, min, max, fallback));
+  }
+
+  private static String numberRemedy(long min, long max) {
+    return "write a number from " + min + (max == Long.MAX_VALUE ? " up" : " to " + max);
+  }
+
+  private static Optional<Long> numberOf(Object raw, long min, long max) {
+    Optional<Long> number =
+        switch (raw) {
+          case Long value -> Optional.of(value);
+          case String text ->
+              Optional.of(Pasted.trim(text)).filter(DECIMAL.asMatchPredicate()).map(Long::valueOf);
+          default -> Optional.empty();
+        };
+    return number.filter(value -> value >= min && value <= max);
+  }
+
+  @Override
+  public Optional<BridgeAddress> address(String key) {
+    return parsed(key, ADDRESS_REMEDY, Eip55::parse);
+  }
+
+  /** An address that may be left out. */
+  Optional<BridgeAddress> addressIfAny(String key) {
+    return has(key) ? address(key) : Optional.empty();
+  }
+
+  /** A required secp256k1 public key, 64 bytes. */
+  Optional<Bytes> publicKey(String key) {
+    String remedy =
+        "write the bridge key's public key: 0x and 128 hex digits, as the signer lists it under"
+            + " /api/v1/eth1/publicKeys";
+    return text(
+        key,
+        remedy,
+        text -> Optional.of(text).filter(PUBLIC_KEY.asMatchPredicate()).map(Bytes::fromHexString));
+  }
+
+  /** A host name or address; looks nothing up. */
+  String host(String key, String fallback) {
+    String remedy = "write a host name or an IP address, without brackets and port";
+    Function<String, Optional<String>> read =
+        text -> Optional.of(text).filter(host -> HOST.matcher(host).matches());
+    return has(key) ? text(key, remedy, read).orElse(fallback) : fallback;
+  }
+
+  /** Where others reach this node, if it was written. */
+  Optional<Endpoint> endpoint(String key) {
+    String remedy = "write the host name or IP address that others reach, a colon and the port";
+    return has(key) ? text(key, remedy, Endpoint::parse) : Optional.empty();
+  }
+
+  /** A path that need not exist yet, absolute. */
+  Optional<Path> path(String key, String what) {
+    return text(key, "write the path of " + what, this::absolute);
+  }
+
+  @Override
+  public Optional<Path> file(String key, String what) {
+    Optional<Path> path = path(key, what);
+    if (path.isPresent() && !isReadable(path.get())) {
+      note(
+          key,
+          "make it the path of "
+              + what
+              + ", a file that this user may read; relative paths start at "
+              + base);
+      return Optional.empty();
+    }
+    return path;
+  }
+
+  private Optional<Path> absolute(String text) {
+    try {
+      return text.isBlank() ? Optional.empty() : Optional.of(base.resolve(text).normalize());
+    } catch (InvalidPathException noPath) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public Optional<URI> url(String key, Set<String> schemes) {
+    return has(key)
+        ? text(key, urlRemedy(schemes), text -> urlOf(text, schemes))
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<List<URI>> urls(String key, Set<String> schemes) {
+    String remedy = "write 1 to " + RPC_URLS_MAX + " different URLs: " + urlRemedy(schemes);
+    return required(
+        key,
+        remedy,
+        raw -> {
+          List<URI> urls = new ArrayList<>();
+          List<?> parts = listOf(raw);
+          parts.forEach(part -> urlOf(part, schemes).ifPresent(urls::add));
+          boolean isSound = urls.size() == parts.size() && Set.copyOf(urls).size() == urls.size();
+          return isSound && !urls.isEmpty() && urls.size() <= RPC_URLS_MAX
+              ? Optional.of(List.copyOf(urls))
+              : Optional.empty();
+        });
+  }
+
+  private static List<?> listOf(Object raw) {
+    return switch (raw) {
+      case TomlArray array -> array.toList();
+      case String text -> List.of(text.split(",", -1));
+      default -> List.of();
+    };
+  }
+
+  private static String urlRemedy(Set<String> schemes) {
+    return schemes.stream().sorted().map(scheme -> scheme + "://host:port/…").toList().toString();
+  }
+
+  private static Optional<URI> urlOf(Object raw, Set<String> schemes) {
+    try {
+      return raw instanceof String text ? Optional.of(Urls.parse(text, schemes)) : Optional.empty();
+    } catch (IllegalArgumentException noUrl) {
+      return Optional.empty();
+    }
+  }
+
+  /** A list of addresses where nodes listen; none if it was not written. */
+  List<Endpoint> endpoints(String key) {
+    return list(
+        key,
+        CONTACTS_MAX,
+        "addresses, each a host, a colon and a port: \"host:7001\"",
+        Endpoint::parse);
+  }
+
+  /** A list of files that exist and can be read, absolute; none if it was not written. */
+  List<Path> files(String key, int max, String what) {
+    return list(
+        key,
+        max,
+        what + " that this user may read; relative paths start at " + base,
+        text -> absolute(text).filter(TomlFields::isReadable));
+  }
+
+  private static boolean isReadable(Path path) {
+    return Files.isRegularFile(path) && Files.isReadable(path);
   }
 
   /**
-   * A required string that {@code read} can turn into a value; it may throw
-   * IllegalArgumentException to refuse.
+   * A list; none if it was not written.
+   *
+   * @param what they are, for the remedy
    */
+  <T> List<T> list(String key, int max, String what, Function<String, Optional<T>> read) {
+    if (!has(key)) {
+      return List.of();
+    }
+    return required(
+            key,
+            "write a list of 1 to " + max + ": " + what,
+            raw -> {
+              List<?> parts = listOf(raw);
+              List<T> values = new ArrayList<>();
+              parts.forEach(part -> read.apply(String.valueOf(part)).ifPresent(values::add));
+              boolean isSound =
+                  !parts.isEmpty() && parts.size() <= max && values.size() == parts.size();
+              return isSound ? Optional.of(values) : Optional.empty();
+            })
+        .orElse(List.of());
+  }
+
+  /** True or false; false if it was not written. */
+  boolean flag(String key) {
+    return has(key)
+        && required(
+                key,
+                "write true or false",
+                raw -> Optional.of(raw.toString()).filter(Set.of("true", "false")::contains))
+            .filter("true"::equals)
+            .isPresent();
+  }
+
+  @Override
   public <T> Optional<T> text(String key, String remedy, Function<String, Optional<T>> read) {
     return required(
         key, remedy, raw -> raw instanceof String text ? read.apply(text) : Optional.empty());
   }
 
-  /**
-   * A string that may be absent.
-   *
-   * @param read throws IllegalArgumentException with the cause, which is added to the remedy
-   */
+  /** As {@link #parsed}, but it may be absent. */
   public <T> Optional<T> parsedIfAny(String key, String remedy, Function<String, T> read) {
     return has(key) ? parsed(key, remedy, read) : Optional.empty();
   }
 
-  /** As {@link #parsedIfAny}, but required. */
+  /**
+   * A required string.
+   *
+   * @param read throws IllegalArgumentException with the cause, which is added to the remedy
+   */
   public <T> Optional<T> parsed(String key, String remedy, Function<String, T> read) {
     try {
       if (raw(key).orElse(null) instanceof String text) {
@@ -75,50 +319,37 @@ public final class TomlFields {
     return Optional.empty();
   }
 
-  /** Notes every key that isn't known. */
-  public void noteUnknownKeys(Set<String> known) {
-    for (String key : new TreeSet<>(table.keySet())) {
-      if (!known.contains(key)) {
-        note(key, "remove it; the keys known here are " + String.join(", ", new TreeSet<>(known)));
-      }
-    }
-  }
-
-  /** Notes what is wrong with a key. */
-  public void note(String key, String remedy) {
-    String value = raw(key).map(TomlFields::shown).orElse(Mistake.NOTHING);
-    mistakes.add(new Mistake(prefix + key + position(key), value, remedy));
-  }
-
   private <T> Optional<T> required(String key, String remedy, Function<Object, Optional<T>> read) {
-    Optional<T> value = raw(key).flatMap(raw -> readOrRefuse(raw, read));
+    Optional<T> value;
+    try {
+      value = raw(key).flatMap(read);
+    } catch (IllegalArgumentException refused) {
+      value = Optional.empty();
+    }
     if (value.isEmpty()) {
       note(key, remedy);
     }
     return value;
   }
 
-  private static <T> Optional<T> readOrRefuse(Object raw, Function<Object, Optional<T>> read) {
-    try {
-      return read.apply(raw);
-    } catch (IllegalArgumentException refused) {
-      return Optional.empty();
-    }
+  /** Notes every key that isn't known. */
+  public void noteUnknownKeys(Set<String> known) {
+    String remedy = "remove it; the keys known here are " + String.join(", ", new TreeSet<>(known));
+    settings.keySet().stream()
+        .map(key -> key.substring(prefix.length()))
+        .filter(key -> !known.contains(key))
+        .forEach(key -> note(key, remedy));
   }
 
-  private static String shown(Object raw) {
-    return switch (raw) {
-      case String text when text.contains("@") || text.contains("/") ->
-          Setting.withoutCredentials(text);
-      case String text -> '"' + text + '"';
-      case TomlArray array -> "a list of " + array.size();
-      case TomlTable ignored -> "a table";
-      default -> raw.toString();
-    };
-  }
-
-  private String position(String key) {
-    TomlPosition position = table.inputPositionOf(List.of(key));
-    return position == null ? "" : " (line " + position.line() + ")";
+  /** Shows as much of the value as may be shown. */
+  @Override
+  public void note(String key, String remedy) {
+    String name = prefix + key;
+    Setting setting = settings.get(name);
+    mistakes.add(
+        setting == null
+            ? new Mistake(name, Mistake.NOTHING, remedy)
+            : new Mistake(
+                name + " (" + setting.origin() + ")", setting.shown(echo.apply(name)), remedy));
   }
 }

@@ -51,6 +51,6 @@ final class ValidatorsFile {
         }
       }
     }
-    return endpoints.stream().limit(ConfigFields.CONTACTS_MAX).toList();
+    return endpoints.stream().limit(TomlFields.CONTACTS_MAX).toList();
   }
 }

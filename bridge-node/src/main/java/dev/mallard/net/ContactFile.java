@@ -3,6 +3,7 @@ package dev.mallard.net;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.Contact;
 import dev.mallard.certify.SignedContact;
+import dev.mallard.chain.AtomicFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
@@ -12,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,8 +77,6 @@ final class ContactFile {
           .append(signed.signature().compact().toHexString())
           .append('\n');
     }
-    Path draft = file.resolveSibling(file.getFileName() + ".new");
-    Files.writeString(draft, text, StandardCharsets.ISO_8859_1);
-    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    AtomicFile.write(file, text.toString());
   }
 }

@@ -12,6 +12,7 @@ import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.cometbft.LightClientOptions;
+import dev.mallard.provider.EvmChain;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -59,9 +60,9 @@ final class ConfigFileTest {
     String text = ConfigFile.example();
     String uncommented = text.replaceAll("(?m)^# ([a-z-]+) = ([0-9]+|\"[0-9.]+\")$", "$1 = $2");
     assertEquals(sound(example.read()), sound(reread(uncommented)));
-    for (ConfigKey key : ConfigKey.values()) {
-      String last = key.key().substring(key.key().indexOf('.') + 1);
-      assertTrue(text.matches("(?s).*\n(# )?" + last + " = .*"), key.key() + " is undocumented");
+    for (String key : ConfigFile.keys()) {
+      String last = key.substring(key.indexOf('.') + 1);
+      assertTrue(text.matches("(?s).*\n(# )?" + last + " = .*"), key + " is undocumented");
     }
   }
 
@@ -159,11 +160,11 @@ final class ConfigFileTest {
   void aListInAVariableIsSeparatedByCommas() {
     NodeConfig config =
         sound(example.read(Map.of("MALLARD_CHAIN_RPC_URLS", "http://a:1,https://b:2"), Map.of()));
-    assertEquals(2, config.chain().contracts().orElseThrow().rpcUrls().size());
+    assertEquals(2, EvmChain.of(config.chain()).orElseThrow().rpcUrls().size());
   }
 
-  private NodeConfig.Contracts contracts() {
-    return sound(example.read()).chain().contracts().orElseThrow();
+  private EvmChain contracts() {
+    return EvmChain.of(sound(example.read()).chain()).orElseThrow();
   }
 
   @Test
@@ -182,7 +183,7 @@ final class ConfigFileTest {
     }
     example.with("inbox", "inbox = \"none\"");
     NodeConfig config = sound(example.read());
-    assertEquals(Optional.empty(), config.chain().contracts());
+    assertEquals(Optional.empty(), EvmChain.of(config.chain()));
     assertEquals(SigningDomain.ofLedger(config.chain().id()).inbox(), config.chain().inbox());
     assertEquals(
         SigningDomain.ofLedger(config.remotes().getFirst().id()).inbox(),

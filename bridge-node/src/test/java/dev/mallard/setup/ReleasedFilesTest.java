@@ -14,7 +14,8 @@ import dev.mallard.config.ConfigReading;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainFiles;
-import dev.mallard.stake.RsmId;
+import dev.mallard.provider.EvmChain;
+import dev.mallard.provider.LedgerChain;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -65,7 +66,7 @@ class ReleasedFilesTest {
     NodeConfig config = config("node.toml");
     ChainFile own = chain(1);
     ChainFile other = chain(2);
-    NodeConfig.Contracts read = config.chain().contracts().orElseThrow();
+    EvmChain read = EvmChain.of(config.chain()).orElseThrow();
     assertEquals(
         own,
         new ChainFile(
@@ -101,8 +102,7 @@ class ReleasedFilesTest {
   void theConfigurationBesideALedgerOpensWhole() throws IOException {
     NodeConfig config = config("ledger-node.toml");
     assertEquals(
-        new NodeConfig.Ledger(URI.create("file:/var/lib/mallard/ledger"), new RsmId(4).asAddress()),
-        config.chain().place());
+        new LedgerChain(URI.create("file:/var/lib/mallard/ledger")), config.chain().place());
     assertEquals(
         List.of(
             new NodeConfig.Remote(

@@ -5,6 +5,7 @@ import dev.mallard.chain.Funds;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.Mistake;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -67,7 +68,7 @@ final class InboxChecks {
           CheckRow.fail(
               part,
               String.valueOf(unknown.getMessage()),
-              config.chain().contracts().isEmpty()
+              EvmChain.of(config.chain()).isEmpty()
                   ? "fix the reported error, or the id of its [[remote]]"
                   : "see the rpc rows above; if they are ok, the Inbox does not know chain "
                       + source

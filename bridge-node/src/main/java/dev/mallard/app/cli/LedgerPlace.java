@@ -3,8 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.share.Sharing;
 import dev.mallard.chain.ledger.LedgerDesk;
-import dev.mallard.config.LedgerUrl;
-import dev.mallard.setup.Ledgers;
+import dev.mallard.provider.Ledgers;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -33,8 +32,11 @@ final class LedgerPlace {
   static final class Converter implements CommandLine.ITypeConverter<URI> {
     @Override
     public URI convert(String text) {
-      return LedgerUrl.parse(text)
-          .orElseThrow(() -> new CommandLine.TypeConversionException(LedgerUrl.REMEDY));
+      try {
+        return Ledgers.parse(text);
+      } catch (IOException invalid) {
+        throw new CommandLine.TypeConversionException(invalid.getMessage());
+      }
     }
   }
 

@@ -2,8 +2,10 @@ package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.chain.evm.NoEpochException;
+import dev.mallard.chain.spi.HealthCheck;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.net.PeerProbe;
+import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
@@ -27,11 +29,12 @@ final class LiveCheck {
   }
 
   List<CheckRow> run() throws InterruptedException {
-    config
-        .chain()
-        .contracts()
+    EvmChain.of(config.chain())
         .ifPresent(
             contracts -> rows.addAll(new RpcChecks(config.chain(), contracts, wallClock).run()));
+    for (HealthCheck check : config.chain().place().liveChecks()) {
+      rows.add(new CheckRow(check.component(), check.ok(), check.detail(), check.remedy()));
+    }
     Optional<Registry> local = localRegistry();
     KeyChecks keys = new KeyChecks(config, parts);
     rows.addAll(keys.run(local));
@@ -87,7 +90,7 @@ final class LiveCheck {
               String.valueOf(unreadable.getMessage()),
               remedy(
                   unreadable,
-                  config.chain().contracts().isEmpty()
+                  EvmChain.of(config.chain()).isEmpty()
                       ? "fix the reported error, or the address below [chain]"
                       : "see the rpc rows above; if they are ok, correct chain.registry")));
       return Optional.empty();

@@ -10,6 +10,7 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.ConnectionComparison.Finding;
 import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -46,7 +47,7 @@ final class RemoteChecks {
   }
 
   private void compare(NodeConfig.Remote remote) throws IOException {
-    Optional<NodeConfig.Contracts> own = config.chain().contracts();
+    Optional<EvmChain> own = EvmChain.of(config.chain());
     boolean isLedger = remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox());
     String byHand = "confirm its validator set with its operators";
     if (own.isEmpty()) {
@@ -73,8 +74,7 @@ final class RemoteChecks {
   }
 
   /** What the node runs on counts, not what its chain file says. */
-  private DeployedChain local(NodeConfig.Contracts own, Optional<ChainFile> file)
-      throws IOException {
+  private DeployedChain local(EvmChain own, Optional<ChainFile> file) throws IOException {
     BridgeAddress bridge = bridge(own.bridge(), file, config.chain().id());
     return open(
         own.rpcUrls(),

@@ -5,6 +5,7 @@ import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.net.URI;
@@ -19,10 +20,10 @@ import java.util.function.LongSupplier;
  */
 final class RpcChecks {
   private final NodeConfig.Chain chain;
-  private final NodeConfig.Contracts contracts;
+  private final EvmChain contracts;
   private final LongSupplier wallClock;
 
-  RpcChecks(NodeConfig.Chain chain, NodeConfig.Contracts contracts, LongSupplier wallClock) {
+  RpcChecks(NodeConfig.Chain chain, EvmChain contracts, LongSupplier wallClock) {
     this.chain = chain;
     this.contracts = contracts;
     this.wallClock = wallClock;

@@ -11,6 +11,7 @@ import dev.mallard.evm.validator.BondPlan;
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.evm.validator.KeyReuse;
 import dev.mallard.evm.validator.Registration;
+import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -283,11 +284,7 @@ public final class ValidatorCommand implements Runnable {
 
   /** A node's key at its chain, with the account that owns its bond. */
   private record Owned(
-      NodeConfig node,
-      NodeConfig.Contracts contracts,
-      ChainClient chain,
-      Wallet owner,
-      BridgeSigner key) {
+      NodeConfig node, EvmChain contracts, ChainClient chain, Wallet owner, BridgeSigner key) {
     Registration registration() {
       return registration(key.address());
     }
@@ -321,7 +318,7 @@ public final class ValidatorCommand implements Runnable {
     }
     NodeConfig node = read.get();
     BridgeSigner key = node.identity().key().open(SignatureSchemes.fastest());
-    NodeConfig.Contracts contracts = node.chain().requireContracts();
+    EvmChain contracts = EvmChain.require(node.chain());
     try (ChainClient chain =
         ChainClient.connect(
             contracts.rpcUrls().getFirst(), contracts.profile(), contracts.outbox())) {

@@ -7,6 +7,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.validator.EpochOutlook;
+import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -87,7 +88,7 @@ final class ValidatorStatusCommand implements Callable<Integer> {
 
   private JsonObject showOwn(NodeConfig node, PrintWriter out) throws IOException {
     BridgeAddress key = node.identity().key().open(SignatureSchemes.fastest()).address();
-    NodeConfig.Contracts chain = node.chain().requireContracts();
+    EvmChain chain = EvmChain.require(node.chain());
     EpochOutlook outlook =
         show(chain.rpcUrls().getFirst(), chain.registry(), Optional.of(key), out);
     out.println();

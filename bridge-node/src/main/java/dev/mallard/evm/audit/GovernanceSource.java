@@ -11,6 +11,7 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.provider.EvmChain;
 import dev.mallard.setup.Governance;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -67,9 +68,7 @@ public final class GovernanceSource implements AutoCloseable {
     files.forEach(file -> bridges.put(file.id(), file.bridge()));
     List<GovernanceSource> sources = new ArrayList<>();
     List<RsmId> remotes = config.remotes().stream().map(NodeConfig.Remote::id).toList();
-    config
-        .chain()
-        .contracts()
+    EvmChain.of(config.chain())
         .ifPresent(contracts ->
             sources.add(
                 new GovernanceSource(

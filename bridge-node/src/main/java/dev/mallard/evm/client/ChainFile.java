@@ -1,5 +1,6 @@
 package dev.mallard.evm.client;
 
+import dev.mallard.chain.AtomicFile;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.TextFile;
 import dev.mallard.chain.evm.ChainProfile;
@@ -13,11 +14,9 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -249,9 +248,7 @@ public record ChainFile(
     } else {
       secret.write(rpc);
     }
-    Path next = file.resolveSibling(file.getFileName() + ".new");
-    Files.writeString(next, toToml(), StandardCharsets.UTF_8);
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    AtomicFile.write(file, toToml());
   }
 
   private static Optional<ChainFile> read(TomlParseResult toml, List<Mistake> mistakes) {

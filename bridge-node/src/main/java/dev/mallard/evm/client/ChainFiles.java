@@ -2,6 +2,7 @@ package dev.mallard.evm.client;
 
 import dev.mallard.chain.Mistake;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,9 +80,7 @@ public final class ChainFiles {
       return Optional.of("remove it: chain " + chain.id() + " is there already");
     }
     if (isOwn(chain)) {
-      return config
-          .chain()
-          .contracts()
+      return EvmChain.of(config.chain())
           .flatMap(own -> remedy("outbox", chain.outbox(), "chain.outbox", own.outbox()))
           .or(() -> remedy("inbox", chain.inbox(), "chain.inbox", config.chain().inbox()));
     }

@@ -1,9 +1,9 @@
 package dev.mallard.chain.cometbft;
 
+import dev.mallard.chain.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
@@ -27,8 +27,6 @@ final class TrustedBlockFile {
   }
 
   void write(TrustedBlock block) throws IOException {
-    Path next = file.resolveSibling(file.getFileName() + ".next");
-    Files.writeString(next, block + "\n");
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    AtomicFile.write(file, block + "\n");
   }
 }

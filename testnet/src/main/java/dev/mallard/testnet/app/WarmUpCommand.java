@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.MallardNode;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
+import dev.mallard.node.MallardNode;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.FreePorts;
 import dev.mallard.testnet.localnet.NetworkFolder;

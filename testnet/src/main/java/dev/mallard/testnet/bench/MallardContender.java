@@ -1,8 +1,5 @@
 package dev.mallard.testnet.bench;
 
-import dev.mallard.app.LoopLimits;
-import dev.mallard.app.ThreadLoop;
-import dev.mallard.app.ThreadWorkers;
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Claimant;
@@ -21,6 +18,9 @@ import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.deliver.DeliveryPlan;
 import dev.mallard.deliver.DeliveryTurns;
 import dev.mallard.net.PeerTransport;
+import dev.mallard.node.LoopLimits;
+import dev.mallard.node.ThreadLoop;
+import dev.mallard.node.ThreadWorkers;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.replica.ReplicaPorts;

@@ -1,7 +1,6 @@
 package dev.mallard.testnet.localnet;
 
 import dev.mallard.app.Mallard;
-import dev.mallard.app.MallardNode;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,7 +76,7 @@ public final class JavaCommand {
 
   /** Those that operators run a node with. */
   private static List<String> nodeOptions() {
-    try (InputStream file = MallardNode.class.getResourceAsStream("node.jvm")) {
+    try (InputStream file = Mallard.class.getResourceAsStream("node.jvm")) {
       return new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .filter(line -> !line.startsWith("#"))

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.app.MallardNode;
 import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.NodeCommand;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.node.MallardNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;

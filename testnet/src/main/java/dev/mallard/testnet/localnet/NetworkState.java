@@ -3,7 +3,7 @@ package dev.mallard.testnet.localnet;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.ledger.Ledger;
 import dev.mallard.chain.ledger.LedgerDesk;
-import dev.mallard.setup.Ledgers;
+import dev.mallard.provider.Ledgers;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;

@@ -1,10 +1,9 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.chain.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.SerializationFeature;
@@ -19,13 +18,7 @@ public final class NetworkStateFile {
 
   /** Puts the state into the folder. */
   public static void write(NetworkFolder folder, NetworkState state) throws IOException {
-    Path draft = folder.root().resolve("network.json.tmp");
-    Files.writeString(draft, JSON.writeValueAsString(state), StandardCharsets.UTF_8);
-    Files.move(
-        draft,
-        folder.stateFile(),
-        StandardCopyOption.ATOMIC_MOVE,
-        StandardCopyOption.REPLACE_EXISTING);
+    AtomicFile.write(folder.stateFile(), JSON.writeValueAsString(state));
   }
 
   /**

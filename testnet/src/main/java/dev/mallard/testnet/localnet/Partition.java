@@ -1,11 +1,10 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.chain.AtomicFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 
 /**
@@ -32,9 +31,7 @@ record Partition(Path file) {
 
   /** In one step: the node never reads half a number. */
   private void write(long untilMillis) throws IOException {
-    Path draft = file.resolveSibling(NAME + ".new");
-    Files.writeString(draft, Long.toString(untilMillis), StandardCharsets.UTF_8);
-    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    AtomicFile.write(file, Long.toString(untilMillis));
   }
 
   void end() throws IOException {

@@ -3,9 +3,9 @@ package dev.mallard.testnet.abci;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.MallardNode;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
+import dev.mallard.node.MallardNode;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.localnet.Await;

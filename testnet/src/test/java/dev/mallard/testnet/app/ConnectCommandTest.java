@@ -10,7 +10,7 @@ import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.ConnectionComparison.Finding;
 import dev.mallard.evm.deploy.ConnectionComparison.Severity;
-import dev.mallard.setup.Ledgers;
+import dev.mallard.provider.Ledgers;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.FreePorts;

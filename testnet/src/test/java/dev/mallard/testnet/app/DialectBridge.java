@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.MallardNode;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.evm.EvmNode;
@@ -14,6 +13,7 @@ import dev.mallard.config.ConfigReading;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.message.BridgeRecords;
+import dev.mallard.node.MallardNode;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.testnet.app.DialectProxy.Rule;
 import dev.mallard.testnet.localnet.AnvilProcess;

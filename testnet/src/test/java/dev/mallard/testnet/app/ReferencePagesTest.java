@@ -3,8 +3,8 @@ package dev.mallard.testnet.app;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.config.ConfigFile;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -28,13 +28,10 @@ final class ReferencePagesTest {
   }
 
   @Test
-  void configurationReferenceHasEveryKey() throws IOException, ReflectiveOperationException {
+  void configurationReferenceHasEveryKey() throws IOException {
     String page = ConfigReference.page();
-    Class<?> keys = Class.forName("dev.mallard.config.ConfigKey");
-    Method name = keys.getDeclaredMethod("key");
-    name.setAccessible(true);
-    for (Object key : keys.getEnumConstants()) {
-      assertTrue(page.contains("\n| `" + name.invoke(key) + "` |"), key + " is undocumented");
+    for (String key : ConfigFile.keys()) {
+      assertTrue(page.contains("\n| `" + key + "` |"), key + " is undocumented");
     }
   }
 }

@@ -2,13 +2,13 @@ package dev.mallard.testnet.app;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.MallardNode;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
+import dev.mallard.node.MallardNode;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

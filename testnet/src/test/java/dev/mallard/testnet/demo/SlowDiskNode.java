@@ -1,8 +1,8 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.app.MallardNode;
 import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.NodeCommand;
+import dev.mallard.node.MallardNode;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -1,8 +1,6 @@
 package dev.mallard.testnet.ledger;
 
 import dev.mallard.api.NodeView;
-import dev.mallard.app.MallardNode;
-import dev.mallard.app.NodeEnvironment;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Protection;
 import dev.mallard.chain.ChainConnector;
@@ -15,6 +13,8 @@ import dev.mallard.chain.log.LogLedger;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.node.MallardNode;
+import dev.mallard.node.NodeEnvironment;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -111,6 +111,7 @@ final class ArchitectureTest {
                     "dev.mallard.net..",
                     "dev.mallard.api..",
                     "dev.mallard.app..",
+                    "dev.mallard.node..",
                     "dev.mallard.metrics..",
                     "dev.mallard.testnet.bench..")))
         .and()

@@ -20,6 +20,7 @@ final class VersionTest {
           bridge-node/src/main/package/Dockerfile       | =VERSION
           bridge-node/src/main/web/client/package.json  | "version": "VERSION"
           contracts-abi/src/main/npm/package.json       | "version": "VERSION"
+          chain-connectors/examples/jdbc-ledger/pom.xml | <mallard.version>VERSION
           docs/CONNECTORS.md                            | chain-connectors:VERSION
           docs/DAPPS.md                                 | mallard-contracts-VERSION.tgz
           """)

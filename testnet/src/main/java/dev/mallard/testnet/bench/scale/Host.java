@@ -2,9 +2,9 @@ package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.api.NodeStatus;
 import dev.mallard.api.NodeView;
-import dev.mallard.app.MallardNode;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.net.PeerTraffic;
+import dev.mallard.node.MallardNode;
 import dev.mallard.replica.DestinationStatus;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.MessageIndex;

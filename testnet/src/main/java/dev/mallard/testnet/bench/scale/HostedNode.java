@@ -1,12 +1,12 @@
 package dev.mallard.testnet.bench.scale;
 
-import dev.mallard.app.NodeEnvironment;
 import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.net.PeerTransport;
+import dev.mallard.node.NodeEnvironment;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.wire.PeerMessage;

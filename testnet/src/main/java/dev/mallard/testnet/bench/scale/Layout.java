@@ -7,6 +7,7 @@ import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.config.KeyPlace;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.provider.LedgerChain;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.RsmId;
@@ -133,10 +134,7 @@ final class Layout {
     return new NodeConfig(
         new NodeConfig.Identity(new KeyPlace.Keystore(folder, folder)),
         new NodeConfig.Chain(
-            own,
-            new NodeConfig.Ledger(folder.toUri(), own.asAddress()),
-            POLL_MILLIS,
-            HEAD_AGE_SECONDS_MAX),
+            own, new LedgerChain(folder.toUri()), POLL_MILLIS, HEAD_AGE_SECONDS_MAX),
         remotes,
         new NodeConfig.Net(Optional.empty(), HOST, endpoint(node).port(), Protection.SIGNED),
         new NodeConfig.Api(HOST, 0, Optional.empty()),

@@ -1,0 +1,65 @@
+package dev.mallard.config;
+
+import java.io.File;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.jar.JarFile;
+
+/** Finds providers on the class path, to which the launchers add {@code plugins/*.jar}. */
+public final class Plugins {
+  private Plugins() {}
+
+  /**
+   * The providers of a type by their names.
+   *
+   * @param what the names are, for errors: "chain families"
+   * @throws IOException with one sentence, if a plug-in is broken or two have the same name
+   */
+  public static <T> SortedMap<String, T> load(
+      Class<T> type, String what, Function<T, Set<String>> names) throws IOException {
+    SortedMap<String, T> found = new TreeMap<>();
+    Optional<String> problem = unreadableJar();
+    try {
+      for (T provider : ServiceLoader.load(type)) {
+        for (String name : names.apply(provider)) {
+          T first = found.putIfAbsent(name, provider);
+          if (first != null) {
+            String both = first.getClass().getName() + " and " + provider.getClass().getName();
+            problem = Optional.of(both + " both provide \"" + name + "\": remove one of the jars");
+          }
+        }
+      }
+    } catch (ServiceConfigurationError | LinkageError | RuntimeException broken) {
+      problem = Optional.of("a plug-in cannot be loaded (" + broken + "): replace or remove it");
+    }
+    if (problem.isPresent()) {
+      throw new IOException(problem.get() + "; " + installed(what, found.keySet()));
+    }
+    return found;
+  }
+
+  /** The end of an error's sentence. */
+  public static String installed(String what, Set<String> names) {
+    return "the installed " + what + " are " + String.join(", ", names);
+  }
+
+  /** The JVM silently skips a jar that it cannot open. */
+  private static Optional<String> unreadableJar() {
+    for (String entry : System.getProperty("java.class.path", "").split(File.pathSeparator, -1)) {
+      if (entry.matches("(.*/)?plugins/[^/]+\\.jar")) {
+        try {
+          new JarFile(entry).close();
+        } catch (IOException unreadable) {
+          return Optional.of(entry + " is not a readable jar: replace or remove it");
+        }
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,37 @@
+package dev.mallard.evm.node;
+
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.evm.audit.GovernanceSource;
+import dev.mallard.evm.client.ChainFiles;
+import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.node.ContractServices;
+import dev.mallard.setup.BridgeGuide;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Registry;
+import java.io.IOException;
+import java.util.List;
+
+/** Reads the contracts of EVM chains. */
+public final class EvmServices implements ContractServices {
+  @Override
+  public BridgeGuide guide(NodeConfig config) throws IOException {
+    return QuoteService.open(ChainFiles.read(config));
+  }
+
+  @Override
+  public List<GovernanceFeed> governance(NodeConfig config) throws IOException {
+    return GovernanceSource.of(config, ChainFiles.read(config)).stream()
+        .map(source -> new GovernanceFeed(source.id(), source::read, source::close))
+        .toList();
+  }
+
+  @Override
+  public Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
+      throws IOException {
+    // A hint needs no finality, so the newest block serves under any rule.
+    return new RegistryReader(chain, registry.address(), registry.rpcUrls(), ChainProfile.INSTANT)
+        .read();
+  }
+}

@@ -1,0 +1,58 @@
+package dev.mallard.node;
+
+import dev.mallard.certify.BridgeSigner;
+import dev.mallard.certify.SignerAwayException;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.ValidatorList;
+import dev.mallard.chain.spi.NodeContext;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.time.Duration;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Opens the local chain through its family's provider. */
+public final class Connectors {
+  private Connectors() {}
+
+  /** The local chain; never fails because it is offline. */
+  public static ChainConnector open(NodeConfig config, BridgeSigner key) throws IOException {
+    return config.chain().place().open(context(config, key));
+  }
+
+  /** The validators of the chain that the node runs beside. */
+  public static ValidatorList localValidators(NodeConfig config) throws IOException {
+    NodeContext.Signer none =
+        _ -> {
+          throw new ChainUnavailableException("a list of validators has no key to sign with");
+        };
+    return config.chain().place().validators(context(config, BridgeAddress.ZERO, none));
+  }
+
+  static NodeContext context(NodeConfig config, BridgeSigner key) {
+    return context(config, key.address(), text -> sign(key, text));
+  }
+
+  private static NodeContext context(
+      NodeConfig config, BridgeAddress key, NodeContext.Signer signer) {
+    return new NodeContext(
+        config.chain().id(),
+        key,
+        signer,
+        config.dataFolder(),
+        config.net().endpoint(),
+        Duration.ofMillis(config.chain().pollMillis()),
+        Duration.ofSeconds(config.chain().headAgeSecondsMax()),
+        config.delivery().gasMax(),
+        config.net().protection().isSigned());
+  }
+
+  private static Bytes sign(BridgeSigner key, byte[] text) throws ChainUnavailableException {
+    try {
+      return key.sign(text).compact();
+    } catch (SignerAwayException unreachable) {
+      throw new ChainUnavailableException(String.valueOf(unreachable.getMessage()), unreachable);
+    }
+  }
+}

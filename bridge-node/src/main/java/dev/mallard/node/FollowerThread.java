@@ -1,0 +1,93 @@
+package dev.mallard.node;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.follow.ChainFollower;
+import dev.mallard.follow.ChainListener;
+import dev.mallard.limit.LogThrottle;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Drives the follower of the local chain: looks when a hint comes or the time is over. */
+final class FollowerThread implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(FollowerThread.class);
+
+  private final ChainConnector chain;
+  private final ChainFollower follower;
+  private final ChainListener listener;
+  private final Semaphore hints = new Semaphore(0);
+  private final LogThrottle<String> bugs = new LogThrottle<>();
+  private final Thread thread;
+  private volatile boolean closed;
+  private volatile boolean hinted;
+
+  /** One that is not running yet. */
+  FollowerThread(ChainConnector chain, ChainFollower follower, ChainListener listener) {
+    this.chain = chain;
+    this.follower = follower;
+    this.listener = listener;
+    this.thread = new Thread(this::run, "chain-" + chain.rsm());
+  }
+
+  void start() {
+    chain.onHeadHint(this::onHint);
+    thread.start();
+  }
+
+  private void onHint() {
+    hinted = true;
+    wake();
+  }
+
+  /** Look at the chain soon: a head hint came, or there is room to read again. */
+  void wake() {
+    if (hints.availablePermits() == 0) {
+      hints.release();
+    }
+  }
+
+  private void run() {
+    while (!closed) {
+      boolean asked = hinted;
+      hinted = false;
+      awaitHint(look(asked));
+    }
+  }
+
+  private int look(boolean asked) {
+    try {
+      return follower.look(asked);
+    } catch (RuntimeException | Error e) {
+      if (bugs.due(e.toString(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime())) > 0) {
+        LOG.error(
+            "chain {}: reading it met a bug and is tried again. Report this with the log",
+            chain.rsm(),
+            e);
+      }
+      listener.onUnavailable("internal error: " + e);
+      return ChainFollower.BACKOFF_MILLIS_MAX;
+    }
+  }
+
+  private void awaitHint(long millis) {
+    try {
+      if (hints.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
+        hints.drainPermits();
+      }
+    } catch (InterruptedException e) {
+      closed = true;
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    thread.interrupt();
+    try {
+      thread.join(TimeUnit.SECONDS.toMillis(5));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

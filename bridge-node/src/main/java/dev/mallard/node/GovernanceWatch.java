@@ -1,0 +1,107 @@
+package dev.mallard.node;
+
+import dev.mallard.api.GovernanceStatus;
+import dev.mallard.api.NodeStatus;
+import dev.mallard.node.ContractServices.GovernanceFeed;
+import dev.mallard.node.ContractServices.Reading;
+import dev.mallard.setup.Governance;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Polls the chains' governance on a thread of its own, logs each new notice once, and publishes the
+ * last result. Nothing here makes a node unready.
+ */
+final class GovernanceWatch implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(GovernanceWatch.class);
+
+  /** The shortest delay that it must not miss is the council's, which is hours. */
+  private static final Duration POLL = Duration.ofMinutes(1);
+
+  private final List<GovernanceFeed> sources;
+  private final List<GovernanceStatus> statuses = new CopyOnWriteArrayList<>();
+  private final Semaphore stop = new Semaphore(0);
+
+  GovernanceWatch(List<GovernanceFeed> sources) {
+    this.sources = List.copyOf(sources);
+    sources.forEach(source -> statuses.add(GovernanceStatus.unread(source.id())));
+  }
+
+  void start() {
+    if (!sources.isEmpty()) {
+      Thread.ofPlatform().daemon().name("governance").start(this::run);
+    }
+  }
+
+  private void run() {
+    try {
+      do {
+        for (int i = 0; i < sources.size(); i++) {
+          statuses.set(i, poll(statuses.get(i), sources.get(i).reading(), LOG::warn));
+        }
+      } while (!stop.tryAcquire(POLL.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    } finally {
+      sources.forEach(source -> source.closer().run());
+    }
+  }
+
+  /** The status after one more poll. A failure keeps the last notices. */
+  static GovernanceStatus poll(GovernanceStatus last, Reading reading, Consumer<String> warn) {
+    RsmId chain = last.chain();
+    try {
+      Governance read = reading.read();
+      read.notices().stream()
+          .filter(notice -> !last.notices().contains(notice))
+          .forEach(notice -> warn.accept("chain " + chain + ": " + notice.text()));
+      return new GovernanceStatus(chain, Optional.of(read), System.currentTimeMillis(), "");
+    } catch (IOException | RuntimeException failed) {
+      String why = "the last poll failed: " + failed.getMessage();
+      return new GovernanceStatus(chain, last.governance(), last.readMillis(), why);
+    }
+  }
+
+  List<GovernanceStatus> statuses() {
+    return List.copyOf(statuses);
+  }
+
+  /** A chain's health check: always ok, and a notice if something is pending or unknown. */
+  static NodeStatus.Health health(GovernanceStatus status) {
+    List<String> parts = new ArrayList<>();
+    int proposals = 0;
+    for (Governance.Notice notice : status.notices()) {
+      if (notice.kind() != Governance.Kind.PROPOSAL || ++proposals == 1) {
+        parts.add(notice.text());
+      } else if (proposals == 2) {
+        parts.add("/v1/governance lists more proposals");
+      }
+    }
+    if (!status.failure().isEmpty()) {
+      parts.add(status.failure());
+    }
+    String quiet = status.isCurrent() ? "nothing is pending" : "not read yet";
+    return new NodeStatus.Health(
+        "governance " + status.chain(),
+        true,
+        parts.isEmpty() ? quiet : String.join(" | ", parts),
+        "",
+        !parts.isEmpty());
+  }
+
+  /** Does not wait for a poll in progress. */
+  @Override
+  public void close() {
+    stop.release();
+  }
+}

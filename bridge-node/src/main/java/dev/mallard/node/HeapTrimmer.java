@@ -1,0 +1,67 @@
+package dev.mallard.node;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps the heap near what is live. The serial collector lets its old generation grow to the
+ * maximum before it collects there, so garbage alone would make a node take all of {@code -Xmx}.
+ */
+final class HeapTrimmer {
+  /** Set in {@code node.jvm}, because only the owner of a JVM should request collections. */
+  static final String PROPERTY = "mallard.heap.trim";
+
+  /** A heap of this size is left alone. */
+  static final long SMALL_BYTES = 80L << 20;
+
+  /** After load has ended, a larger heap shrinks within this time. */
+  static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+  /** The time between collections is at least so many times their duration. */
+  static final int REST_FACTOR = 25;
+
+  private static final int GROWTH_PART = 4;
+  private static final AtomicBoolean IS_STARTED = new AtomicBoolean();
+
+  private final LongSupplier heapBytes;
+  private final LongSupplier nanoClock;
+  private final Runnable collect;
+  private long trimmedBytes;
+  private long trimmedNanos;
+  private long restNanos;
+
+  HeapTrimmer(LongSupplier heapBytes, LongSupplier nanoClock, Runnable collect) {
+    this.heapBytes = heapBytes;
+    this.nanoClock = nanoClock;
+    this.collect = collect;
+    this.trimmedNanos = nanoClock.getAsLong();
+  }
+
+  /** Starts the JVM's only trimmer, if {@link #PROPERTY} asks for one. */
+  static void startIfWanted() {
+    if (Boolean.getBoolean(PROPERTY) && IS_STARTED.compareAndSet(false, true)) {
+      Runtime jvm = Runtime.getRuntime();
+      HeapTrimmer trimmer = new HeapTrimmer(jvm::totalMemory, System::nanoTime, jvm::gc);
+      var _ =
+          Executors.newSingleThreadScheduledExecutor(
+                  Thread.ofPlatform().daemon().name("heap-trimmer").factory())
+              .scheduleWithFixedDelay(trimmer::look, 1, 1, TimeUnit.SECONDS);
+    }
+  }
+
+  /** Collects if the heap has grown by a quarter, or has been large for long. */
+  void look() {
+    long bytes = heapBytes.getAsLong();
+    long began = nanoClock.getAsLong();
+    long since = began - trimmedNanos;
+    boolean isDue = bytes > trimmedBytes + trimmedBytes / GROWTH_PART || since >= PERIOD_NANOS;
+    if (bytes > SMALL_BYTES && isDue && since >= restNanos) {
+      collect.run();
+      trimmedBytes = heapBytes.getAsLong();
+      trimmedNanos = nanoClock.getAsLong();
+      restNanos = REST_FACTOR * (trimmedNanos - began);
+    }
+  }
+}

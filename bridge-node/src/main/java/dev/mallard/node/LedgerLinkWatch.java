@@ -1,0 +1,155 @@
+package dev.mallard.node;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.DestinationStatus;
+import dev.mallard.replica.SourceStatus;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.PayloadEraser;
+import dev.mallard.store.StoreException;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares a ledger with its streams to one other chain after each poll: releases the bodies that
+ * receipts cover, and finds the symptoms of a restored ledger. On the follower's thread.
+ */
+final class LedgerLinkWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(LedgerLinkWatch.class);
+  private static final long UNKNOWN = -1;
+
+  private final ChainConnector chain;
+  private final BridgeReplica replica;
+  private final BridgeStore store;
+  private final Optional<PayloadEraser> eraser;
+  private final RestoreDiagnosis restores;
+  private final boolean isRemoteLedger;
+  private final StreamId outgoing;
+  private boolean isWithdrawalChecked;
+  private @Nullable BlockRef seen;
+  private long receipted;
+  private long executed = UNKNOWN;
+
+  /** An acknowledged bundle that was not built yet, and the first head read after that ack. */
+  private long unbuilt;
+
+  private long headAfterAck = UNKNOWN;
+
+  /**
+   * One that has seen no block yet.
+   *
+   * @param isRemoteLedger whether the other chain is a crash-fault ledger too
+   */
+  LedgerLinkWatch(
+      ChainConnector chain,
+      BridgeReplica replica,
+      BridgeStore store,
+      RestoreDiagnosis restores,
+      boolean isRemoteLedger) {
+    this.chain = chain;
+    this.replica = replica;
+    this.store = store;
+    this.eraser = store.eraser();
+    this.restores = restores;
+    this.isRemoteLedger = isRemoteLedger;
+    this.outgoing = replica.source().stream();
+  }
+
+  /** A poll has ended; it began by reading this head. */
+  void onLook(BlockRef head) {
+    checkWithdrawal();
+    try {
+      if (!head.equals(seen)) {
+        receipted = chain.receipted(outgoing, head);
+        eraser.ifPresent(bodies -> bodies.onReceipted(outgoing, receipted));
+        executed = chain.inbox(outgoing.reverse(), head).sequence();
+        seen = head;
+      }
+      store.contradiction().ifPresent(restores::onLocalSymptom);
+      checkInbox(replica.destination().status());
+      if (isRemoteLedger) {
+        checkAcks(replica.source().status(), head.number());
+        checkDivergence(replica.destination().inbox().divergence());
+      }
+    } catch (ChainUnavailableException e) {
+      LOG.debug("stream {}: receipts are read later: {}", outgoing, e.getMessage());
+    }
+  }
+
+  /** Recovers only where the lost bundles are still stored, and so are delivered again. */
+  private void checkInbox(DestinationStatus destination) {
+    String check = "stream " + destination.stream();
+    if (executed < destination.executedFinal()) {
+      restores.report(
+          check,
+          outgoing.source(),
+          "its Inbox is at bundle " + executed + ", and was at " + destination.executedFinal());
+    } else {
+      restores.clear(check);
+    }
+  }
+
+  /**
+   * A bundle is in the ledger before it is acknowledged. So a node that has read up to a head which
+   * it fetched after the ack, and lacks the bundle, is not merely behind.
+   */
+  private void checkAcks(SourceStatus source, long head) {
+    if (source.built() >= unbuilt) {
+      unbuilt = source.quacked();
+      headAfterAck = UNKNOWN;
+    } else if (headAfterAck == UNKNOWN) {
+      headAfterAck = head;
+    } else if (source.readBlock() >= headAfterAck) {
+      restores.report(
+          "forgery " + outgoing,
+          outgoing.source(),
+          "the other chain's nodes acknowledge bundle "
+              + unbuilt
+              + ", and the last one sent was "
+              + source.built());
+    }
+  }
+
+  /**
+   * Nodes that lost their disks withdraw acks too, but never those of executed bundles. Judges by
+   * the receipts of the previous poll: local peers may have sent the bundles again since. Also
+   * called when the follower has stopped for the rewind.
+   */
+  void checkWithdrawal() {
+    OptionalLong held = replica.source().withdrawnTo();
+    if (!isRemoteLedger || isWithdrawalChecked || held.isEmpty()) {
+      return;
+    }
+    isWithdrawalChecked = true;
+    long next = held.getAsLong() + 1;
+    try {
+      if (store
+          .readAttested(outgoing, next)
+          .map(attested -> attested.count() <= receipted)
+          .orElse(next <= replica.source().status().built())) {
+        restores.report(
+            "stream " + outgoing,
+            outgoing.destination(),
+            "its nodes no longer hold bundle " + next + ", which it had executed");
+      }
+    } catch (StoreException e) {
+      LOG.debug("stream {}: withdrawn acks are not diagnosed: {}", outgoing, e.getMessage());
+    }
+  }
+
+  private void checkDivergence(String divergence) {
+    String check = "forgery " + outgoing.reverse();
+    if (divergence.isEmpty()) {
+      restores.clear(check);
+    } else {
+      restores.report(
+          check, outgoing.destination(), "this Inbox has entries that it lacks; " + divergence);
+    }
+  }
+}

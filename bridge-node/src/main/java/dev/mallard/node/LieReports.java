@@ -1,0 +1,134 @@
+package dev.mallard.node;
+
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.certify.SignedAttestation;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.LieReport;
+import dev.mallard.chain.SignedStatement;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.StoreException;
+import dev.mallard.store.StoreWrite;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings the evidence that this node keeps before its chain, so that who lied loses its bond
+ * ([CERT-3], [EPOCH-7]). What is settled is marked in the store. One thread.
+ */
+final class LieReports {
+  private static final long PAUSE_SECONDS_MIN = 30;
+  private static final long PAUSE_SECONDS_MAX = 3_600;
+  private static final Logger LOG = LoggerFactory.getLogger(LieReports.class);
+
+  private final ChainConnector chain;
+  private final List<StreamId> outgoing;
+  private final BridgeStore store;
+  private final InstantSource clock;
+
+  /** By what is not settled. */
+  private final Map<StoreWrite.Evidence, Open> open = new HashMap<>();
+
+  /** One that is under way, and when it is tried again after it has failed. */
+  private static final class Open {
+    private final LieReport report;
+    private long pauseSeconds = PAUSE_SECONDS_MIN;
+    private long notBefore;
+
+    Open(LieReport report) {
+      this.report = report;
+    }
+  }
+
+  /**
+   * @param outgoing the streams that they certify
+   */
+  LieReports(
+      ChainConnector chain, List<StreamId> outgoing, BridgeStore store, InstantSource clock) {
+    this.chain = chain;
+    this.outgoing = List.copyOf(outgoing);
+    this.store = store;
+    this.clock = clock;
+  }
+
+  /**
+   * Does what is due. Blocks; what fails is tried again later.
+   *
+   * @param before how many other validators report first
+   */
+  void proceed(int before) {
+    List<StoreWrite.Evidence> unsettled = new ArrayList<>();
+    try {
+      for (StreamId stream : outgoing) {
+        unsettled.addAll(store.readEvidence(stream));
+      }
+    } catch (StoreException sick) { // health tells of it
+      LOG.debug("no evidence can be read: {}", sick.getMessage());
+      return;
+    }
+    unsettled.removeIf(StoreWrite.Evidence::isSettled);
+    open.keySet().retainAll(unsettled);
+    unsettled.forEach(evidence -> proceed(evidence, before));
+  }
+
+  private void proceed(StoreWrite.Evidence evidence, int before) {
+    Open now = open.computeIfAbsent(evidence, this::open);
+    long seconds = clock.instant().getEpochSecond();
+    if (seconds < now.notBefore) {
+      return;
+    }
+    try {
+      LieReport.Stage stage = now.report.proceed(before);
+      now.pauseSeconds = PAUSE_SECONDS_MIN;
+      if (stage != LieReport.Stage.OPEN) {
+        settle(evidence, stage);
+      }
+    } catch (IOException | RuntimeException failed) { // an RPC may answer anything
+      now.notBefore = seconds + now.pauseSeconds;
+      LOG.warn(
+          "stream {}: validator {} contradicted itself, and the chain can't be told now: {}. Next try in {} s",
+          evidence.stream(),
+          evidence.replica().key(),
+          failed.getMessage(),
+          now.pauseSeconds);
+      now.pauseSeconds = Math.min(PAUSE_SECONDS_MAX, 2 * now.pauseSeconds);
+    }
+  }
+
+  private Open open(StoreWrite.Evidence evidence) {
+    return new Open(
+        chain.report(
+            evidence.replica().key(),
+            Stream.of(evidence.one(), evidence.other()).map(LieReports::statement).toList()));
+  }
+
+  private static SignedStatement statement(SignedAttestation signed) {
+    Attestation said = signed.attestation();
+    return new SignedStatement(
+        said.stream(),
+        said.epoch(),
+        said.sequence(),
+        said.count(),
+        said.acc(),
+        said.header(),
+        signed.signature().compact());
+  }
+
+  /** If the disk does not take it, the next look settles it again. */
+  private void settle(StoreWrite.Evidence evidence, LieReport.Stage stage) {
+    LOG.warn(
+        "stream {}: validator {}, which contradicted itself, {}",
+        evidence.stream(),
+        evidence.replica().key(),
+        stage.text());
+    CompletableFuture<Void> _ = store.commit(List.of(evidence.settled()));
+  }
+}

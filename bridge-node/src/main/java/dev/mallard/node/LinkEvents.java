@@ -1,0 +1,240 @@
+package dev.mallard.node;
+
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.Outcome;
+import dev.mallard.follow.LinkListener;
+import dev.mallard.replica.DestinationStream;
+import dev.mallard.replica.SourceStream;
+import dev.mallard.stake.BelievedTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.FinalizedState;
+import dev.mallard.store.MessageIndex;
+import dev.mallard.store.MessageStage;
+import dev.mallard.store.StoreException;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hands what the follower sees of the streams with one other chain to these, the status board and
+ * the index. On the follower's thread.
+ */
+final class LinkEvents implements LinkListener {
+  private static final Logger LOG = LoggerFactory.getLogger(LinkEvents.class);
+
+  private final StreamId outgoing;
+  private final StreamId incoming;
+  private final MessageIndex index;
+  private final ChainBoard board;
+  private final FinalizedState stored;
+  private final PruningHealth pruning;
+  private final SourceStream source;
+  private final DestinationStream destination;
+  private final OpenDelays delays;
+  private final OpenDelays finalDelays;
+  private final KeptMessages kept;
+
+  /**
+   * Reads the index; blocks.
+   *
+   * @throws StoreException if it cannot be read
+   */
+  LinkEvents(
+      SourceStream source,
+      DestinationStream destination,
+      BridgeStore store,
+      ChainBoard board,
+      PruningHealth pruning)
+      throws StoreException {
+    this.outgoing = source.stream();
+    this.incoming = destination.stream();
+    this.source = source;
+    this.destination = destination;
+    this.index = store.messages();
+    this.stored = store.finalizedState();
+    this.pruning = pruning;
+    this.board = board;
+    List<StreamId> both = List.of(outgoing, incoming);
+    this.delays = new OpenDelays(index, both, /* isFinal= */ false);
+    this.finalDelays = new OpenDelays(index, both, /* isFinal= */ true);
+    this.kept = new KeptMessages(index, incoming, System.currentTimeMillis());
+  }
+
+  @Override
+  public boolean isReadWanted() {
+    return source.isReadWanted();
+  }
+
+  @Override
+  public void onOutbox(OutboxRead.Progress progress) {
+    board.onProgress(outgoing);
+    source.onOutbox(progress);
+  }
+
+  @Override
+  public void onSuspect(String reason) {
+    board.onSuspect(outgoing, reason);
+    LOG.debug("stream {}: the Outbox is read again: {}", outgoing, reason); // health warns
+  }
+
+  @Override
+  public void onBehind(BlockRef readTo) {
+    board.onBehind(readTo);
+  }
+
+  @Override
+  public void onFinalityBroken(BlockRef expected, BlockRef found) {
+    board.restores().onLocalSymptom("block " + expected + " was replaced by " + found);
+    source.onFinalityBroken(expected, found);
+  }
+
+  @Override
+  public void onInbox(InboxState latest, InboxState finalized) {
+    pruning.onFinalizedState("");
+    destination.onInbox(latest, finalized);
+  }
+
+  @Override
+  public void onLatestInbox(InboxState latest, String reason) {
+    pruning.onFinalizedState(reason);
+    destination.onLatestInbox(latest);
+  }
+
+  @Override
+  public void onInboxEpoch(BelievedTable believed) {
+    believed
+        .untilMillis()
+        .ifPresent(end -> board.onBelieved(incoming.source(), Instant.ofEpochMilli(end)));
+    destination.onInboxEpoch(believed);
+    try {
+      stored.saveTrusted(believed);
+    } catch (StoreException e) {
+      LOG.error(
+          "stream {}: the trusted validator set is not stored. Check the disk: {}",
+          incoming,
+          e.getMessage());
+    }
+  }
+
+  /** Whoever releases tokens that wait, or runs a message again, does so in any block. */
+  @Override
+  public boolean isAwaitingEvents() {
+    return delays.isAnyOpen()
+        || finalDelays.isAnyOpen()
+        || kept.isAnyOpen(System.currentTimeMillis());
+  }
+
+  @Override
+  public void onInboxEvents(List<InboxEvent> events) {
+    long wall = System.currentTimeMillis();
+    for (InboxEvent event : events) {
+      switch (event) {
+        case InboxEvent.Delivered done -> {
+          destination.onDelivered(done.sequence(), done.submitter());
+          index.onOutcomes(
+              incoming,
+              done.firstIndex(),
+              done.outcomes(),
+              MessageStage.EXECUTED,
+              done.transaction(),
+              wall);
+        }
+        case InboxEvent.EntryFailed failed -> {
+          index.onFailure(incoming, failed.index(), failed.reason());
+          kept.onFailed(failed.index(), wall);
+        }
+        case InboxEvent.Retried again -> onRetried(again, /* isFinal= */ false);
+        case InboxEvent.ReceiptReceived receipt -> {
+          board.onReported(outgoing, receipt.firstIndex() + receipt.outcomes().size() - 1);
+          index.onOutcomes(
+              outgoing,
+              receipt.firstIndex(),
+              receipt.outcomes(),
+              MessageStage.RECEIPT,
+              receipt.transaction(),
+              wall);
+        }
+        case InboxEvent.AnswerReceived answer -> {
+          LOG.info(
+              "stream {}: the sender of message {} was told that it {}",
+              outgoing,
+              answer.index(),
+              answer.outcome());
+          if (answer.outcome() == Outcome.FAILED) {
+            index.onFailure(outgoing, answer.index(), answer.answer());
+          }
+          if (answer.handled()) {
+            kept.onTaken(answer.index(), answer.entry());
+          } else {
+            kept.onUntaken(answer.index(), answer.entry(), wall);
+          }
+          index.onOutcomes(
+              outgoing,
+              answer.index(),
+              List.of(answer.outcome()),
+              MessageStage.RECEIPT,
+              answer.transaction(),
+              wall);
+        }
+        case InboxEvent.TransferDelayed delayed ->
+            delays.onDelayed(messageOf(delayed), delayed.delay());
+        case InboxEvent.DelayEnded ended -> delays.onEnded(ended.id(), ended.end());
+      }
+    }
+  }
+
+  /** A refund comes back for what has left. */
+  private MessageId messageOf(InboxEvent.TransferDelayed delayed) {
+    return new MessageId(delayed.isRefund() ? outgoing : incoming, delayed.index());
+  }
+
+  @Override
+  public void onFinalEvents(List<InboxEvent> events) {
+    for (InboxEvent event : events) {
+      switch (event) {
+        case InboxEvent.Delivered done ->
+            onFinal(incoming, done.firstIndex(), done.outcomes(), MessageStage.EXECUTED, done);
+        case InboxEvent.EntryFailed failed ->
+            index.onFailure(incoming, failed.index(), failed.reason());
+        case InboxEvent.Retried again -> {
+          onRetried(again, /* isFinal= */ true);
+          kept.onRetriedFinally(again.index());
+        }
+        case InboxEvent.ReceiptReceived receipt ->
+            onFinal(
+                outgoing, receipt.firstIndex(), receipt.outcomes(), MessageStage.RECEIPT, receipt);
+        case InboxEvent.AnswerReceived answer -> {
+          onFinal(
+              outgoing, answer.index(), List.of(answer.outcome()), MessageStage.RECEIPT, answer);
+          if (answer.handled()) {
+            kept.onTaken(answer.index(), answer.entry());
+            kept.onRetriedFinally(answer.entry());
+          }
+        }
+        case InboxEvent.TransferDelayed delayed ->
+            finalDelays.onDelayed(messageOf(delayed), delayed.delay());
+        case InboxEvent.DelayEnded ended -> finalDelays.onEnded(ended.id(), ended.end());
+      }
+    }
+  }
+
+  private void onFinal(
+      StreamId stream, long first, List<Outcome> outcomes, MessageStage stage, InboxEvent event) {
+    index.onFinal(stream, first, outcomes, stage, event.transaction(), chainMillis(event));
+  }
+
+  private static long chainMillis(InboxEvent event) {
+    return TimeUnit.SECONDS.toMillis(event.block().timestampSeconds());
+  }
+
+  private void onRetried(InboxEvent.Retried again, boolean isFinal) {
+    index.onRetried(incoming, again.index(), again.transaction(), chainMillis(again), isFinal);
+  }
+}

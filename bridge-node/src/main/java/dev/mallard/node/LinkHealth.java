@@ -1,0 +1,166 @@
+package dev.mallard.node;
+
+import dev.mallard.api.NodeStatus;
+import dev.mallard.api.NodeView;
+import dev.mallard.replica.DestinationStatus;
+import dev.mallard.replica.SourceStatus;
+import dev.mallard.stake.StreamId;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The rows of health of the streams with one other chain. A stream is well as long as none of its
+ * messages waits too long for its next stage; nobody is blamed for an idle one.
+ */
+final class LinkHealth {
+  /** A current node builds a bundle within seconds of its peers. */
+  private static final long UNSENT_MILLIS_MAX = 60_000;
+
+  private static final String FORGERY_REMEDY =
+      "follow the recovery runbook in docs/SECURITY.md; keep the node running and keep its data folder";
+
+  private final ChainBoard board;
+  private final WaitClock acknowledged;
+  private final WaitClock reported;
+  private final WaitClock executed;
+  private final WaitClock unsent;
+  private final QuietClock deliveries = new QuietClock();
+
+  LinkHealth(ChainBoard board, int waitSecondsMax) {
+    long millis = waitSecondsMax * 1000L;
+    this.board = board;
+    this.acknowledged = new WaitClock(millis);
+    this.reported = new WaitClock(millis);
+    this.executed = new WaitClock(millis);
+    this.unsent = new WaitClock(Math.min(millis, UNSENT_MILLIS_MAX));
+  }
+
+  /**
+   * Whoever sent must learn that the other side is stuck: its own nodes are all that it can ask.
+   */
+  NodeStatus.Health source(SourceStatus stream, long nowMillis) {
+    long unheld = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
+    long unreported = reported.waited(stream.count(), board.reported(stream.stream()), nowMillis);
+    if (stream.halted().isEmpty() && acknowledged.isTooLong(unheld)) {
+      String remedy =
+          stream.certified() < stream.built()
+              ? "start the nodes of this chain that it names"
+              : "the other chain's nodes do not acknowledge: see /v1/peers, and ask their operators";
+      return waiting(stream.stream(), unheld, stream.waitsOn(), remedy);
+    }
+    if (stream.halted().isEmpty() && reported.isTooLong(unreported)) {
+      return waiting(
+          stream.stream(),
+          unreported,
+          "message "
+              + (board.reported(stream.stream()) + 1)
+              + " or a later one is held by the other chain's validators, and no receipt says that it"
+              + " was executed",
+          "ask an operator of chain "
+              + stream.stream().destination()
+              + ": the health of its nodes says what deliveries wait for");
+    }
+    return stream(stream.stream().toString(), stream.halted());
+  }
+
+  NodeStatus.Health destination(DestinationStatus stream, long nowMillis) {
+    var _ = deliveries.quiet(stream.executedCount(), nowMillis); // health is looked at all the time
+    long waited = waited(stream, nowMillis);
+    if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
+      String remedy =
+          stream.held() > stream.executed()
+              ? "fix the reported error; if it is another replica's turn all the time, look at the"
+                  + " accounts that pay for deliveries, and whether the Inbox is paused"
+              : "the nodes that hold it do not answer: see /v1/peers";
+      return waiting(stream.stream(), waited, stream.waitsOn(), remedy);
+    }
+    if (stream.halted().isEmpty() && !stream.unable().isEmpty()) {
+      return bad(
+          "stream " + stream.stream(),
+          "this node can't deliver: " + stream.unable(),
+          "name an RPC in chain.rpc-urls that takes transactions; others deliver in its place");
+    }
+    return stream(stream.stream().toString(), stream.halted());
+  }
+
+  /**
+   * The destination keeps acknowledging bundles that this chain has not sent ([EPOCH-9]).
+   *
+   * @param isCurrent whether this node has read its chain up to the head: one that is behind sees
+   *     the same
+   */
+  Optional<NodeStatus.Health> forgedOutgoing(
+      SourceStatus stream, boolean isCurrent, long nowMillis) {
+    long known = isCurrent ? stream.built() : Long.MAX_VALUE;
+    if (!unsent.isTooLong(unsent.waited(stream.quacked(), known, nowMillis))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        bad(
+            "forgery " + stream.stream(),
+            "the other chain's Inbox has accepted entries that this chain did not send: its nodes acknowledge bundle "
+                + stream.quacked()
+                + ", and the last one sent is "
+                + stream.built(),
+            FORGERY_REMEDY));
+  }
+
+  /** The local Inbox contradicts a certified bundle ([EPOCH-9]). */
+  static Optional<NodeStatus.Health> forgedIncoming(StreamId stream, String divergence) {
+    return divergence.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            bad(
+                "forgery " + stream,
+                "the Inbox has accepted entries that the source did not send, or the source's validators certify two streams: "
+                    + divergence,
+                FORGERY_REMEDY));
+  }
+
+  /** How long messages that leave have waited. */
+  NodeView.StreamWait wait(SourceStatus stream, long nowMillis) {
+    long unheld = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
+    long unreported = reported.waited(stream.count(), board.reported(stream.stream()), nowMillis);
+    return new NodeView.StreamWait(
+        stream.stream(), Math.max(unheld, unreported), OptionalLong.empty());
+  }
+
+  /** How long messages that arrive have waited, and since when none was executed. */
+  NodeView.StreamWait wait(DestinationStatus stream, long nowMillis) {
+    return new NodeView.StreamWait(
+        stream.stream(),
+        waited(stream, nowMillis),
+        deliveries.quiet(stream.executedCount(), nowMillis));
+  }
+
+  private long waited(DestinationStatus stream, long nowMillis) {
+    long known = Math.max(stream.announced(), stream.held());
+    return executed.waited(known, stream.executed(), nowMillis);
+  }
+
+  private static NodeStatus.Health waiting(
+      StreamId stream, long waitedMillis, String reason, String remedy) {
+    String waited =
+        Duration.ofSeconds(waitedMillis / 1000).toString().substring(2).toLowerCase(Locale.ROOT);
+    return bad("stream " + stream, "a message has waited for " + waited + ": " + reason, remedy);
+  }
+
+  private static NodeStatus.Health stream(String stream, String halted) {
+    return halted.isEmpty()
+        ? ok("stream " + stream, "runs")
+        : bad(
+            "stream " + stream,
+            "halted: " + halted,
+            "see the log for the cause and fix it, then restart; keep the data folder");
+  }
+
+  private static NodeStatus.Health ok(String component, String detail) {
+    return new NodeStatus.Health(component, true, detail, "");
+  }
+
+  private static NodeStatus.Health bad(String component, String detail, String remedy) {
+    return new NodeStatus.Health(component, false, detail, remedy);
+  }
+}

@@ -1,0 +1,268 @@
+package dev.mallard.node;
+
+import dev.mallard.api.GovernanceStatus;
+import dev.mallard.api.NodeStatus;
+import dev.mallard.api.NodeView;
+import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.net.PeerStatus;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.Stake;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.MessageFate;
+import dev.mallard.store.MessageIndex;
+import dev.mallard.store.MessageRecord;
+import dev.mallard.store.MessageStage;
+import dev.mallard.store.StoreException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the node shows of itself, from its start on: before it knows who validates it shows what it
+ * waits for. Any thread.
+ */
+final class LiveView implements NodeView {
+  private static final String STARTING = "starting";
+
+  private final RsmId rsm;
+  private final BridgeAddress key;
+  private final ChainConnector chain;
+  private final ChainBoard board;
+  private final NodeHealth runningHealth;
+  private final GovernanceWatch governance;
+  private final BridgeStore store;
+  private final String version;
+  private final long startedMillis;
+  private volatile @Nullable RunningNode running;
+  private volatile String waitsFor = STARTING;
+
+  /** Chains that are not served yet, and why. */
+  private final Map<RsmId, String> unconnected = new ConcurrentSkipListMap<>();
+
+  LiveView(
+      RsmId rsm,
+      BridgeAddress key,
+      ChainConnector chain,
+      ChainBoard board,
+      NodeHealth runningHealth,
+      GovernanceWatch governance,
+      BridgeStore store,
+      String version,
+      long startedMillis) {
+    this.rsm = rsm;
+    this.key = key;
+    this.chain = chain;
+    this.board = board;
+    this.runningHealth = runningHealth;
+    this.governance = governance;
+    this.store = store;
+    this.version = version;
+    this.startedMillis = startedMillis;
+  }
+
+  void onRunning(RunningNode node) {
+    running = node;
+  }
+
+  /** Its streams start again ([EPOCH-9]). */
+  void onRewinding() {
+    waitsFor = STARTING;
+    running = null;
+  }
+
+  /** Whether it has neither begun to run nor found a reason why it can't. */
+  boolean isStarting() {
+    return running == null && STARTING.equals(waitsFor);
+  }
+
+  void onWaiting(String reason) {
+    waitsFor = reason;
+  }
+
+  /** Another chain can't be served yet. */
+  void onWaiting(RsmId other, String reason) {
+    unconnected.put(other, reason);
+  }
+
+  void onConnected(RsmId other) {
+    unconnected.remove(other);
+  }
+
+  @Override
+  public NodeStatus status() {
+    RunningNode node = running;
+    List<NodeStatus.Health> health = new ArrayList<>();
+    health.add(storeHealth());
+    NodeStatus.Chain chainStatus = board.status(chain.health());
+    if (node == null) {
+      health.add(
+          new NodeStatus.Health(
+              "start",
+              false,
+              waitsFor,
+              STARTING.equals(waitsFor)
+                  ? "wait a moment"
+                  : "fix the reported error; the node retries automatically"));
+      return new NodeStatus(
+          new NodeStatus.Identity(rsm, -1, key, Stake.ZERO, Stake.ZERO, Epoch.FIRST),
+          version,
+          startedMillis,
+          chainStatus,
+          List.of(),
+          List.of(),
+          health);
+    }
+    health.addAll(runningHealth.rows(node));
+    unconnected.forEach((other, reason) ->
+        health.add(
+            new NodeStatus.Health(
+                "chain " + other,
+                false,
+                "not served yet: " + reason,
+                "fix the reported error; the node retries automatically, and other chains are unaffected")));
+    governance().forEach(status -> health.add(GovernanceWatch.health(status)));
+    return new NodeStatus(
+        identity(node.validators()),
+        version,
+        startedMillis,
+        chainStatus,
+        node.links().stream().map(link -> link.replica().source().status()).toList(),
+        node.links().stream().map(link -> link.replica().destination().status()).toList(),
+        health);
+  }
+
+  private NodeStatus.Identity identity(StakeTable table) {
+    int index = table.indexOf(key).orElse(-1);
+    Stake stake = index < 0 ? Stake.ZERO : table.stakeOf(index);
+    return new NodeStatus.Identity(rsm, index, key, stake, table.total(), table.epoch());
+  }
+
+  private NodeStatus.Health storeHealth() {
+    return store
+        .failure()
+        .map(failure ->
+            new NodeStatus.Health(
+                "store",
+                false,
+                String.valueOf(failure.getMessage()),
+                "repair the disk, then restart the node; nothing was acknowledged that is not on it"))
+        .or(() ->
+            store
+                .indexFailure()
+                .map(failure ->
+                    new NodeStatus.Health(
+                        "store",
+                        false,
+                        String.valueOf(failure.getMessage()),
+                        "restart the node; no message is lost")))
+        .orElseGet(() -> new NodeStatus.Health("store", true, "writes are durable", ""));
+  }
+
+  @Override
+  public List<Peer> peers() {
+    RunningNode node = running;
+    if (node == null) {
+      return List.of();
+    }
+    List<StakeTable> tables = new ArrayList<>();
+    tables.add(node.validators());
+    node.links().forEach(link -> tables.add(link.validators()));
+    List<Peer> peers = new ArrayList<>();
+    for (PeerStatus status : node.network().statuses()) {
+      for (StakeTable table : tables) {
+        table.indexOf(status.id()).ifPresent(index -> peers.add(Peer.of(status, table, index)));
+      }
+    }
+    return peers;
+  }
+
+  @Override
+  public List<StreamWait> waits() {
+    RunningNode node = running;
+    List<StreamWait> waits = new ArrayList<>();
+    if (node != null) {
+      long now = System.nanoTime() / 1_000_000L;
+      for (ChainLink link : node.links()) {
+        waits.add(link.health().wait(link.replica().source().status(), now));
+        waits.add(link.health().wait(link.replica().destination().status(), now));
+      }
+    }
+    return waits;
+  }
+
+  @Override
+  public List<GovernanceStatus> governance() {
+    return governance.statuses();
+  }
+
+  @Override
+  public MessageIndex messages() {
+    return store.messages();
+  }
+
+  @Override
+  public boolean hasPrivatePayloads() {
+    return chain.hasPrivatePayloads();
+  }
+
+  @Override
+  public Optional<CertifiedBundle> bundle(StreamId stream, long sequence) throws StoreException {
+    return stream.source().equals(rsm)
+        ? store.readOutbound(stream, sequence)
+        : store.readInbound(stream, sequence);
+  }
+
+  @Override
+  public String waitsOn(MessageRecord message) {
+    RunningNode node = running;
+    if (node == null) {
+      return waitsFor;
+    }
+    Optional<ChainLink> link =
+        node.links().stream().filter(served -> served.isOn(message.stream())).findFirst();
+    return link.map(served -> waitsOn(message, served)).orElse("its chain is not served yet");
+  }
+
+  private static String waitsOn(MessageRecord message, ChainLink link) {
+    MessageFate fate = message.fate();
+    if (message.waitsAt().isPresent()) {
+      return fate.delay().map(LiveView::waitsOn).orElse("");
+    }
+    if (fate.has(MessageStage.RECEIPT)) {
+      return "";
+    }
+    if (fate.has(MessageStage.EXECUTED)) {
+      return message.isAnswered() ? "it was delivered; it waits for the receipt" : "";
+    }
+    if (message.stream().source().equals(link.other())) {
+      return link.replica().destination().status().waitsOn();
+    }
+    if (!fate.has(MessageStage.FINALIZED)) {
+      return "its block is not final yet";
+    }
+    return fate.has(MessageStage.QUACKED)
+        ? "the destination holds it; it waits for execution there"
+        : link.replica().source().status().waitsOn();
+  }
+
+  private static String waitsOn(TransferDelay delay) {
+    return switch (delay.state()) {
+      case LIMIT ->
+          "its tokens wait for the rate limit until "
+              + Instant.ofEpochMilli(delay.untilMillis())
+              + "; then any account can release them";
+      case PAUSE -> "its tokens wait for the end of a pause; then any account can release them";
+      case RELEASED, CANCELLED -> "";
+    };
+  }
+}

@@ -1,0 +1,378 @@
+package dev.mallard.node;
+
+import dev.mallard.api.ApiServer;
+import dev.mallard.api.NodeView;
+import dev.mallard.certify.BridgeSigner;
+import dev.mallard.certify.SignatureScheme;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.spi.NodeService;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.metrics.EmptyBlocksMetric;
+import dev.mallard.metrics.NodeMetrics;
+import dev.mallard.metrics.StoreSamples;
+import dev.mallard.metrics.TrafficMetrics;
+import dev.mallard.net.PeerNetwork;
+import dev.mallard.net.PeerTraffic;
+import dev.mallard.setup.BridgeGuide;
+import dev.mallard.stake.StreamId;
+import dev.mallard.stake.registry.Registry;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.RecordStore;
+import dev.mallard.store.StoreIdentity;
+import dev.mallard.wire.Release;
+import io.netty.channel.Channel;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One validator's bridge node. What is wrong on this machine (keys, store, ports) fails the start
+ * with a message; a chain that is away does not: REST is up at once and tells what the node waits
+ * for, and the rest follows when the chain answers.
+ */
+public final class MallardNode implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MallardNode.class);
+  private static final int EVENT_LOOPS = 2;
+  private static final long BLOCKED_CHECK_MILLIS = 15_000;
+  private static final int RETRY_MILLIS_MIN = 500;
+  private static final int RETRY_MILLIS_MAX = 15_000;
+  private static final int RETRY_POLLS_MAX = 15;
+  private static final int HEALTH_MILLIS = 5_000;
+
+  /** Between two looks whether peers are missing that can be looked up. */
+  private static final int UPKEEP_MILLIS = 15_000;
+
+  private final NodeConfig config;
+  private final NodeEnvironment environment;
+  private final SignatureScheme scheme = SignatureSchemes.fastest();
+  private final BridgeSigner key;
+  private final ChainConnector chain;
+  private final List<NodeService> services;
+  private final BridgeStore store;
+  private final ChainBoard board;
+  private final Vertx vertx;
+  private final GovernanceWatch governance;
+  private final LiveView view;
+  private final ApiServer api;
+  private final Upkeep upkeep;
+  private final List<NodeConfig.Remote> unconnected;
+  private final Thread upkeepThread = new Thread(this::keepUp, "upkeep");
+  private final Semaphore wake = new Semaphore(0);
+  private volatile @Nullable RunningNode running;
+  private volatile boolean closed;
+
+  private MallardNode(NodeConfig config, NodeEnvironment environment) throws IOException {
+    ContractServices contracts = ContractServices.installed();
+    BridgeGuide guide = contracts.guide(config);
+    this.governance = new GovernanceWatch(contracts.governance(config));
+    this.config = config;
+    this.environment = environment;
+    this.key = environment.key(config, scheme);
+    this.unconnected = new ArrayList<>(config.remotes());
+    List<StreamId> streams = new ArrayList<>();
+    for (NodeConfig.Remote remote : config.remotes()) {
+      StreamId outgoing = new StreamId(config.chain().id(), remote.id());
+      streams.addAll(List.of(outgoing, outgoing.reverse()));
+    }
+    this.store =
+        BridgeStore.open(
+            config.dataFolder(),
+            new StoreIdentity(config.chain().id(), key.address(), streams),
+            MemoryBudget.ofThisJvm().store(),
+            environment::journalDisk,
+            config.tokenBridges(),
+            config.remoteInboxes());
+    try {
+      keepProtection(config);
+      this.chain = environment.chain(config, key);
+      this.services = config.chain().place().services(chain, Connectors.context(config, key));
+    } catch (IOException e) {
+      store.close();
+      throw e;
+    }
+    if (chain.hasPrivatePayloads()) {
+      store.startErasing();
+    }
+    ServicesView provided = new ServicesView(services);
+    this.upkeep = new Upkeep(config, chain, key.address(), store);
+    this.board =
+        new ChainBoard(
+            config.chain().headAgeSecondsMax(),
+            config.delivery().waitSecondsMax(),
+            chain::hasEmptyBlocks,
+            config.chain().place().isLedger()
+                ? new RestoreDiagnosis(Optional.of(config.chain().id()))
+                : RestoreDiagnosis.NONE);
+    this.vertx =
+        Vertx.vertx(
+            new VertxOptions()
+                .setEventLoopPoolSize(EVENT_LOOPS)
+                .setWorkerPoolSize(EVENT_LOOPS)
+                .setInternalBlockingPoolSize(EVENT_LOOPS)
+                .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS)
+                .setPreferNativeTransport(true));
+    this.view =
+        new LiveView(
+            config.chain().id(),
+            key.address(),
+            chain,
+            board,
+            new NodeHealth(board, provided, chain::sendingProblem),
+            governance,
+            store,
+            Release.version(),
+            System.currentTimeMillis());
+    NodeMetrics metrics =
+        new NodeMetrics(
+            view,
+            List.of(
+                provided,
+                new EmptyBlocksMetric(chain::hasEmptyBlocks),
+                new TrafficMetrics(this::traffic),
+                new StoreSamples(() -> store.metrics().snapshot()),
+                text ->
+                    text.gauge(
+                        "mallard_queue_length", "Work waiting in loops and workers", waiting())),
+            System::currentTimeMillis);
+    this.api = new ApiServer(config.api(), view, metrics::scrape, guide);
+    HealthLog healthLog = new HealthLog();
+    long _ = vertx.setPeriodic(HEALTH_MILLIS, timer -> log(healthLog));
+    HeapTrimmer.startIfWanted();
+  }
+
+  /** Certificates in the store would be refused for ever by peers that go by the other kind. */
+  private static void keepProtection(NodeConfig config) throws IOException {
+    if (!config.chain().place().isLedger()) {
+      return;
+    }
+    boolean isSigned = config.net().protection().isSigned();
+    String other = isSigned ? "unsigned" : "signed";
+    if (Files.exists(config.dataFolder().resolve(other))) {
+      throw new IOException(
+          "net.protection is \""
+              + config.net().protection().word()
+              + "\", but what "
+              + config.dataFolder()
+              + " holds is "
+              + other
+              + ": write it as before. To change it, first stop all nodes that are to change, then set data-folder of each to a new folder; the ledger has all they need");
+    }
+    Files.writeString(config.dataFolder().resolve(isSigned ? "signed" : "unsigned"), "");
+  }
+
+  /**
+   * Starts a node: when it returns, REST answers.
+   *
+   * @throws IOException when keys, store or ports of this machine do not allow it; names the remedy
+   */
+  public static MallardNode start(NodeConfig config) throws IOException {
+    return start(config, new NodeEnvironment() {});
+  }
+
+  /**
+   * As above, for test networks that break parts of a node.
+   *
+   * @param journalDisk puts another disk before the journal: see {@link BridgeStore#open}
+   * @param onPeerSocket hears of every connection with a peer: see {@link PeerNetwork}
+   */
+  public static MallardNode start(
+      NodeConfig config, UnaryOperator<RecordStore> journalDisk, Consumer<Channel> onPeerSocket)
+      throws IOException {
+    return start(
+        config,
+        new NodeEnvironment() {
+          @Override
+          public RecordStore journalDisk(RecordStore disk) {
+            return journalDisk.apply(disk);
+          }
+
+          @Override
+          public void onPeerSocket(Channel socket) {
+            onPeerSocket.accept(socket);
+          }
+        });
+  }
+
+  /** As above, with any part of its environment replaced. */
+  public static MallardNode start(NodeConfig config, NodeEnvironment environment)
+      throws IOException {
+    MallardNode node = new MallardNode(config, environment);
+    try {
+      node.api.start();
+    } catch (IOException e) {
+      node.close();
+      throw e;
+    }
+    node.services.forEach(NodeService::start);
+    node.upkeepThread.start();
+    node.governance.start();
+    long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.watch());
+    return node;
+  }
+
+  /** What its REST interface shows. */
+  public NodeView view() {
+    return view;
+  }
+
+  /** Its traffic with peers. */
+  public PeerTraffic traffic() {
+    RunningNode node = running;
+    return node == null ? PeerTraffic.NONE : node.network().traffic();
+  }
+
+  /** A start is no trouble, nor is a stop, in which parts go one after the other. */
+  private void log(HealthLog healthLog) {
+    if (!closed && !view.isStarting()) {
+      healthLog.onLook(view.status().health());
+    }
+  }
+
+  private long waiting() {
+    RunningNode node = running;
+    return node == null ? 0 : node.waiting();
+  }
+
+  /**
+   * Tries until the own chain's validators are known, then until every other chain is served; none
+   * waits for another. After that it looks now and then whether peers are missing.
+   */
+  private void keepUp() {
+    int pause = RETRY_MILLIS_MIN;
+    while (!closed) {
+      boolean isComplete = keepUpOnce();
+      try {
+        if (wake.tryAcquire(isComplete ? UPKEEP_MILLIS : pause, TimeUnit.MILLISECONDS)) {
+          wake.drainPermits();
+        }
+      } catch (InterruptedException stopped) {
+        return;
+      }
+      pause =
+          Math.min(
+              2 * pause, Math.min(RETRY_MILLIS_MAX, RETRY_POLLS_MAX * config.chain().pollMillis()));
+    }
+  }
+
+  /** Whether nothing is missing that would keep messages waiting. */
+  private boolean keepUpOnce() {
+    RunningNode node = running;
+    if (node != null && upkeep.isRewindDue(node)) {
+      // Everything in memory may stem from the forgery: peers, validator sets, frontiers.
+      view.onRewinding();
+      closeRunning();
+      upkeep.rewind(node);
+      unconnected.clear();
+      unconnected.addAll(config.remotes());
+      node = null;
+    }
+    if (node == null && !closed) {
+      node = start();
+    }
+    if (node == null) {
+      return false;
+    }
+    for (NodeConfig.Remote remote : List.copyOf(unconnected)) {
+      try {
+        upkeep.connect(node, remote);
+        unconnected.remove(remote);
+        view.onConnected(remote.id());
+      } catch (IOException | RuntimeException e) {
+        LOG.debug("chain {} waits: {}", remote.id(), e.getMessage());
+        view.onWaiting(remote.id(), String.valueOf(e.getMessage()));
+      }
+    }
+    upkeep.performDuties(node.validators());
+    upkeep.findValidators(node);
+    upkeep.findPeers(node);
+    boolean isFound = true;
+    for (NodeConfig.Remote remote : config.remotes()) {
+      upkeep.findPeers(node, remote);
+      isFound &= !node.network().isSought(remote.id());
+    }
+    return unconnected.isEmpty() && isFound;
+  }
+
+  private @Nullable RunningNode start() {
+    try {
+      Registry local = upkeep.local();
+      RunningNode node =
+          new RunningNode(config, local, key, scheme, chain, store, board, vertx, environment);
+      running = node;
+      node.start();
+      view.onRunning(node);
+      LOG.info("this node is {}", view.status().identity());
+      return node;
+    } catch (IOException | RuntimeException | Error e) {
+      closeRunning();
+      String reason = String.valueOf(e.getMessage());
+      LOG.debug("the node waits: {}", reason);
+      view.onWaiting(reason);
+      return null;
+    }
+  }
+
+  private void watch() {
+    RunningNode node = running;
+    if (node != null) {
+      node.tryKey();
+      if (node.links().stream().anyMatch(ChainLink::isRewindLikely)) {
+        wake.release();
+      }
+    }
+  }
+
+  private void closeRunning() {
+    RunningNode node = running;
+    if (node != null) {
+      node.close();
+      running = null;
+    }
+  }
+
+  /**
+   * Stops in the opposite order; what is durable stays, what was under way is taken up at the next
+   * start.
+   */
+  @Override
+  public void close() {
+    closed = true;
+    wake.release();
+    governance.close();
+    try {
+      upkeepThread.join(TimeUnit.SECONDS.toMillis(10));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    closeQuietly(api::close);
+    closeRunning();
+    services.forEach(NodeService::close);
+    chain.close();
+    store.close();
+    closeQuietly(() -> Blocking.await(vertx.close()));
+  }
+
+  private interface Closing {
+    void run() throws IOException;
+  }
+
+  private static void closeQuietly(Closing closing) {
+    try {
+      closing.run();
+    } catch (IOException e) {
+      LOG.warn("a part did not stop in order: {}", e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package dev.mallard.node;
+
+import dev.mallard.api.NodeStatus;
+import dev.mallard.replica.CheckpointSync;
+import dev.mallard.stake.StreamId;
+import java.util.Optional;
+
+/** Health checks for state and logs that the streams with one chain cannot read. Any thread. */
+final class PruningHealth {
+  static final String STATE_REMEDY =
+      "wait for finality to catch up, or add an RPC that keeps the finalized block's state to chain.rpc-urls";
+
+  private final StreamId outgoing;
+  private final Optional<CheckpointSync> checkpoints;
+  private volatile String missingState = "";
+
+  PruningHealth(StreamId outgoing, Optional<CheckpointSync> checkpoints) {
+    this.outgoing = outgoing;
+    this.checkpoints = checkpoints;
+  }
+
+  /** Why the finalized Inbox cannot be read; empty once it can. */
+  void onFinalizedState(String problem) {
+    missingState = problem;
+  }
+
+  /** Empty while nothing is missing. */
+  Optional<NodeStatus.Health> row() {
+    String state = missingState;
+    if (!state.isEmpty()) {
+      return Optional.of(
+          bad(
+              "the finalized block's state is unreadable, so this node delivers but signs no new bundle: "
+                  + state,
+              STATE_REMEDY));
+    }
+    return checkpoints
+        .flatMap(CheckpointSync::problem)
+        .map(problem ->
+            bad(
+                problem,
+                "add an RPC that still has these logs to chain.rpc-urls, or have an up-to-date node of chain "
+                    + outgoing.destination()
+                    + " connect (see /v1/peers); keep the data folder"));
+  }
+
+  private NodeStatus.Health bad(String detail, String remedy) {
+    return new NodeStatus.Health("history " + outgoing, false, detail, remedy);
+  }
+}

@@ -1,0 +1,77 @@
+package dev.mallard.node;
+
+import dev.mallard.api.NodeStatus;
+import dev.mallard.certify.Protection;
+import dev.mallard.certify.SigningDomain;
+import dev.mallard.net.PeerStatus;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Quorum;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StakeTally;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/**
+ * Whether this node signs for the other chain's real Inbox. It can't ask that chain, so it listens
+ * to what its peers sign for: they all know, and only more stake than can lie is believed.
+ */
+final class RemoteInbox {
+  private RemoteInbox() {}
+
+  /**
+   * What is wrong; empty if nothing is known to be.
+   *
+   * @param configured {@code remote.inbox}
+   * @param believed one side's validators
+   */
+  static Optional<NodeStatus.Health> problem(
+      SigningDomain configured, StakeTable believed, List<PeerStatus> peers) {
+    Quorum quorum = new Quorum(believed);
+    Map<BridgeAddress, StakeTally> others = new HashMap<>();
+    for (PeerStatus peer : peers) {
+      OptionalInt index = believed.indexOf(peer.id());
+      if (index.isPresent()) {
+        peer.signsFor().stream()
+            .filter(domain -> domain.chain().equals(configured.chain()))
+            .filter(domain -> !domain.equals(configured))
+            .findFirst()
+            .ifPresent(domain ->
+                others
+                    .computeIfAbsent(domain.inbox(), inbox -> quorum.newTally())
+                    .add(index.getAsInt()));
+      }
+    }
+    return others.entrySet().stream()
+        .filter(other -> other.getValue().reaches(quorum.announcement()))
+        .findFirst()
+        .map(other -> problem(configured, other.getKey(), believed.rsm()));
+  }
+
+  private static NodeStatus.Health problem(
+      SigningDomain configured, BridgeAddress other, RsmId believed) {
+    SigningDomain ledger = SigningDomain.ofLedger(configured.chain());
+    boolean isLedger =
+        Stream.of(Protection.values()).anyMatch(own -> own.named(ledger).equals(configured));
+    for (Protection theirs : Protection.values()) {
+      if (isLedger && theirs.named(ledger).inbox().equals(other)) {
+        return new NodeStatus.Health(
+            "net.protection",
+            false,
+            "validators of chain " + believed + " have \"" + theirs.word() + "\"",
+            "write the same net.protection at all nodes, then restart");
+      }
+    }
+    return new NodeStatus.Health(
+        "remote.inbox of " + configured.chain(),
+        false,
+        configured.inbox() + ", but validators of chain " + believed + " sign for " + other,
+        "write inbox = \""
+            + other
+            + "\" below its [[remote]] if their operators confirm it, then restart");
+  }
+}

@@ -1,0 +1,27 @@
+package dev.mallard.node;
+
+import dev.mallard.api.NodeStatus;
+import dev.mallard.chain.spi.NodeService;
+import dev.mallard.metrics.MetricSource;
+import dev.mallard.metrics.PrometheusText;
+import java.util.List;
+
+/** Health checks and metrics of the services that the chain's provider runs. Any thread. */
+record ServicesView(List<NodeService> services) implements MetricSource {
+  List<NodeStatus.Health> health() {
+    return services.stream()
+        .flatMap(service -> service.health().stream())
+        .map(row -> new NodeStatus.Health(row.component(), row.ok(), row.detail(), row.remedy()))
+        .toList();
+  }
+
+  @Override
+  public void writeTo(PrometheusText text) {
+    for (NodeService service : services) {
+      for (NodeService.Gauge gauge : service.metrics()) {
+        text.gauge(
+            gauge.name(), gauge.help(), gauge.value(), gauge.labels().toArray(String[]::new));
+      }
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package dev.mallard.node;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.ValidatorList;
+import dev.mallard.stake.BelievedTable;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.stake.registry.Registry;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.FinalizedState;
+import java.io.IOException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the finalized contract state that a start needs, and stores it. While finality lags and
+ * that state is unreadable, the stored copy is used ([CATCH-3]). Blocks.
+ */
+final class StartupState {
+  private static final Logger LOG = LoggerFactory.getLogger(StartupState.class);
+
+  private final ChainConnector chain;
+  private final ValidatorList registry;
+  private final BridgeStore store;
+  private final FinalizedState stored;
+
+  StartupState(ChainConnector chain, ValidatorList registry, BridgeStore store) {
+    this.chain = chain;
+    this.registry = registry;
+    this.store = store;
+    this.stored = store.finalizedState();
+  }
+
+  /** The local chain's validators. */
+  Registry local() throws IOException {
+    try {
+      Registry local = registry.read();
+      stored.saveRegistry(local);
+      return local;
+    } catch (ChainUnavailableException e) {
+      Registry local = fallBack(stored.registry(), e);
+      // Throws unless the registry exists in the newest block: a wrong address must not start.
+      boolean _ = registry.isBonded(local.table().keyOf(0));
+      return local;
+    }
+  }
+
+  /** What was fixed when the stream to {@code remote} was connected. */
+  FinalizedState.Origin origin(RsmId remote) throws IOException {
+    StreamId outgoing = new StreamId(chain.rsm(), remote);
+    try {
+      FinalizedState.Origin origin =
+          new FinalizedState.Origin(
+              registry.table(chain.firstEpoch(outgoing)),
+              chain.bundleLimits(outgoing),
+              chain.namedOutboxes(outgoing));
+      stored.saveOrigin(remote, origin);
+      return origin;
+    } catch (ChainUnavailableException e) {
+      return fallBack(stored.origin(remote), e);
+    }
+  }
+
+  /** The set of {@code remote} that the local Inbox trusts: former sets must not be heard first. */
+  BelievedTable trusted(RsmId remote) throws IOException {
+    StreamId incoming = new StreamId(remote, chain.rsm());
+    ChainHeads heads = chain.heads();
+    try {
+      BelievedTable trusted =
+          chain.believed(remote, chain.inbox(incoming, heads.finalized().ref()));
+      stored.saveTrusted(trusted);
+      return trusted;
+    } catch (ChainUnavailableException e) {
+      BelievedTable trusted = fallBack(stored.trusted(remote), e);
+      // The newest block only vetoes: the stored set was replaced by one this node never saw.
+      Epoch newest = chain.inbox(incoming, heads.latest().ref()).epoch();
+      if (!newest.equals(trusted.start().table().epoch())
+          && store.loadStakes(incoming).stream()
+              .noneMatch(start -> start.table().epoch().equals(newest))) {
+        throw withoutCopy(e);
+      }
+      return trusted;
+    }
+  }
+
+  private <T> T fallBack(Optional<T> copy, ChainUnavailableException cause)
+      throws ChainUnavailableException {
+    if (!isFinalityLagging()) {
+      throw cause;
+    }
+    LOG.debug("finalized state is unreadable, trying the stored copy: {}", cause.getMessage());
+    return copy.orElseThrow(() -> withoutCopy(cause));
+  }
+
+  private boolean isFinalityLagging() {
+    try {
+      ChainHeads heads = chain.heads();
+      return heads.finalized().ref().number() < heads.latest().ref().number();
+    } catch (ChainUnavailableException e) {
+      return false;
+    }
+  }
+
+  private static ChainUnavailableException withoutCopy(ChainUnavailableException cause) {
+    return new ChainUnavailableException(
+        cause.getMessage()
+            + ". No current copy of that state is stored; if it is pruned, "
+            + PruningHealth.STATE_REMEDY,
+        cause);
+  }
+}

@@ -1,0 +1,83 @@
+package dev.mallard.node;
+
+import dev.mallard.certify.SignerAwayException;
+import dev.mallard.replica.Workers;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A fixed number of threads, with a bounded queue. */
+public final class ThreadWorkers implements Workers, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ThreadWorkers.class);
+
+  private final ThreadPoolExecutor pool;
+  private final int queueMax;
+
+  /**
+   * Starts the pool; threads come with the first work.
+   *
+   * @param queueMax pieces of work that may wait before no more is taken from peers
+   */
+  public ThreadWorkers(String name, int threads, int queueMax) {
+    this.queueMax = queueMax;
+    AtomicInteger number = new AtomicInteger();
+    pool =
+        new ThreadPoolExecutor(
+            threads,
+            threads,
+            30,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(ThreadLoop.QUEUE_MAX),
+            work -> {
+              Thread thread = new Thread(work, name + "-" + number.incrementAndGet());
+              thread.setDaemon(true);
+              return thread;
+            });
+    pool.allowCoreThreadTimeOut(true);
+  }
+
+  @Override
+  public boolean offer(Runnable work, Runnable failed) {
+    if (waiting() >= queueMax) {
+      return false;
+    }
+    post(work, failed);
+    return true;
+  }
+
+  @Override
+  public void post(Runnable work, Runnable failed) {
+    try {
+      pool.execute(() -> run(work, failed));
+    } catch (RejectedExecutionException refused) {
+      if (!pool.isShutdown()) {
+        throw new IllegalStateException("more work waits than the windows allow", refused);
+      }
+    }
+  }
+
+  private static void run(Runnable work, Runnable failed) {
+    try {
+      work.run();
+    } catch (SignerAwayException away) { // health tells it
+      failed.run();
+    } catch (RuntimeException | Error bug) {
+      LOG.error("a worker met a bug; others go on. Report this with the log", bug);
+      failed.run();
+    }
+  }
+
+  /** Work that waits, for metrics. */
+  int waiting() {
+    return pool.getQueue().size();
+  }
+
+  @Override
+  public void close() {
+    pool.shutdownNow();
+  }
+}

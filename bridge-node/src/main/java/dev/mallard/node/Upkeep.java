@@ -1,0 +1,193 @@
+package dev.mallard.node;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.Mistake;
+import dev.mallard.chain.ValidatorDuties;
+import dev.mallard.chain.ValidatorList;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.replica.Rewinds;
+import dev.mallard.replica.SourceStream;
+import dev.mallard.stake.BelievedTable;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.stake.registry.Registry;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.FinalizedState;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out what a node can't know from its files: who validates on its own chain and on those that
+ * are connected to it, and where they are. Each question blocks; an IOException says what is
+ * missing and what to do, and asking again may help.
+ */
+final class Upkeep {
+  private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
+
+  private final NodeConfig config;
+  private final ChainConnector chain;
+  private final BridgeAddress key;
+  private final ValidatorList registry;
+  private final StartupState state;
+  private final Rewinds rewinds;
+  private final ValidatorDuties duties;
+  private final LieReports reports;
+
+  /** The chains that have taken acks back since this process began. */
+  private final Set<RsmId> withdrawn = new HashSet<>();
+
+  Upkeep(NodeConfig config, ChainConnector chain, BridgeAddress key, BridgeStore store)
+      throws IOException {
+    this.config = config;
+    this.chain = chain;
+    this.key = key;
+    // A second light client would be asked so seldom that its trust ran out.
+    this.registry = chain instanceof ValidatorList own ? own : Connectors.localValidators(config);
+    this.state = new StartupState(chain, registry, store);
+    this.rewinds = new Rewinds(chain, store);
+    this.duties = chain.duties();
+    this.reports =
+        new LieReports(
+            chain,
+            config.remotes().stream()
+                .map(remote -> new StreamId(config.chain().id(), remote.id()))
+                .toList(),
+            store,
+            InstantSource.system());
+  }
+
+  /**
+   * The validators of the node's own chain. It must be one of them, or have bonded: then it will
+   * be, or was.
+   */
+  Registry local() throws IOException {
+    Registry local = state.local();
+    if (local.table().indexOf(key).isEmpty() && !registry.isBonded(key)) {
+      throw new IOException(
+          "bridge key "
+              + key.toHex()
+              + " is no validator of chain "
+              + config.chain().id()
+              + "; register it, or set identity.keystore to the registered key");
+    }
+    if (local.table().indexOf(key).isEmpty() && config.net().endpoint().isEmpty()) {
+      throw new IOException(
+          "write net.endpoint, where others reach this node: it does not validate now, so the"
+              + " registry does not tell them");
+    }
+    return local;
+  }
+
+  /** Serves another chain, if the local Inbox knows it. */
+  void connect(RunningNode node, NodeConfig.Remote remote) throws IOException {
+    requireRightContracts(remote.id());
+    Optional<Rewinds.Replacement> replacement = rewinds.pending(remote.id());
+    if (replacement.isPresent()) {
+      rewinds.apply(replacement.get());
+    }
+    // First the Inbox: once it knows the other chain, the Outbox knows its first epoch.
+    BelievedTable present = state.trusted(remote.id());
+    FinalizedState.Origin origin = state.origin(remote.id());
+    node.connect(remote, origin, present, registry, withdrawn.contains(remote.id()));
+    LOG.info("chain {} is connected", remote.id());
+  }
+
+  /** Whether a stream must start again from an earlier place ([EPOCH-9]). */
+  boolean isRewindDue(RunningNode node) {
+    try {
+      for (ChainLink link : node.links()) {
+        if (link.replica().source().withdrawnTo().isPresent()
+            || rewinds.pending(link.other()).isPresent()) {
+          return true;
+        }
+      }
+    } catch (IOException | RuntimeException away) { // an RPC may answer anything
+      LOG.debug("looking for replacements later: {}", away.getMessage());
+    }
+    return false;
+  }
+
+  /** Rewinds the outgoing streams of a stopped node; {@link #connect} does the incoming ones. */
+  void rewind(RunningNode stopped) {
+    for (ChainLink link : stopped.links()) {
+      SourceStream source = link.replica().source();
+      try {
+        if (source.withdrawnTo().isPresent()) {
+          withdrawn.add(link.other());
+          rewinds.resendAfter(source.stream(), source.withdrawnTo().getAsLong());
+        }
+      } catch (IOException e) {
+        LOG.error(
+            "stream {} is rewound later. Check the disk: {}", source.stream(), e.getMessage());
+      }
+    }
+  }
+
+  /** Before anything is read from them: a wrong contract's answers would be blamed on the RPC. */
+  private void requireRightContracts(RsmId remote) throws IOException {
+    List<Mistake> mistakes = chain.mistakes(new StreamId(config.chain().id(), remote));
+    if (!mistakes.isEmpty()) {
+      throw new IOException(
+          mistakes.stream().map(mistake -> "chain." + mistake).collect(Collectors.joining("; ")));
+    }
+  }
+
+  /** What the node owes its own chain's list of validators; where it fails it is tried again. */
+  void performDuties(StakeTable validators) {
+    OptionalInt place = validators.indexOf(key);
+    int turn = Math.floorMod(place.orElse(0) - validators.epoch().number(), validators.size());
+    int before = place.isPresent() ? turn : validators.size();
+    try {
+      duties.perform(before);
+    } catch (IOException | RuntimeException away) { // an RPC may answer anything
+      LOG.debug("the StakeRegistry is called later: {}", away.getMessage());
+    }
+    reports.proceed(before);
+  }
+
+  /** Where too few are left to certify what waits, present validators do it ([EPOCH-8]). */
+  void findValidators(RunningNode node) {
+    if (node.links().stream().anyMatch(link -> link.replica().source().isUncertified())) {
+      try {
+        StakeTable present = registry.read().table();
+        node.links().forEach(link -> link.replica().source().onRegistry(present));
+      } catch (IOException | RuntimeException away) { // an RPC may answer anything
+        LOG.debug("looking for present validators later: {}", away.getMessage());
+      }
+    }
+  }
+
+  /** Looks up where newcomers of this chain are, who have told nobody yet. */
+  void findPeers(RunningNode node) {
+    if (node.network().isSought(config.chain().id())) {
+      try {
+        node.network().suggest(registry.read());
+      } catch (IOException | RuntimeException away) { // an RPC may answer anything
+        LOG.debug("looking for peers later: {}", away.getMessage());
+      }
+    }
+  }
+
+  /** Looks up where another chain's validators are, as long as their own word is missing. */
+  void findPeers(RunningNode node, NodeConfig.Remote remote) {
+    if (remote.registry().isPresent() && node.network().isSought(remote.id())) {
+      try {
+        node.network()
+            .suggest(
+                ContractServices.installed().remoteRegistry(remote.id(), remote.registry().get()));
+      } catch (IOException | RuntimeException away) { // an RPC may answer anything
+        LOG.debug("chain {}: looking for peers later: {}", remote.id(), away.getMessage());
+      }
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package dev.mallard.provider;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.FinalityProof;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.ValidatorList;
+import dev.mallard.chain.cometbft.LightClient;
+import dev.mallard.chain.cometbft.LightClientOptions;
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.EvmConnector;
+import dev.mallard.chain.evm.EvmOptions;
+import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.chain.spi.ConfiguredChain;
+import dev.mallard.chain.spi.NodeContext;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An EVM chain with the bridge's contracts.
+ *
+ * @param registry its StakeRegistry contract: the local validators and their endpoints
+ * @param bridge its TokenBridge, so that transfers are known as such; only for people
+ * @param deploymentBlock where reading the Outbox starts
+ * @param proofs how final blocks are proven; empty if the chain's own node is trusted
+ * @param profile overrides; always names the finality rule
+ */
+public record EvmChain(
+    List<URI> rpcUrls,
+    Optional<URI> webSocketUrl,
+    BridgeAddress outbox,
+    BridgeAddress inbox,
+    BridgeAddress registry,
+    Optional<BridgeAddress> bridge,
+    long deploymentBlock,
+    Optional<LightClientOptions> proofs,
+    ChainProfile profile)
+    implements ConfiguredChain {
+  public EvmChain {
+    rpcUrls = List.copyOf(rpcUrls);
+  }
+
+  /** A node's chain, if it is of this family. */
+  public static Optional<EvmChain> of(NodeConfig.Chain chain) {
+    return chain.place() instanceof EvmChain evm ? Optional.of(evm) : Optional.empty();
+  }
+
+  /** As {@link #of}, for commands that need contracts. */
+  public static EvmChain require(NodeConfig.Chain chain) throws IOException {
+    String none = "chain " + chain.id() + " has no contracts: there this can't be done";
+    return of(chain).orElseThrow(() -> new IOException(none));
+  }
+
+  @Override
+  public BridgeAddress inbox(RsmId chain) {
+    return inbox;
+  }
+
+  @Override
+  public boolean hasCheckpoints() {
+    return true;
+  }
+
+  @Override
+  public ChainConnector open(NodeContext node) {
+    EvmOptions options =
+        new EvmOptions(
+            node.chain(),
+            rpcUrls,
+            webSocketUrl,
+            outbox,
+            inbox,
+            registry,
+            bridge,
+            deploymentBlock,
+            node.headAgeMax(),
+            RpcLimits.DEFAULT,
+            profile.fees(node.gasMax()));
+    Path trusted = node.dataFolder().resolve(ProofsReader.PROVEN_BLOCK);
+    InstantSource clock = InstantSource.system();
+    FinalityProof finality =
+        proofs
+            .<FinalityProof>map(light -> new LightClient(light, trusted, clock))
+            .orElse(FinalityProof.NODE_IS_TRUSTED);
+    return new EvmConnector(
+        options, profile, finality, new KeccakAccumulator(), new NodeAccount(node), clock);
+  }
+
+  @Override
+  public ValidatorList validators(NodeContext node) {
+    return new RegistryReader(node.chain(), registry, rpcUrls, profile);
+  }
+}

@@ -1,0 +1,61 @@
+package dev.mallard.provider;
+
+import dev.mallard.chain.ledger.Ledger;
+import dev.mallard.chain.spi.LedgerProvider;
+import dev.mallard.config.Pasted;
+import dev.mallard.config.Plugins;
+import java.io.IOException;
+import java.net.URI;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Ledgers by their URLs, as in {@code chain.ledger}; the scheme selects the provider. */
+public final class Ledgers {
+  private static final String SCHEMES = "ledger schemes";
+  private static final String REMEDY =
+      "write an etcd member's address and a prefix for its keys, http://host:2379/mallard/, or the absolute path of a"
+          + " file, file:/srv/blocks.log";
+
+  private Ledgers() {}
+
+  /**
+   * Reads a URL that a user wrote.
+   *
+   * @throws IOException with the remedy, and without the URL: it may hold credentials
+   */
+  public static URI parse(String text) throws IOException {
+    String url = Pasted.trim(text);
+    LedgerProvider provider = provider(url.substring(0, Math.max(0, url.indexOf(':'))));
+    Optional<URI> parsed;
+    try {
+      parsed = provider.parse(url);
+    } catch (IllegalArgumentException malformed) {
+      parsed = Optional.empty();
+    }
+    if (parsed.isEmpty()) {
+      boolean isBuiltIn = provider.getClass().getPackage().equals(Ledgers.class.getPackage());
+      throw new IOException(
+          isBuiltIn
+              ? REMEDY
+              : "its plug-in cannot read this URL; percent-encode spaces and the like");
+    }
+    return parsed.get();
+  }
+
+  /** Opens a ledger without contacting it. */
+  public static Ledger open(URI url) throws IOException {
+    LedgerProvider provider = provider(url.getScheme());
+    return provider.hidesCredentials() ? provider.open(url) : new RedactedLedger(provider, url);
+  }
+
+  static LedgerProvider provider(String scheme) throws IOException {
+    Map<String, LedgerProvider> all =
+        Plugins.load(LedgerProvider.class, SCHEMES, LedgerProvider::schemes);
+    LedgerProvider provider = all.get(scheme.toLowerCase(Locale.ROOT));
+    if (provider == null) {
+      throw new IOException(REMEDY + "; " + Plugins.installed(SCHEMES, all.keySet()));
+    }
+    return provider;
+  }
+}

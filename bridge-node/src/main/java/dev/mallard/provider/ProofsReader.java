@@ -1,0 +1,85 @@
+package dev.mallard.provider;
+
+import dev.mallard.chain.cometbft.LightClientOptions;
+import dev.mallard.chain.cometbft.TrustedBlock;
+import dev.mallard.chain.spi.ChainSettings;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads how final blocks are proven. */
+final class ProofsReader {
+  static final String COMET_URLS = "comet-urls";
+  static final String ABCI_URLS = "abci-urls";
+  static final String TRUSTED_BLOCK = "trusted-block";
+  static final String TRUSTING_DAYS = "trusting-days";
+
+  /** The file in the data folder with the newest verified block. */
+  static final String PROVEN_BLOCK = "proven-block";
+
+  private static final int TRUSTING_DAYS_USUAL = 14;
+  private static final int TRUSTING_DAYS_MAX = 365;
+  static final String NODE = "node";
+  static final String INSTANT = "instant";
+  private static final String VERIFIED = "verified";
+
+  private final ChainSettings fields;
+
+  ProofsReader(ChainSettings fields) {
+    this.fields = fields;
+  }
+
+  /** Empty if the chain's own node is trusted, or after a mistake. */
+  Optional<LightClientOptions> read() {
+    int trustingDays = trustingDays();
+    Optional<String> finality = finality();
+    if (finality.filter(word -> !word.equals(VERIFIED)).isPresent()) {
+      noteUseless(COMET_URLS);
+      noteUseless(TRUSTED_BLOCK);
+    }
+    return finality.equals(Optional.of(VERIFIED))
+        ? proofs(COMET_URLS, trustingDays)
+        : Optional.empty();
+  }
+
+  /** Of a chain where everything is proven; empty after a mistake. */
+  Optional<LightClientOptions> readAbci() {
+    return proofs(ABCI_URLS, trustingDays());
+  }
+
+  private int trustingDays() {
+    return fields.integer(TRUSTING_DAYS, 1, TRUSTING_DAYS_MAX, TRUSTING_DAYS_USUAL);
+  }
+
+  private Optional<LightClientOptions> proofs(String urlsKey, int trustingDays) {
+    Optional<List<URI>> urls = fields.urls(urlsKey, Set.of("http", "https"));
+    Optional<TrustedBlock> trusted =
+        fields.text(
+            TRUSTED_BLOCK,
+            "write \"height:hash\" of a recent block: latest_block_height and latest_block_hash of /status,"
+                + " asked of a CometBFT node that you trust",
+            TrustedBlock::parse);
+    return urls.isPresent() && trusted.isPresent()
+        ? Optional.of(
+            new LightClientOptions(urls.get(), trusted.get(), Duration.ofDays(trustingDays)))
+        : Optional.empty();
+  }
+
+  private Optional<String> finality() {
+    return fields.has("finality")
+        ? fields.text(
+            "finality",
+            "write \"instant\", \"node\" or \"verified\"",
+            text -> Optional.of(text).filter(Set.of(NODE, INSTANT, VERIFIED)::contains))
+        : Optional.of(NODE);
+  }
+
+  private void noteUseless(String key) {
+    if (fields.has(key)) {
+      fields.note(
+          key, "set chain.finality to \"verified\", or remove this key: it proves nothing alone");
+    }
+  }
+}

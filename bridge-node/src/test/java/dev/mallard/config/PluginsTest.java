@@ -1,0 +1,177 @@
+package dev.mallard.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ValidatorList;
+import dev.mallard.chain.ledger.Ledger;
+import dev.mallard.chain.spi.ChainSettings;
+import dev.mallard.chain.spi.ConfiguredChain;
+import dev.mallard.chain.spi.ConnectorProvider;
+import dev.mallard.chain.spi.LedgerProvider;
+import dev.mallard.chain.spi.NodeContext;
+import dev.mallard.provider.Ledgers;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Providers that a third party wrote, found through a class loader of the test's own. */
+final class PluginsTest {
+  private static final String BUILT_IN = "cometbft, evm, ledger";
+
+  private final ClassLoader usual = Thread.currentThread().getContextClassLoader();
+  @TempDir private Path folder = Path.of("");
+
+  @AfterEach
+  void uninstall() {
+    Thread.currentThread().setContextClassLoader(usual);
+  }
+
+  private void install(Class<?> service, String provider) throws IOException {
+    Path services = Files.createDirectories(folder.resolve("jar/META-INF/services"));
+    Files.writeString(services.resolve(service.getName()), provider);
+    URL[] jar = {folder.resolve("jar").toUri().toURL()};
+    Thread.currentThread().setContextClassLoader(new URLClassLoader(jar, usual));
+  }
+
+  private String onlyError(Map<String, String> flags) throws IOException {
+    List<String> found = ConfigFolder.mistakes(new ConfigFolder(folder).read(Map.of(), flags));
+    assertEquals(1, found.size(), found::toString);
+    return found.getFirst();
+  }
+
+  @Test
+  void aFamilyReadsItsKeysFromAllLayersAndReportsAllErrors() throws IOException {
+    install(ConnectorProvider.class, Acme.class.getName());
+    ConfigFolder example = new ConfigFolder(folder).with("# family", "family = \"acme\"");
+    for (String key : List.of("rpc-urls", "outbox", "inbox", "registry")) {
+      example.with(key, "");
+    }
+    Map<String, String> wrong = Map.of("chain.shards", "0", "chain.shard", "1");
+    List<String> found =
+        ConfigFolder.mistakes(example.read(Map.of("MALLARD_CHAIN_TOKEN", "hunter2"), wrong));
+    assertEquals(4, found.size(), found::toString);
+    assertTrue(found.get(0).contains("did you mean chain.shards?"), found::toString);
+    assertTrue(found.get(1).contains("\"acme\" has no such key"), found::toString);
+    assertEquals("chain.shards (--set) = \"0\": write a number from 1 to 9", found.get(2));
+    assertEquals(
+        "chain.token (environment MALLARD_CHAIN_TOKEN) = (not shown): write a token", found.get(3));
+
+    example.with("deployment-block", "shards = 2");
+    NodeConfig config =
+        ConfigFolder.sound(example.read(Map.of("MALLARD_CHAIN_TOKEN", "t-1"), Map.of()));
+    assertEquals(new AcmeChain(2, "t-1"), config.chain().place());
+    assertEquals(config.chain().id().asAddress(), config.chain().inbox());
+  }
+
+  @Test
+  void anUnknownFamilyOrSchemeListsWhatIsInstalled() throws IOException {
+    assertTrue(onlyError(Map.of("chain.family", "acme")).endsWith("families are " + BUILT_IN));
+    String said =
+        assertThrows(IOException.class, () -> Ledgers.parse("db://u:hunter2@h")).toString();
+    assertTrue(said.endsWith("the installed ledger schemes are file, http, https"), said);
+    assertFalse(said.contains("hunter2"), said);
+  }
+
+  @Test
+  void twoProvidersOfOneNameAreRefused() throws IOException {
+    install(ConnectorProvider.class, SecondEvm.class.getName());
+    String said = onlyError(Map.of());
+    assertTrue(said.contains("SecondEvm both provide \"evm\"") && said.endsWith(BUILT_IN), said);
+  }
+
+  @Test
+  void aMissingProviderClassIsNamed() throws IOException {
+    install(ConnectorProvider.class, "org.example.Gone");
+    String said = onlyError(Map.of());
+    assertTrue(said.contains("org.example.Gone") && said.endsWith(BUILT_IN), said);
+  }
+
+  @Test
+  void aLedgersErrorsShowNoCredentials() throws IOException {
+    install(LedgerProvider.class, Talkative.class.getName());
+    for (String url :
+        List.of("db:x://u:hunter2@h/d", "db:x:u/hunter2@h", "db:x:h;PASSWORD=hunter%32;a=b")) {
+      URI parsed = Ledgers.parse(url);
+      IOException failed = assertThrows(IOException.class, () -> Ledgers.open(parsed));
+      assertTrue(failed.getMessage().startsWith("no driver for db:x:"), failed::toString);
+      assertFalse(failed.getMessage().contains("hunter"), failed::toString);
+      assertNull(failed.getCause());
+    }
+  }
+
+  /** A family with two keys. */
+  public static class Acme implements ConnectorProvider {
+    @Override
+    public String family() {
+      return "acme";
+    }
+
+    @Override
+    public Set<String> keys() {
+      return Set.of("shards", "token");
+    }
+
+    @Override
+    public Set<String> secretKeys() {
+      return Set.of("token");
+    }
+
+    @Override
+    public Optional<ConfiguredChain> configure(ChainSettings settings) {
+      int shards = settings.integer("shards", 1, 9, 1);
+      return settings
+          .text("token", "write a token", text -> Optional.of(text).filter(t -> t.startsWith("t-")))
+          .map(token -> new AcmeChain(shards, token));
+    }
+  }
+
+  /** Takes a name that is taken. */
+  public static final class SecondEvm extends Acme {
+    @Override
+    public String family() {
+      return "evm";
+    }
+  }
+
+  private record AcmeChain(int shards, String token) implements ConfiguredChain {
+    @Override
+    public ChainConnector open(NodeContext node) throws IOException {
+      throw new IOException("only configured");
+    }
+
+    @Override
+    public ValidatorList validators(NodeContext node) throws IOException {
+      throw new IOException("only configured");
+    }
+  }
+
+  /** Quotes its URL, as database drivers do. */
+  public static final class Talkative implements LedgerProvider {
+    @Override
+    public Set<String> schemes() {
+      return Set.of("db");
+    }
+
+    @Override
+    public Ledger open(URI url) throws IOException {
+      throw new IOException(
+          "no driver for " + url + ", " + url.getSchemeSpecificPart(),
+          new Exception(url.toString()));
+    }
+  }
+}

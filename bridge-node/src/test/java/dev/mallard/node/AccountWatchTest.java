@@ -1,0 +1,31 @@
+package dev.mallard.node;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.Funds;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class AccountWatchTest {
+  private static Optional<Funds> balance(long wei) {
+    return Optional.of(new Funds(BridgeAddress.ZERO, 1, BigInteger.valueOf(wei), BigInteger.ONE));
+  }
+
+  @Test
+  void aDepositInTheLastBlockOfAnIdleChainIsNoticed() {
+    FakeChain chain = new FakeChain(new RsmId(1));
+    ChainBoard board = new ChainBoard(30, 600);
+    AccountWatch watch = new AccountWatch(chain, BridgeAddress.ZERO, board);
+    chain.funds = balance(0);
+    watch.onLook(100, 0);
+    chain.funds = balance(1_000);
+    watch.onLook(101, 1_000);
+    assertFalse(board.fundsHealth().orElseThrow().ok());
+    watch.onLook(101, AccountWatch.POLL_MILLIS_MAX);
+    assertTrue(board.fundsHealth().orElseThrow().ok());
+  }
+}

@@ -1,0 +1,131 @@
+package dev.mallard.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.api.NodeStatus;
+import dev.mallard.bundle.Blocks;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.stake.RsmId;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ChainBoardTest {
+  private final ChainBoard board = new ChainBoard(30, 600);
+
+  private static BlockHead head(long number) {
+    return new BlockHead(
+        new BlockRef(number, Blocks.hash(number)), Blocks.hash(number - 1), number);
+  }
+
+  private void see(long finalized, long wallMillis) {
+    board.onHeads(new ChainHeads(head(finalized + 2), head(finalized)), wallMillis);
+  }
+
+  private NodeStatus.Health requireBad(long wallMillis) {
+    NodeStatus.Health health = board.health(wallMillis);
+    assertFalse(health.ok(), health.detail());
+    assertFalse(health.remedy().isEmpty());
+    return health;
+  }
+
+  @Test
+  void blocksWithoutFinalityAreNamedUntilItIsBack() {
+    see(5, 0);
+    board.onHeads(new ChainHeads(head(300), head(5)), 600_000);
+    assertTrue(board.health(600_000).ok());
+    assertTrue(requireBad(601_000).detail().startsWith("no block became final for 601 s"));
+    see(299, 602_000);
+    assertTrue(board.health(602_000).ok());
+  }
+
+  @Test
+  void aChainIsHealthyFromItsFirstBlockOn() {
+    requireBad(0);
+    see(5, 0);
+    assertTrue(board.health(1).ok());
+  }
+
+  @Test
+  void aChainThatBeganAnewIsNamedUntilItIsPastTheCursor() {
+    board.onBehind(head(500).ref());
+    see(100, 0);
+    NodeStatus.Health health = requireBad(0);
+    assertTrue(health.detail().contains(head(500).ref().toString()), health.detail());
+    assertTrue(health.remedy().contains("chain.rpc-urls"), health.remedy());
+    see(500, 0);
+    assertTrue(board.health(0).ok());
+  }
+
+  @Test
+  void aHeadThatStandsStillIsNamedWithItsAge() {
+    see(5, 1_000);
+    see(5, 40_000);
+    assertTrue(requireBad(32_000).detail().contains("no new block for 31 s"));
+    see(6, 40_000);
+    assertTrue(board.health(41_000).ok());
+  }
+
+  @Test
+  void aSuspectReadingIsNamedUntilTheOutboxIsReadOn() {
+    see(5, 0);
+    board.onSuspect(Blocks.STREAM, "logs are missing");
+    assertEquals("logs are missing", requireBad(0).detail());
+    board.onProgress(Blocks.STREAM.reverse());
+    requireBad(0);
+    board.onProgress(Blocks.STREAM);
+    assertTrue(board.health(0).ok());
+  }
+
+  @Test
+  void aChainThatIsAwayIsNamedUntilItAnswers() {
+    see(5, 0);
+    board.onUnavailable("refused");
+    assertEquals("refused", requireBad(0).detail());
+    see(6, 0);
+    assertEquals("refused", requireBad(0).detail(), "heads alone are not the Inbox");
+    board.onAnswered();
+    assertTrue(board.health(0).ok());
+  }
+
+  @Test
+  void aChainThatStandsStillAndAnswersAgainIsWell() {
+    see(5, 0);
+    board.onUnavailable("refused");
+    board.onAnswered();
+    assertTrue(board.health(0).ok());
+  }
+
+  /** [EPOCH-5] Long before nobody there is believed any more, operators hear of it. */
+  @Test
+  void validatorsWhoAreNotBelievedForLongAreNamed() {
+    RsmId other = Blocks.STREAM.source();
+    Instant now = Instant.ofEpochSecond(1_700_000_000);
+    assertEquals(Optional.empty(), board.beliefHealth(other, now));
+    board.onBelieved(other, now.plus(ChainBoard.BELIEF_LEFT_MIN));
+    assertEquals(Optional.empty(), board.beliefHealth(other, now));
+    NodeStatus.Health warned = board.beliefHealth(other, now.plusSeconds(1)).orElseThrow();
+    assertTrue(warned.remedy().contains("why its epoch does not end"), warned.remedy());
+    NodeStatus.Health over =
+        board.beliefHealth(other, now.plus(ChainBoard.BELIEF_LEFT_MIN)).orElseThrow();
+    assertTrue(over.remedy().contains("mallard council propose"), over.remedy());
+  }
+
+  @Test
+  void anIdleChainIsHealthyOnlyIfItLacksEmptyBlocks() {
+    long day = 86_400_000;
+    ChainBoard idle = new ChainBoard(30, 600, () -> false);
+    idle.onHeads(new ChainHeads(head(5), head(5)), 0);
+    board.onHeads(new ChainHeads(head(5), head(5)), 0);
+    assertTrue(idle.health(day).ok());
+    assertTrue(requireBad(day).remedy().contains("chain.empty-blocks"));
+
+    idle.onHeads(new ChainHeads(head(6), head(5)), day);
+    assertTrue(idle.health(day + 600_000).ok(), "the wait for finality starts with the block");
+    assertFalse(idle.health(day + 601_000).ok());
+  }
+}

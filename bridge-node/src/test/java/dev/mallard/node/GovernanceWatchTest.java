@@ -1,0 +1,73 @@
+package dev.mallard.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.api.GovernanceStatus;
+import dev.mallard.api.NodeStatus;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.setup.Governance;
+import dev.mallard.setup.Governance.Kind;
+import dev.mallard.setup.Governance.Notice;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class GovernanceWatchTest {
+  private static final Notice WEAK = notice(Kind.WEAKNESS, "version 1 is weak");
+  private static final Notice REPLACEMENT = notice(Kind.REPLACEMENT, "a set will be replaced");
+
+  private final List<String> logged = new ArrayList<>();
+  private GovernanceStatus status = GovernanceStatus.unread(new RsmId(7));
+
+  private static Notice notice(Kind kind, String text) {
+    return new Notice(kind, Optional.empty(), Optional.empty(), text);
+  }
+
+  private NodeStatus.Health poll(Notice... notices) {
+    return poll(() -> new Governance(ContractsVersion.CURRENT, List.of(notices)));
+  }
+
+  private NodeStatus.Health poll(ContractServices.Reading reading) {
+    status = GovernanceWatch.poll(status, reading, logged::add);
+    return GovernanceWatch.health(status);
+  }
+
+  @Test
+  void aNoticeShowsInHealthWithoutFailingItAndIsLoggedOnce() {
+    assertEquals(new NodeStatus.Health("governance 7", true, "nothing is pending", ""), poll());
+    poll(WEAK);
+    poll(WEAK);
+    NodeStatus.Health health = poll(REPLACEMENT, WEAK);
+    assertTrue(health.ok() && health.isNotice());
+    assertEquals("a set will be replaced | version 1 is weak", health.detail());
+    assertEquals(List.of("chain 7: version 1 is weak", "chain 7: a set will be replaced"), logged);
+  }
+
+  @Test
+  void aFailedPollKeepsTheLastNoticesAndSaysSo() {
+    poll(REPLACEMENT);
+    NodeStatus.Health health =
+        poll(() -> {
+          throw new IOException("connection refused");
+        });
+    assertTrue(health.ok());
+    assertFalse(status.isCurrent());
+    assertEquals(
+        "a set will be replaced | the last poll failed: connection refused", health.detail());
+    poll(REPLACEMENT);
+    assertTrue(status.isCurrent());
+    assertEquals(1, logged.size());
+  }
+
+  @Test
+  void healthNamesOnlyTheNewestOfManyProposals() {
+    NodeStatus.Health health =
+        poll(notice(Kind.PROPOSAL, "3"), notice(Kind.PROPOSAL, "2"), notice(Kind.PROPOSAL, "1"));
+    assertEquals("3 | /v1/governance lists more proposals", health.detail());
+  }
+}

@@ -1,0 +1,50 @@
+package dev.mallard.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.api.NodeStatus;
+import dev.mallard.net.LogLines;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class HealthLogTest {
+  private final LogLines lines = new LogLines(HealthLog.class);
+  private final HealthLog log = new HealthLog();
+
+  @AfterEach
+  void stopListening() {
+    lines.close();
+  }
+
+  private void look(boolean isOk, int times) {
+    for (int i = 0; i < times; i++) {
+      log.onLook(
+          List.of(
+              new NodeStatus.Health("store", true, "writes are durable", ""),
+              new NodeStatus.Health("coins", isOk, "has " + i, isOk ? "" : "send some")));
+    }
+  }
+
+  @Test
+  void whatTurnsBadIsOneLineHoweverLongItLastsAndItsEndAnother() {
+    look(true, 3);
+    look(false, 100);
+    assertEquals(1, lines.written().size());
+    String line = lines.written().getFirst();
+    assertTrue(line.contains("coins: has 1. To do: send some"), line);
+    look(true, 100);
+    assertEquals(2, lines.written().size());
+    assertEquals("INFO health: coins has recovered", lines.written().getLast());
+  }
+
+  @Test
+  void aMomentIsNoNews() {
+    for (int i = 0; i < 50; i++) {
+      look(false, 1);
+      look(true, 1);
+    }
+    assertEquals(0, lines.written().size());
+  }
+}

@@ -1,0 +1,65 @@
+package dev.mallard.node;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bundle.Blocks;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.StoreException;
+import dev.mallard.store.StoreIdentity;
+import dev.mallard.store.StoreLimits;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Message 7 of {@link #OUT} is answered by entry 12 of {@link #IN}. */
+class KeptMessagesTest {
+  private static final StreamId OUT = Blocks.STREAM;
+  private static final StreamId IN = OUT.reverse();
+  private static final long DAY = Duration.ofDays(1).toMillis();
+
+  @TempDir private Path folder;
+
+  private BridgeStore open() throws StoreException {
+    return BridgeStore.open(
+        folder,
+        new StoreIdentity(OUT.source(), BridgeAddress.ZERO, List.of(OUT, IN)),
+        StoreLimits.defaults());
+  }
+
+  private static Map<Long, Long> untaken(BridgeStore store) {
+    try {
+      return store.messages().untaken(OUT);
+    } catch (StoreException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  @Tag("CATCH-1")
+  void aNodeThatStartsAgainSeesThatAnAnswerIsTakenAtLast() throws Exception {
+    try (BridgeStore store = open()) {
+      KeptMessages kept = new KeptMessages(store.messages(), IN, 0);
+      kept.onTaken(6, 11);
+      assertFalse(kept.isAnyOpen(0), "nearly all are taken at once");
+      kept.onUntaken(7, 12, 0);
+      assertTrue(kept.isAnyOpen(DAY));
+      assertFalse(kept.isAnyOpen(DAY + 1), "not for ever: each new block is read for it");
+      Await.until("it is kept", () -> untaken(store).equals(Map.of(7L, 12L)));
+    }
+    try (BridgeStore store = open()) {
+      KeptMessages kept = new KeptMessages(store.messages(), IN, 0);
+      kept.onTaken(7, 12);
+      assertTrue(kept.isAnyOpen(0), "its block may still vanish");
+      kept.onRetriedFinally(12);
+      assertFalse(kept.isAnyOpen(0));
+      Await.until("its end is kept", () -> untaken(store).isEmpty());
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package dev.mallard.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.bundle.Blocks;
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.certify.Attestations;
+import dev.mallard.certify.Validators;
+import dev.mallard.chain.LieReport;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.StoreException;
+import dev.mallard.store.StoreIdentity;
+import dev.mallard.store.StoreLimits;
+import dev.mallard.store.StoreWrite;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("CERT-3")
+@Tag("EPOCH-7")
+final class LieReportsTest {
+  private static final StreamId OUT = Blocks.STREAM;
+
+  private final Validators validators = Validators.ofSource(OUT, 25, 25, 25, 25);
+  private final FakeChain chain = new FakeChain(OUT.source());
+  private final StoreWrite.Evidence evidence = evidence();
+  private long seconds;
+  @TempDir private Path folder;
+  private BridgeStore store;
+  private LieReports reports;
+
+  @BeforeEach
+  void open() throws Exception {
+    BridgeAddress own = validators.replica(0).key();
+    store =
+        BridgeStore.open(
+            folder,
+            new StoreIdentity(OUT.source(), own, List.of(OUT, OUT.reverse())),
+            StoreLimits.defaults());
+    reports = new LieReports(chain, List.of(OUT), store, () -> Instant.ofEpochSecond(seconds));
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private StoreWrite.Evidence evidence() {
+    Attestation one = Attestations.of(Blocks.bundles(1).getFirst().header());
+    Attestation other =
+        new Attestation(
+            OUT, one.epoch(), one.sequence(), one.count(), Blocks.hash(99), one.header());
+    return new StoreWrite.Evidence(
+        OUT, validators.replica(2), validators.attest(2, one), validators.attest(2, other));
+  }
+
+  private boolean isSettled() {
+    try {
+      return store.readEvidence(OUT).getFirst().isSettled();
+    } catch (StoreException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void evidenceIsShownToTheChainUntilItIsSettledAndNeverAgain() throws Exception {
+    store.commit(List.of(evidence)).get(20, TimeUnit.SECONDS);
+    reports.proceed(0);
+    reports.proceed(0);
+    assertEquals(2, chain.judged.size());
+    assertEquals(
+        List.of(evidence.one().attestation().acc(), evidence.other().attestation().acc()),
+        chain.judged.element().stream().map(said -> said.acc()).toList());
+
+    chain.judgement = LieReport.Stage.BOND_LOST;
+    reports.proceed(0);
+    Await.until("settled evidence", this::isSettled);
+    close();
+    open();
+    reports.proceed(0);
+    assertEquals(3, chain.judged.size());
+  }
+
+  @Test
+  void whatFailsIsTriedAgainMoreAndMoreSeldom() throws Exception {
+    store.commit(List.of(evidence)).get(20, TimeUnit.SECONDS);
+    chain.isAway = true;
+    for (seconds = 0; seconds < 86_400; seconds += 15) {
+      reports.proceed(0);
+    }
+    assertEquals(8 + 22, chain.judged.size(), "30 s, twice as much each time, then each hour");
+    chain.isAway = false;
+    chain.judgement = LieReport.Stage.NO_LIE;
+    seconds += 3_600;
+    reports.proceed(0);
+    Await.until("settled evidence", this::isSettled);
+  }
+}

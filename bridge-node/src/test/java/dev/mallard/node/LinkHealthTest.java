@@ -1,0 +1,181 @@
+package dev.mallard.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.api.NodeStatus;
+import dev.mallard.bundle.Blocks;
+import dev.mallard.chain.Funds;
+import dev.mallard.replica.DestinationStatus;
+import dev.mallard.replica.SourceStatus;
+import dev.mallard.stake.BridgeAddress;
+import java.math.BigInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A message that waits too long makes health speak, with the reason; an idle stream never does. */
+class LinkHealthTest {
+  private static final long SECOND = 1_000;
+
+  private final ChainBoard board = new ChainBoard(30, 60);
+  private final LinkHealth health = new LinkHealth(board, 60);
+
+  private static SourceStatus source(long count, long built, long certified, long quacked) {
+    return new SourceStatus(
+        Blocks.STREAM, 9, count, built, certified, quacked, 0, true, 0, 0, "who is awaited", "");
+  }
+
+  private static DestinationStatus destination(long announced, long held, long executed) {
+    return destination(announced, held, executed, "");
+  }
+
+  private static DestinationStatus destination(
+      long announced, long held, long executed, String unable) {
+    return new DestinationStatus(
+        Blocks.STREAM, announced, held, executed, 0, 0, 0, 0, 0, unable, "who is awaited", "");
+  }
+
+  private static void requireBad(NodeStatus.Health row, String detail, String remedy) {
+    assertFalse(row.ok(), row.detail());
+    assertTrue(row.detail().contains(detail), row.detail());
+    assertTrue(row.remedy().contains(remedy), row.remedy());
+  }
+
+  @Test
+  @Tag("EPOCH-9")
+  void acksOfBundlesThatWereNeverSentShowAForgeryUnlessTheNodeIsBehind() {
+    for (long second : new long[] {0, 100}) {
+      assertTrue(health.forgedOutgoing(source(3, 3, 9, 9), false, second * SECOND).isEmpty());
+    }
+    assertTrue(health.forgedOutgoing(source(3, 3, 9, 9), true, 101 * SECOND).isEmpty());
+    requireBad(
+        health.forgedOutgoing(source(5, 5, 9, 9), true, 162 * SECOND).orElseThrow(),
+        "acknowledge bundle 9, and the last one sent is 5",
+        "keep its data folder");
+    assertTrue(health.forgedOutgoing(source(9, 9, 9, 9), true, 163 * SECOND).isEmpty());
+  }
+
+  @Test
+  @Tag("EPOCH-9")
+  void anInboxThatContradictsTheStreamShowsAForgery() {
+    assertTrue(LinkHealth.forgedIncoming(Blocks.STREAM, "").isEmpty());
+    requireBad(
+        LinkHealth.forgedIncoming(Blocks.STREAM, "why").orElseThrow(),
+        "entries that the source did not send",
+        "runbook");
+  }
+
+  @Test
+  void anIdleStreamIsWellForEver() {
+    board.onReported(Blocks.STREAM, 7);
+    for (long hour = 0; hour < 100; hour++) {
+      assertTrue(health.source(source(7, 3, 3, 3), hour * 3600 * SECOND).ok());
+      assertTrue(health.destination(destination(3, 3, 3), hour * 3600 * SECOND).ok());
+    }
+  }
+
+  @Test
+  void trafficThatNeverPausesIsWellAsLongAsNobodyWaitsLong() {
+    for (long second = 0; second < 10_000; second++) {
+      board.onReported(Blocks.STREAM, second * 5 - 200);
+      assertTrue(
+          health.source(source(second * 5, second, second, second - 50), second * SECOND).ok());
+      assertTrue(
+          health.destination(destination(second, second - 20, second - 50), second * SECOND).ok());
+    }
+  }
+
+  @Test
+  void aBacklogInWhichEveryMessageWaitsTooLongIsToldWithoutAPause() {
+    boolean isTold = false;
+    for (long second = 0; second < 10_000; second++) {
+      boolean isOk =
+          health
+              .destination(destination(second, second, Math.max(0, second - 100)), second * SECOND)
+              .ok();
+      assertFalse(isTold && isOk, "it flaps at " + second);
+      isTold |= !isOk;
+    }
+    assertTrue(isTold);
+  }
+
+  @Test
+  void whoIsAwaitedIsNamedOnTheSourceSide() {
+    health.source(source(7, 3, 2, 2), 0);
+    requireBad(
+        health.source(source(7, 3, 2, 2), 61 * SECOND),
+        "1m1s: who is awaited",
+        "nodes of this chain");
+    requireBad(
+        health.source(source(7, 3, 3, 2), 62 * SECOND), "who is awaited", "do not acknowledge");
+    requireBad(health.source(source(7, 3, 3, 3), 63 * SECOND), "no receipt", "ask an operator");
+    board.onReported(Blocks.STREAM, 7);
+    assertTrue(health.source(source(7, 3, 3, 3), 64 * SECOND).ok());
+  }
+
+  @Test
+  void whoIsAwaitedIsNamedOnTheDestinationSide() {
+    health.destination(destination(3, 3, 2), 0);
+    assertTrue(health.destination(destination(3, 3, 2), 60 * SECOND).ok());
+    requireBad(
+        health.destination(destination(3, 3, 2), 61 * SECOND),
+        "who is awaited",
+        "accounts that pay");
+    requireBad(
+        health.destination(destination(3, 2, 2), 61 * SECOND), "who is awaited", "/v1/peers");
+    assertTrue(health.destination(destination(3, 3, 3), 62 * SECOND).ok());
+  }
+
+  @Test
+  void aNodeWhoseRpcTakesNoTransactionsIsNotWellThoughOthersDeliver() {
+    requireBad(
+        health.destination(destination(3, 3, 3, "method not allowed"), 0),
+        "method not allowed",
+        "chain.rpc-urls");
+  }
+
+  private NodeStatus.Health coins(long balance) {
+    board.onFunds(new Funds(BridgeAddress.ZERO, 1, BigInteger.valueOf(balance), BigInteger.TEN));
+    return board.fundsHealth().orElseThrow();
+  }
+
+  @Test
+  void anAccountThatRunsDryIsNamedBeforeItIsTooLateAndUntilItIsFilled() {
+    assertTrue(board.fundsHealth().isEmpty());
+    assertTrue(coins(20).ok());
+    requireBad(coins(19), "enough for 1 of the largest", "to " + BridgeAddress.ZERO);
+    assertFalse(coins(21).ok(), "a price that moves is no end of it");
+    assertTrue(coins(80).ok());
+    assertEquals("", coins(80).remedy());
+  }
+
+  @Test
+  void whoServesMoreChainsNeedsMoreCoins() {
+    Funds funds = new Funds(BridgeAddress.ZERO, 3, BigInteger.valueOf(59), BigInteger.TEN);
+    board.onFunds(funds);
+    requireBad(board.fundsHealth().orElseThrow(), "enough for 5 of the largest", "send");
+    board.onFunds(new Funds(BridgeAddress.ZERO, 3, BigInteger.valueOf(240), BigInteger.TEN));
+    assertTrue(board.fundsHealth().orElseThrow().ok());
+  }
+
+  @Test
+  void howLongTheOldestWaitsIsToldLongBeforeItIsTooLong() {
+    assertEquals(0, health.wait(source(7, 3, 3, 2), 0).oldestMillis());
+    assertEquals(4 * SECOND, health.wait(source(7, 3, 3, 2), 4 * SECOND).oldestMillis());
+    board.onReported(Blocks.STREAM, 7);
+    assertEquals(0, health.wait(source(7, 3, 3, 3), 5 * SECOND).oldestMillis());
+  }
+
+  @Test
+  void quietIsTheTimeSinceSomethingWasExecuted() {
+    assertTrue(health.wait(executed(5), 10 * SECOND).quietMillis().isEmpty(), "none was seen");
+    assertTrue(health.destination(executed(6), 20 * SECOND).ok());
+    assertEquals(80 * SECOND, health.wait(executed(6), 100 * SECOND).quietMillis().orElseThrow());
+    assertEquals(0, health.wait(executed(7), 101 * SECOND).quietMillis().orElseThrow());
+  }
+
+  private static DestinationStatus executed(long messages) {
+    return new DestinationStatus(Blocks.STREAM, 0, 0, 0, 0, messages, 0, 0, 0, "", "", "");
+  }
+}

@@ -1,0 +1,170 @@
+package dev.mallard.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bundle.Blocks;
+import dev.mallard.certify.Validators;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.follow.ChainFollower;
+import dev.mallard.follow.ChainListener;
+import dev.mallard.follow.LinkFollower;
+import dev.mallard.follow.LinkListener;
+import dev.mallard.replica.PrunedChain;
+import dev.mallard.stake.BelievedTable;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.EpochStart;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.StoreException;
+import dev.mallard.store.StoreIdentity;
+import dev.mallard.store.StoreLimits;
+import dev.mallard.store.StoreWrite;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A restart while the finalized block's state, or old Inbox events, are pruned. */
+@Tag("CATCH-3")
+class PrunedStateTest {
+  private static final StreamId OUT = Blocks.STREAM;
+  private static final RsmId REMOTE = OUT.destination();
+
+  private final PrunedChain chain = new PrunedChain();
+  private final List<String> heard = new ArrayList<>();
+  @TempDir private Path folder;
+
+  PrunedStateTest() {
+    chain.tables.add(Validators.ofSource(OUT, 60, 40).table());
+  }
+
+  private BridgeStore open() throws StoreException {
+    return BridgeStore.open(
+        folder,
+        new StoreIdentity(OUT.source(), Validators.key(1).address(), List.of(OUT, OUT.reverse())),
+        StoreLimits.defaults());
+  }
+
+  private List<Object> start() throws IOException {
+    try (BridgeStore store = open()) {
+      StartupState state = new StartupState(chain, chain, store);
+      return List.of(state.local(), state.trusted(REMOTE), state.origin(REMOTE));
+    }
+  }
+
+  private void stallFinality() {
+    chain.latest = 1_200;
+    chain.firstStateBlock = 1_072;
+  }
+
+  @Test
+  void aRestartUsesTheStoredState() throws Exception {
+    List<Object> read = start();
+    stallFinality();
+    assertEquals(read, start());
+  }
+
+  @Test
+  void anEmptyStoreWaitsAndNamesTheRemedy() {
+    stallFinality();
+    String said = assertThrows(IOException.class, this::start).getMessage();
+    assertTrue(said.contains("missing trie node") && said.contains("chain.rpc-urls"), said);
+  }
+
+  @Test
+  void aStoredSetThatWasReplacedUnseenIsNotUsed() throws Exception {
+    List<Object> read = start();
+    stallFinality();
+    chain.latestEpoch = Epoch.FIRST.next();
+    assertThrows(IOException.class, this::start);
+    try (BridgeStore store = open()) {
+      EpochStart seen = new EpochStart(chain.remoteStakeTable(REMOTE, chain.latestEpoch), 1_100);
+      store.commit(List.of(new StoreWrite.Stakes(OUT.reverse(), seen))).get();
+    }
+    assertEquals(read, start());
+  }
+
+  @Test
+  void theNewestInboxIsFollowedAndNeverCountsAsFinal() {
+    stallFinality();
+    ChainFollower follower = follower(0);
+    follower.look(false);
+    chain.finalized = 1_100;
+    follower.look(false);
+    assertEquals(List.of("latest 1200", "epoch", "final 1100"), heard);
+  }
+
+  @Test
+  void prunedEventsAreSkippedAndRetainedOnesRead() {
+    chain.firstLogBlock = 872;
+    ChainFollower follower = follower(10);
+    for (int i = 0; i < 3; i++) {
+      heard.clear();
+      follower.look(false);
+    }
+    assertFalse(heard.contains("unavailable"));
+    assertEquals(List.of(888L, 988L), chain.eventsFrom);
+  }
+
+  @Test
+  void anOutageSkipsNoEvents() {
+    chain.firstLogBlock = Long.MAX_VALUE;
+    ChainFollower follower = follower(10);
+    for (int i = 0; i < 5; i++) {
+      follower.look(false);
+    }
+    chain.firstLogBlock = 0;
+    follower.look(false);
+    assertEquals(10, chain.eventsFrom.getFirst());
+  }
+
+  private ChainFollower follower(long eventsFrom) {
+    Listener listener = new Listener();
+    ChainFollower follower = new ChainFollower(chain, 1, listener);
+    follower.add(new LinkFollower(chain, OUT, Optional.empty(), eventsFrom, listener));
+    return follower;
+  }
+
+  private final class Listener implements ChainListener, LinkListener {
+    @Override
+    public boolean isReadWanted() {
+      return false;
+    }
+
+    @Override
+    public void onOutbox(OutboxRead.Progress progress) {}
+
+    @Override
+    public void onFinalityBroken(BlockRef expected, BlockRef found) {}
+
+    @Override
+    public void onInbox(InboxState latest, InboxState finalized) {
+      heard.add("final " + finalized.at().number());
+    }
+
+    @Override
+    public void onLatestInbox(InboxState latest, String reason) {
+      heard.add("latest " + latest.at().number());
+    }
+
+    @Override
+    public void onInboxEpoch(BelievedTable believed) {
+      heard.add("epoch");
+    }
+
+    @Override
+    public void onUnavailable(String reason) {
+      heard.add("unavailable");
+    }
+  }
+}

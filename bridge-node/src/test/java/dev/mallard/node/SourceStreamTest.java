@@ -1,0 +1,481 @@
+package dev.mallard.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bundle.Blocks;
+import dev.mallard.bundle.BuiltBundle;
+import dev.mallard.c3b.ack.LastCrossing;
+import dev.mallard.c3b.ack.PhiList;
+import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.base.PeerFault;
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.c3b.stream.Certificate;
+import dev.mallard.certify.AckDigest;
+import dev.mallard.certify.AttestationDigest;
+import dev.mallard.certify.Attestations;
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.QuackCertificate;
+import dev.mallard.certify.SignatureScheme;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.deliver.DeliveryLimits;
+import dev.mallard.net.PeerTransport;
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.PeerRouter;
+import dev.mallard.replica.ReplicaPorts;
+import dev.mallard.replica.ReplicaValues;
+import dev.mallard.replica.SharedBytes;
+import dev.mallard.replica.SourceStatus;
+import dev.mallard.replica.StreamMemory;
+import dev.mallard.replica.Topology;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.EpochStart;
+import dev.mallard.stake.EpochTables;
+import dev.mallard.stake.FaultModel;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.Stake;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.stake.Validator;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.RecoveredSource;
+import dev.mallard.store.StoreException;
+import dev.mallard.store.StoreIdentity;
+import dev.mallard.store.StoreLimits;
+import dev.mallard.store.StoreWrite;
+import dev.mallard.wire.PeerMessage;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A source side with one validator on either side, so that its own signature is a certificate. */
+class SourceStreamTest {
+  private static final StreamId STREAM = Blocks.STREAM;
+  private static final int WINDOW = 8;
+  private static final BridgeAddress INBOX =
+      BridgeAddress.fromHex("0x00000000000000000000000000000000000000ff");
+
+  private final SignatureScheme scheme = SignatureSchemes.fastest();
+  private final BridgeKey key = key(1);
+  private final BridgeKey remoteKey = key(2);
+  private final StakeTable local = table(STREAM.source(), key);
+  private final StakeTable remote = table(STREAM.destination(), remoteKey);
+  private final EpochTables remotes = new EpochTables(remote);
+  private final Set<BridgeAddress> told = ConcurrentHashMap.newKeySet();
+  private final Queue<PeerMessage> sent = new ConcurrentLinkedQueue<>();
+  private final ThreadWorkers workers = new ThreadWorkers("test", 1, 1024);
+  private final Queue<PeerFault> faults = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger done = new AtomicInteger();
+
+  private static BridgeKey key(int number) {
+    byte[] secret = new byte[BridgeKey.BYTES];
+    secret[31] = (byte) number;
+    return BridgeKey.of(SignatureSchemes.fastest(), secret);
+  }
+
+  private static StakeTable table(RsmId rsm, BridgeKey key) {
+    return table(rsm, Epoch.FIRST, key);
+  }
+
+  private static StakeTable table(RsmId rsm, Epoch epoch, BridgeKey key) {
+    return new StakeTable(
+        rsm,
+        epoch,
+        List.of(new Validator(0, key.address(), Stake.of(10))),
+        FaultModel.bft(Stake.of(10)));
+  }
+
+  private BridgeStore open(Path folder) throws StoreException {
+    return BridgeStore.open(
+        folder,
+        new StoreIdentity(STREAM.source(), key.address(), List.of(STREAM, STREAM.reverse())),
+        StoreLimits.defaults());
+  }
+
+  /** A replica with its streams on real threads, of which only the source side is used. */
+  private final class Running implements AutoCloseable {
+    private final BridgeReplica replica;
+    private final PeerRouter router = new PeerRouter(STREAM.source(), Set.of(STREAM.destination()));
+
+    Running(BridgeStore store) throws StoreException {
+      this(store, StreamMemory.unshared());
+    }
+
+    Running(BridgeStore store, StreamMemory memory) throws StoreException {
+      C3bParameters c3b =
+          new C3bParameters(WINDOW, 1 << 20, WINDOW, 8, 20, 3_000, 1_000, 30_000, 100, 3_000, 8);
+      this.replica =
+          new BridgeReplica(
+              new ReplicaValues(
+                  new Topology(new EpochTables(local), remotes, key.address()),
+                  c3b,
+                  new DeliveryLimits(128, 64, 12),
+                  INBOX,
+                  INBOX,
+                  16),
+              new ReplicaPorts(
+                  name -> new ThreadLoop(name, new LoopLimits(64, 20, 20)),
+                  workers,
+                  workers,
+                  workers,
+                  new RecordingTransport(),
+                  store,
+                  store.messages(),
+                  new NoSubmitter(),
+                  key,
+                  scheme,
+                  () -> {},
+                  memory));
+      router.add(replica);
+      replica.start();
+    }
+
+    SourceStatus status() {
+      return replica.source().status();
+    }
+
+    void onAck(SignedAck ack) {
+      router.onMessages(
+          remotes.newest().replica(0),
+          List.of(new PeerMessage.AckMessage(ack, PhiList.EMPTY, LastCrossing.NONE)),
+          done::incrementAndGet);
+    }
+
+    void onQuack(long quacked, SignedAck ack) {
+      QuackCertificate proof =
+          new QuackCertificate(STREAM, quacked, Map.of(remote.replica(0), ack));
+      int before = done.get();
+      router.onMessages(
+          local.replica(0),
+          List.of(new PeerMessage.QuackMessage(ack.epoch(), proof)),
+          done::incrementAndGet);
+      Await.until("it is worked off", () -> done.get() > before);
+    }
+
+    @Override
+    public void close() {
+      replica.close();
+    }
+  }
+
+  private static final class NoSubmitter implements DeliverySubmitter {
+    @Override
+    public Submission submit(Delivery delivery) {
+      throw new AssertionError("nothing is held, so nothing is submitted");
+    }
+
+    @Override
+    public SubmissionStatus check(Submission.Sent submission) {
+      throw new AssertionError("nothing was submitted");
+    }
+  }
+
+  private final class RecordingTransport implements PeerTransport {
+    @Override
+    public boolean send(ReplicaId to, PeerMessage message) {
+      told.add(to.key());
+      return sent.add(message);
+    }
+
+    @Override
+    public boolean isConnected(ReplicaId peer) {
+      return true;
+    }
+
+    @Override
+    public void onFault(ReplicaId peer, PeerFault fault) {
+      faults.add(fault);
+    }
+  }
+
+  private SignedAck ack(long cumulative) {
+    return ack(remoteKey, Epoch.FIRST, cumulative);
+  }
+
+  private static SignedAck ack(BridgeKey signer, Epoch epoch, long cumulative) {
+    AckDigest digest = new AckDigest(STREAM.source());
+    return new SignedAck(
+        STREAM, epoch, cumulative, signer.sign(digest.of(STREAM, epoch, cumulative)));
+  }
+
+  /** Entries 1 to {@code blocks}, each in a block of its own. */
+  private static OutboxRead.Progress reading(int blocks) {
+    return reading(blocks, 8);
+  }
+
+  private static OutboxRead.Progress reading(int blocks, int payloadBytes) {
+    List<BlockEntries> read = new ArrayList<>();
+    for (int i = 1; i <= blocks; i++) {
+      read.add(Blocks.block(100 + i, List.of(Blocks.entry(i, payloadBytes, 50_000))));
+    }
+    Hash32 acc =
+        Blocks.builder(BundleLimits.V1).build(0, Hash32.ZERO, read).getLast().header().accAfter();
+    BlockRef end = new BlockRef(100 + blocks, Blocks.hash(100 + blocks));
+    return new OutboxRead.Progress(read, new OutboxCursor(end, blocks, acc));
+  }
+
+  private long crossed() {
+    return sent.stream().filter(m -> m instanceof PeerMessage.BundleMessage).count();
+  }
+
+  @AfterEach
+  void closeWorkers() {
+    workers.close();
+  }
+
+  @Test
+  @Tag("SEND-2")
+  void aReadingOfManyWindowsWaitsForRoomAndHaltsNothing(@TempDir Path folder) throws Exception {
+    int bundles = 5 * WINDOW;
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      source.replica.source().onOutbox(reading(bundles));
+      for (long quacked = 0; quacked < bundles; quacked += WINDOW) {
+        long room = quacked + WINDOW;
+        Await.until("a window crosses: " + source.status(), () -> crossed() == room);
+        source.onAck(ack(room));
+      }
+      Await.until("all is quacked", () -> source.status().quacked() == bundles);
+      assertEquals("", source.status().halted());
+      assertEquals(5, done.get());
+      assertTrue(source.replica.source().isReadWanted());
+    }
+  }
+
+  @Test
+  @Tag("SEND-2")
+  @Tag("G-4")
+  void readingPausesWhileBytesThatAreNotQuackedFillTheWindow(@TempDir Path folder)
+      throws Exception {
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      source.replica.source().onOutbox(reading(6, 200_000));
+      Await.until("it pauses", () -> !source.replica.source().isReadWanted());
+      Await.until("certified", () -> source.status().certified() == 6);
+    }
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      Await.until("it pauses again", () -> !source.replica.source().isReadWanted());
+      source.onAck(ack(6));
+      Await.until("it goes on", () -> source.replica.source().isReadWanted());
+    }
+  }
+
+  @Test
+  @Tag("G-4")
+  void readingPausesWhileAnotherStreamHoldsTheSharedMemory(@TempDir Path folder) throws Exception {
+    SharedBytes outgoing = new SharedBytes(2_000, 100_000, 2);
+    SharedBytes.Account other = outgoing.open();
+    other.add(98_000);
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store, new StreamMemory(outgoing, outgoing))) {
+      assertTrue(source.replica.source().isReadWanted());
+      source.replica.source().onOutbox(reading(3, 2_000));
+      Await.until("crossed", () -> crossed() == 3);
+      assertFalse(source.replica.source().isReadWanted());
+
+      source.onAck(ack(3));
+
+      Await.until("it goes on", () -> source.replica.source().isReadWanted());
+      assertTrue(other.hasRoom(3_000), "all was returned");
+    }
+  }
+
+  @Test
+  @Tag("EPOCH-3")
+  void whoValidatesThereNowAcknowledgesWhatWentToOthers(@TempDir Path folder) throws Exception {
+    BridgeKey next = key(3);
+    Epoch second = Epoch.FIRST.next();
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      source.replica.source().onOutbox(reading(3));
+      Await.until("crossed", () -> crossed() == 3);
+      var _ = remotes.add(new EpochStart(table(STREAM.destination(), second, next), 1));
+      Await.until("the newcomer hears of it", () -> told.contains(next.address()));
+      Await.until(
+          "quacked",
+          () -> {
+            source.onAck(ack(next, second, 3)); // as nodes do: the stream may not know him yet
+            return source.status().quacked() == 3;
+          });
+    }
+  }
+
+  @Test
+  @Tag("CATCH-1")
+  void whatWasBuiltAndNotQuackedIsTakenUpAfterARestart(@TempDir Path folder) throws Exception {
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      source.replica.source().onOutbox(reading(3));
+      Await.until("crossed", () -> crossed() == 3);
+    }
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      RecoveredSource recovered = source.replica.recovered();
+      assertEquals(3, recovered.lastSequence());
+      Await.until("certified again", () -> source.status().certified() == 3);
+      source.onAck(ack(3));
+      Await.until("quacked", () -> source.status().quacked() == 3);
+    }
+  }
+
+  /** Found by the simulator: a loop that ticked before it took up what the disk remembered. */
+  @Test
+  @Tag("SEND-2")
+  void moreThanAWindowOfRememberedCertificatesWaitsForRoom(@TempDir Path folder) throws Exception {
+    int bundles = 3 * WINDOW;
+    try (BridgeStore store = open(folder)) {
+      store.commit(remembered(bundles)).get();
+    }
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      Await.until("a window: " + source.status(), () -> source.status().certified() >= WINDOW);
+      source.onAck(ack(2 * WINDOW));
+      Await.until("the rest: " + source.status(), () -> source.status().certified() == bundles);
+      assertEquals("", source.status().halted());
+    }
+  }
+
+  private List<StoreWrite> remembered(int bundles) {
+    AttestationDigest digests = new AttestationDigest(STREAM.destination(), INBOX);
+    List<StoreWrite> writes = new ArrayList<>();
+    for (BuiltBundle bundle :
+        Blocks.builder(BundleLimits.V1).build(0, Hash32.ZERO, reading(bundles).blocks())) {
+      Attestation said = Attestations.of(bundle.header());
+      writes.add(new StoreWrite.Outbound(bundle.header(), bundle.body()));
+      writes.add(new StoreWrite.HighWater(said));
+      BitSet self = new BitSet();
+      self.set(0);
+      writes.add(
+          new StoreWrite.OutboundCertified(
+              new Certificate(said, self, List.of(key.sign(digests.of(said))))));
+    }
+    writes.add(new StoreWrite.Cursor(STREAM, reading(bundles).next(), bundles));
+    return writes;
+  }
+
+  /** Nothing that the disk remembered is sent again of itself. */
+  @Test
+  @Tag("CATCH-1")
+  void whatMayHaveCrossedBeforeARestartIsNotSentAgain(@TempDir Path folder) throws Exception {
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      source.replica.source().onOutbox(reading(3));
+      Await.until("crossed", () -> crossed() == 3);
+    }
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      Await.until("certified again", () -> source.status().certified() == 3);
+      source.replica.source().onOutbox(readingAfter(3));
+      Await.until("the new one crosses", () -> crossed() > 3);
+      assertEquals(4, crossed());
+    }
+  }
+
+  /** One more entry in a block of its own. */
+  private static OutboxRead.Progress readingAfter(int blocks) {
+    OutboxRead.Progress all = reading(blocks + 1);
+    return new OutboxRead.Progress(List.of(all.blocks().getLast()), all.next());
+  }
+
+  @Test
+  @Tag("GC-1")
+  void aQuackFrontierAheadOfWhatWasReadIsRememberedAndWhatLiesBehindItIsNotSent(
+      @TempDir Path folder) throws Exception {
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      source.onAck(ack(5));
+      Await.until("quacked", () -> source.status().quacked() == 5);
+    }
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      RecoveredSource recovered = source.replica.recovered();
+      assertEquals(5, recovered.quacked());
+      source.replica.source().onOutbox(reading(7));
+      Await.until("two more cross", () -> crossed() == 2);
+      assertEquals("", source.status().halted());
+      Await.until("top", () -> source.status().certified() == 7);
+    }
+  }
+
+  @Test
+  @Tag("ACK-1")
+  void aForgedAckIsCountedAndItsConnectionGoesOn(@TempDir Path folder) throws Exception {
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      SignedAck forged = new SignedAck(STREAM, Epoch.FIRST, 6, ack(5).signature());
+      source.onAck(forged);
+      Await.until("done", () -> done.get() == 1);
+      assertEquals(List.of(PeerFault.BAD_SIGNATURE), List.copyOf(faults));
+      assertEquals(0, source.status().quacked());
+    }
+  }
+
+  @Test
+  void aHaltedStreamHoldsNoConnectionUp(@TempDir Path folder) throws Exception {
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      source
+          .replica
+          .source()
+          .onFinalityBroken(new BlockRef(9, Blocks.hash(9)), new BlockRef(9, Blocks.hash(99)));
+      Await.until("halted", () -> source.status().halted().contains("replaced"));
+      source.onAck(ack(1));
+      Await.until("done", () -> done.get() == 1);
+      assertEquals(0, source.status().quacked());
+    }
+  }
+
+  @Test
+  @Tag("QUACK-3")
+  void aSharedQuackCountsOnlyWithTheDestinationsSignatures(@TempDir Path folder) throws Exception {
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      source.onQuack(5, ack(key, Epoch.FIRST, 5));
+      source.onQuack(5, ack(4));
+      assertEquals(List.of(PeerFault.BAD_SIGNATURE, PeerFault.BAD_SIGNATURE), List.copyOf(faults));
+      source.onQuack(5, ack(remoteKey, Epoch.FIRST.next(), 5));
+      source.onQuack(2, ack(2));
+      Await.until("the true one counts", () -> source.status().quacked() == 2);
+      assertEquals(2, faults.size(), "a peer may be an epoch ahead");
+    }
+  }
+
+  @Test
+  @Tag("QUACK-3")
+  @Tag("EPOCH-9")
+  void acksThatWereTakenBackCannotBeReplayed(@TempDir Path folder) throws Exception {
+    try (BridgeStore store = open(folder);
+        Running source = new Running(store)) {
+      source.replica.source().onAcksWithdrawn();
+      source.onQuack(5, ack(5));
+      source.onAck(ack(2));
+      Await.until("the direct ack counts", () -> source.status().quacked() == 2);
+    }
+  }
+}

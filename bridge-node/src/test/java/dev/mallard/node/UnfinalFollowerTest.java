@@ -1,0 +1,126 @@
+package dev.mallard.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bundle.Blocks;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.UnfinalEntries;
+import dev.mallard.follow.UnfinalFollower;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.StoreException;
+import dev.mallard.store.StoreIdentity;
+import dev.mallard.store.StoreLimits;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each block of the fake chain holds the message of its number. */
+class UnfinalFollowerTest {
+  private static final long FINAL = 100;
+
+  private final FakeChain chain = new FakeChain(Blocks.STREAM.source());
+  @AutoClose private BridgeStore store;
+  private UnfinalFollower follower;
+
+  @BeforeEach
+  void open(@TempDir Path folder) throws Exception {
+    store =
+        BridgeStore.open(
+            folder,
+            new StoreIdentity(
+                chain.rsm(), BridgeAddress.ZERO, List.of(Blocks.STREAM, Blocks.STREAM.reverse())),
+            StoreLimits.defaults());
+    follower = new UnfinalFollower(chain, store.messages());
+  }
+
+  /** Of a fork: blocks of different ones have different hashes. */
+  private static BlockRef block(long number, int fork) {
+    return new BlockRef(number, Blocks.hash(1_000L * fork + number));
+  }
+
+  private static UnfinalEntries sent(long block, int fork, int messages) {
+    return new UnfinalEntries(
+        Blocks.STREAM,
+        block(block, fork),
+        block,
+        IntStream.range(0, messages).mapToObj(i -> Blocks.entry(block + i, 8, 50_000)).toList(),
+        IntStream.range(0, messages).mapToObj(i -> Blocks.hash(i)).toList());
+  }
+
+  private void look(long latest, int fork, int parentFork) {
+    BlockHead head =
+        new BlockHead(block(latest, fork), block(latest - 1, parentFork).hash(), latest);
+    BlockHead finalized = new BlockHead(block(FINAL, 0), block(FINAL - 1, 0).hash(), FINAL);
+    follower.read(new ChainHeads(head, finalized));
+  }
+
+  private List<Long> shown() {
+    return LongStream.rangeClosed(FINAL - 10, FINAL + 100).filter(this::isShown).boxed().toList();
+  }
+
+  private boolean isShown(long message) {
+    try {
+      return store.messages().find(Blocks.STREAM, message).isPresent();
+    } catch (StoreException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void eachNewBlockIsReadOnceAndAReorganisationTakesBackWhatVanished() {
+    chain.unfinal = List.of(sent(101, 0, 1), sent(102, 0, 1));
+    look(102, 0, 0);
+    chain.unfinal = List.of(sent(103, 0, 1));
+    look(103, 0, 0);
+    look(103, 0, 0);
+    assertEquals(List.of(93L, 103L), chain.unfinalFrom, "only the new block");
+    assertEquals(List.of(101L, 102L, 103L), shown());
+
+    chain.unfinal = List.of(sent(101, 0, 1), sent(104, 1, 1));
+    look(104, 1, 1);
+    assertEquals(93, chain.unfinalFrom.getLast(), "all are read anew");
+    assertEquals(List.of(101L, 104L), shown());
+  }
+
+  @Test
+  void aChainThatIsAwayIsReadAnewWhenItIsBack() {
+    chain.unfinal = List.of(sent(101, 0, 1));
+    look(101, 0, 0);
+    chain.isAway = true;
+    look(102, 0, 0);
+    chain.isAway = false;
+    assertEquals(List.of(101L), shown());
+    chain.unfinal = List.of(sent(101, 0, 1), sent(102, 0, 1));
+    look(103, 0, 0);
+    assertEquals(93, chain.unfinalFrom.getLast());
+    assertEquals(List.of(101L, 102L), shown());
+  }
+
+  @Test
+  void whereBlocksAreFinalAtOnceNothingIsAsked() {
+    BlockHead only = new BlockHead(block(FINAL, 0), block(FINAL - 1, 0).hash(), 1);
+    follower.read(new ChainHeads(only, only));
+    assertTrue(chain.unfinalFrom.isEmpty());
+  }
+
+  @Test
+  @Tag("G-4")
+  void onlyTheNewestAreKept() {
+    chain.unfinal = List.of(sent(101, 0, 1), sent(110, 0, 1_000), sent(1_200, 0, 24));
+    look(102, 0, 0);
+    assertFalse(isShown(101));
+    assertTrue(isShown(110));
+    assertTrue(isShown(1_223));
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mallard.node;
+
+import org.jspecify.annotations.NullMarked;
