@@ -77,10 +77,7 @@ final class AttackCommand implements Callable<Integer> {
       out.flush();
       return Exit.OK;
     }
-    if (seconds < 1 || seconds > SECONDS_MAX) {
-      throw new ParameterException(
-          spec.commandLine(), "--seconds " + seconds + " is not between 1 and " + SECONDS_MAX);
-    }
+    Range.check(spec.commandLine(), "--seconds", seconds, 1, SECONDS_MAX);
     OutputFile.check(spec, "--json", json);
     List<AttackResult> results = new ArrayList<>();
     boolean restored = run(attacks, results, out);

@@ -22,7 +22,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -129,21 +128,10 @@ final class BenchCommand {
     @Override
     public Integer call() throws IOException, StartFailedException {
       outputs.check(spec);
-      if (replicas < 1 || replicas > REPLICAS_MAX) {
-        throw new ParameterException(
-            spec.commandLine(), "--replicas " + replicas + " is not between 1 and " + REPLICAS_MAX);
-      }
+      Range.check(spec.commandLine(), "--replicas", replicas, 1, REPLICAS_MAX);
       for (int size : bytes) {
-        if (size < Bench.MESSAGE_BYTES_MIN || size > Bench.MESSAGE_BYTES_MAX) {
-          throw new ParameterException(
-              spec.commandLine(),
-              "--bytes "
-                  + size
-                  + " is not between "
-                  + Bench.MESSAGE_BYTES_MIN
-                  + " and "
-                  + Bench.MESSAGE_BYTES_MAX);
-        }
+        Range.check(
+            spec.commandLine(), "--bytes", size, Bench.MESSAGE_BYTES_MIN, Bench.MESSAGE_BYTES_MAX);
       }
       Bench bench =
           new Bench(spec.commandLine().getOut(), outputs::write, ROUNDS, DemoCommand.isTerminal());

@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -59,11 +58,7 @@ final class BurstCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, StartFailedException {
-    if (transfers < 1 || transfers > TRANSFERS_MAX) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "--transfers " + transfers + " is not between 1 and " + TRANSFERS_MAX);
-    }
+    Range.check(spec.commandLine(), "--transfers", transfers, 1, TRANSFERS_MAX);
     PrintWriter out = json.text();
     LocalNetwork network = LocalNetwork.view(folder.folder()).requireContracts();
     Burst.Result result =

@@ -10,7 +10,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -42,10 +41,7 @@ final class PartitionCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (seconds < 0 || seconds > SECONDS_MAX) {
-      throw new ParameterException(
-          spec.commandLine(), "--seconds " + seconds + " is not between 0 and " + SECONDS_MAX);
-    }
+    Range.check(spec.commandLine(), "--seconds", seconds, 0, SECONDS_MAX);
     NodeCut cut = NodeCut.of(LocalNetwork.view(folder.folder()), node);
     PrintWriter out = spec.commandLine().getOut();
     String end = "Heal it:  ./mallard testnet heal " + node + folder.flag();

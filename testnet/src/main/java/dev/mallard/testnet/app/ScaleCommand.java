@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code mallard bench scale}. */
@@ -111,10 +110,6 @@ final class ScaleCommand implements Callable<Integer> {
   }
 
   private int within(String option, int value, int min, int max) {
-    if (value < min || value > max) {
-      throw new ParameterException(
-          spec.commandLine(), option + " " + value + " is not between " + min + " and " + max);
-    }
-    return value;
+    return Range.check(spec.commandLine(), option, value, min, max);
   }
 }

@@ -2,25 +2,25 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.chain.TextFile;
 import dev.mallard.stake.StakeTable;
-import dev.mallard.testnet.sim.Clause;
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.PlanException;
-import dev.mallard.testnet.sim.PlanFile;
 import dev.mallard.testnet.sim.Shrinker;
-import dev.mallard.testnet.sim.SideSpec;
-import dev.mallard.testnet.sim.SimPlan;
 import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.mutants.Mutants;
 import dev.mallard.testnet.sim.mutants.Planted;
+import dev.mallard.testnet.sim.plan.PlanException;
+import dev.mallard.testnet.sim.plan.PlanFile;
+import dev.mallard.testnet.sim.plan.SideSpec;
+import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.run.MutantRuns;
 import dev.mallard.testnet.sim.run.RunJson;
 import dev.mallard.testnet.sim.run.RunLog;
 import dev.mallard.testnet.sim.run.SeedRuns;
 import dev.mallard.testnet.sim.scale.ScaleReport;
 import dev.mallard.testnet.sim.scale.ScaleRun;
-import dev.mallard.testnet.sim.story.StoryPicture;
-import dev.mallard.testnet.sim.story.StoryText;
-import dev.mallard.testnet.sim.story.Window;
+import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.trace.view.TracePicture;
+import dev.mallard.testnet.sim.trace.view.TraceText;
+import dev.mallard.testnet.sim.trace.view.Window;
+import dev.mallard.testnet.sim.world.Mutant;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -241,9 +241,9 @@ final class SimCommand implements Callable<Integer> {
   private int tell(SimPlan plan, PrintWriter out) throws IOException {
     boolean isTraced = options.isTold() || options.svg != null;
     Simulation.Result result = Simulation.run(plan, planted(), isTraced);
-    StoryText.Detail detail = options.isAll() ? StoryText.Detail.ALL : StoryText.Detail.FOLDED;
+    TraceText.Detail detail = options.isAll() ? TraceText.Detail.ALL : TraceText.Detail.FOLDED;
     if (options.isTold()) {
-      out.print(StoryText.of(result, detail));
+      out.print(TraceText.of(result, detail));
     } else {
       out.println(
           result.violation().map(v -> String.valueOf(v.getMessage())).orElse("all guarantees held")
@@ -258,7 +258,7 @@ final class SimCommand implements Callable<Integer> {
     }
     RunLog log = new RunLog(out);
     if (options.svg != null) {
-      Files.writeString(options.svg, StoryPicture.of(result, window()), StandardCharsets.UTF_8);
+      Files.writeString(options.svg, TracePicture.of(result, window()), StandardCharsets.UTF_8);
       log.say("picture written to " + options.svg);
     }
     save(plan, log);

@@ -108,11 +108,7 @@ final class TestnetCommand implements Runnable {
           int seconds,
       @Mixin JsonOption json)
       throws IOException, InterruptedException {
-    if (seconds < 0 || seconds > SAMPLE_SECONDS_MAX) {
-      throw new ParameterException(
-          spec.subcommands().get("status"),
-          "--seconds " + seconds + " is not between 0 and " + SAMPLE_SECONDS_MAX);
-    }
+    Range.check(spec.subcommands().get("status"), "--seconds", seconds, 0, SAMPLE_SECONDS_MAX);
     return NetworkTable.print(folder.folder(), Duration.ofSeconds(seconds), json);
   }
 

@@ -5,6 +5,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.attack.Attack.Attacker;
+import dev.mallard.testnet.epochs.Views;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -103,16 +104,12 @@ final class AccountAttacks {
       ChainClient chain, Wallet wallet, Outbox outbox, BigInteger destination, Burst burst)
       throws IOException {
     BigInteger fee =
-        number(
-            chain.call(
-                outbox.getContractAddress(),
-                outbox
-                    .quote(
-                        destination,
-                        BigInteger.valueOf(RECIPIENT_GAS),
-                        BigInteger.ZERO,
-                        BigInteger.valueOf(burst.payloadBytes()))
-                    .encodeFunctionCall()));
+        Views.ask(
+            outbox.quote(
+                destination,
+                BigInteger.valueOf(RECIPIENT_GAS),
+                BigInteger.ZERO,
+                BigInteger.valueOf(burst.payloadBytes())));
     String message =
         outbox
             .send(
@@ -127,10 +124,6 @@ final class AccountAttacks {
     BigInteger value = fee.multiply(BigInteger.valueOf(burst.messages()));
     String code = RepeatedCall.code(outbox.getContractAddress(), fee, message, burst.messages());
     return chain.send(wallet, "", value, code, TRANSACTION_GAS);
-  }
-
-  private static BigInteger number(String word) {
-    return new BigInteger(word.substring(2), 16);
   }
 
   /** Pending deliveries, in the hope to be first. */

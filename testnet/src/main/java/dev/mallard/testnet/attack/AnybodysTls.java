@@ -14,13 +14,9 @@ final class AnybodysTls {
 
   /** Without a key of its own. */
   static SSLContext withoutKey() throws IOException {
-    return context(new KeyManager[0]);
-  }
-
-  private static SSLContext context(KeyManager[] keys) throws IOException {
     try {
       SSLContext context = SSLContext.getInstance("TLSv1.3");
-      context.init(keys, new TrustManager[] {new Credulous()}, null);
+      context.init(new KeyManager[0], new TrustManager[] {new Credulous()}, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IOException("this Java has no TLS 1.3", e);

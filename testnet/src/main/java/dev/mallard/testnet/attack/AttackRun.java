@@ -9,6 +9,7 @@ import dev.mallard.testnet.demo.Latencies;
 import dev.mallard.testnet.demo.NodeWatch;
 import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.demo.Victims;
+import dev.mallard.testnet.epochs.Views;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
@@ -21,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import org.web3j.tx.gas.DefaultGasProvider;
-import org.web3j.utils.Numeric;
 
 /**
  * Attacks on one network, while honest transfers go on. One validator of each side lies if an
@@ -245,11 +245,9 @@ public final class AttackRun implements AutoCloseable {
     NetworkState.Side side = network.state().side(liar.id().rsm().value());
     String registry = side.contracts().orElseThrow().registry();
     try (ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl())) {
-      String question =
+      return Views.ask(
           StakeRegistry.load(registry, chain.web3j(), chain.reader(), new DefaultGasProvider())
-              .isSlashed(liar.node().key())
-              .encodeFunctionCall();
-      return Numeric.toBigInt(chain.call(registry, question)).signum() != 0;
+              .isSlashed(liar.node().key()));
     }
   }
 

@@ -28,6 +28,7 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.epochs.Views;
 import dev.mallard.testnet.localnet.NetworkState;
 import dev.mallard.wire.PeerMessage;
 import java.io.IOException;
@@ -40,7 +41,6 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.web3j.tx.gas.DefaultGasProvider;
-import org.web3j.utils.Numeric;
 
 /**
  * A validator who lies: it has the real key, and nothing runs any more that is honest with it. It
@@ -91,8 +91,8 @@ final class LyingNode {
         return Optional.empty();
       }
       Outbox outbox = Outbox.load(address, chain.web3j(), chain.reader(), new DefaultGasProvider());
-      String call = outbox.outboxAt(BigInteger.valueOf(destination.value())).encodeFunctionCall();
-      return Numeric.toBigInt(chain.call(address, call)).signum() == 0
+      String remote = Views.ask(outbox.outboxAt(BigInteger.valueOf(destination.value())));
+      return BridgeAddress.fromHex(remote).equals(BridgeAddress.ZERO)
           ? Optional.empty()
           : Optional.of(BridgeAddress.fromHex(address));
     }

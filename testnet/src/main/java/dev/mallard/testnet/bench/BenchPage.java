@@ -1,6 +1,6 @@
 package dev.mallard.testnet.bench;
 
-import dev.mallard.testnet.sim.story.Svg;
+import dev.mallard.testnet.sim.trace.view.Svg;
 import java.util.List;
 import java.util.Locale;
 

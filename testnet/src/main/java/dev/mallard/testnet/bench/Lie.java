@@ -5,7 +5,7 @@ import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.net.PeerTransport;
-import dev.mallard.stake.ReplicaId;
+import dev.mallard.testnet.sim.forward.ForwardingTransport;
 import dev.mallard.wire.PeerMessage;
 
 /** What a replica of the destination says it holds, whatever it holds. */
@@ -30,43 +30,21 @@ enum Lie {
   /** What a liar sends over its connections, signed with its own key. */
   PeerTransport told(PeerTransport honest, BridgeSigner liar) {
     AckDigest digest = new AckDigest(Clusters.STREAM.source());
-    return new PeerTransport() {
-      @Override
-      public boolean send(ReplicaId to, PeerMessage message) {
-        return honest.send(to, message instanceof PeerMessage.AckMessage ack ? lie(ack) : message);
-      }
-
-      private PeerMessage lie(PeerMessage.AckMessage message) {
-        SignedAck ack = message.ack();
-        long held = instead(ack.cumulative());
-        SignedAck said =
-            new SignedAck(
-                ack.stream(),
-                ack.epoch(),
-                held,
-                liar.sign(digest.text(ack.stream(), ack.epoch(), held)));
-        return new PeerMessage.AckMessage(said, message.phi(), message.crossing());
-      }
-
-      @Override
-      public boolean isConnected(ReplicaId peer) {
-        return honest.isConnected(peer);
-      }
-
-      @Override
-      public int wireVersion(ReplicaId peer) {
-        return honest.wireVersion(peer);
-      }
-
-      @Override
-      public void onFault(ReplicaId peer, PeerFault fault) {
-        honest.onFault(peer, fault);
-      }
-
-      @Override
-      public boolean isHeard(ReplicaId peer) {
-        return honest.isHeard(peer);
-      }
-    };
+    return new ForwardingTransport(
+        honest,
+        (to, message) -> {
+          if (!(message instanceof PeerMessage.AckMessage told)) {
+            return honest.send(to, message);
+          }
+          SignedAck ack = told.ack();
+          long held = instead(ack.cumulative());
+          SignedAck said =
+              new SignedAck(
+                  ack.stream(),
+                  ack.epoch(),
+                  held,
+                  liar.sign(digest.text(ack.stream(), ack.epoch(), held)));
+          return honest.send(to, new PeerMessage.AckMessage(said, told.phi(), told.crossing()));
+        });
   }
 }

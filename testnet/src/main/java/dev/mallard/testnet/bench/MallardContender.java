@@ -41,7 +41,8 @@ import dev.mallard.store.MessageIndex;
 import dev.mallard.store.StoreException;
 import dev.mallard.store.StoreIdentity;
 import dev.mallard.store.StoreLimits;
-import dev.mallard.testnet.sim.SilentIndex;
+import dev.mallard.testnet.sim.forward.SilentIndex;
+import dev.mallard.testnet.sim.plan.Altered;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -146,22 +147,6 @@ enum MallardContender implements Contender {
     return running;
   }
 
-  private static C3bParameters parameters(int phiBits) {
-    C3bParameters usual = C3bParameters.defaults();
-    return new C3bParameters(
-        usual.windowBundles(),
-        usual.windowBytes(),
-        phiBits,
-        usual.quantum(),
-        usual.tickMillis(),
-        usual.lossTimeoutMillisInitial(),
-        usual.lossTimeoutMillisMin(),
-        usual.lossTimeoutMillisMax(),
-        usual.ackIntervalMillis(),
-        usual.heartbeatMillis(),
-        usual.fetchBatchBundles());
-  }
-
   private static final class Nodes implements Running {
     private final Deque<Node> nodes = new ArrayDeque<>();
 
@@ -222,7 +207,7 @@ enum MallardContender implements Contender {
           new ReplicaValues(
               new Topology(
                   new EpochTables(local), new EpochTables(remote), replica.key().address()),
-              parameters(scene.phiBits()),
+              Altered.of(C3bParameters.defaults(), "phiBits", scene.phiBits()),
               new DeliveryLimits(256, 64, 12),
               Clusters.STREAM.destination().asAddress(),
               Clusters.STREAM.destination().asAddress(),

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.bench;
 
-import dev.mallard.testnet.sim.story.Svg;
+import dev.mallard.testnet.sim.trace.view.Svg;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,16 +47,7 @@ record Plot(
 
   /** The picture. */
   String svg() {
-    Svg svg = new Svg();
-    svg.raw(
-            String.format(
-                Locale.ROOT,
-                "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" role=\"img\""
-                    + " aria-label=\"%s\">",
-                WIDTH,
-                HEIGHT,
-                Svg.escape(title)))
-        .raw(STYLE);
+    Svg svg = new Svg().begin(WIDTH, HEIGHT, /* isFixedSize= */ false, title).raw(STYLE);
     svg.rect(0, 0, WIDTH, HEIGHT, "rx=\"8\" fill=\"#fff\"");
     svg.text(LEFT, 24, "class=\"title\"", title);
     svg.text(LEFT, 42, "", unit);

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.web3j.abi.datatypes.Event;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
@@ -67,14 +66,15 @@ public final class EpochRecords implements AutoCloseable {
 
   /** The present epoch. */
   public long newest() throws IOException {
-    return ask(registry.epoch()).longValueExact();
+    return Views.ask(registry.epoch()).longValueExact();
   }
 
   /** The chains that have not taken up an epoch. */
   public List<Long> behind(long epoch) throws IOException {
     List<Long> behind = new ArrayList<>();
     for (Other other : others) {
-      BigInteger known = ask(other.inbox().stream(BigInteger.valueOf(side.chainId()))).component3();
+      BigInteger known =
+          Views.ask(other.inbox().stream(BigInteger.valueOf(side.chainId()))).component3();
       if (known.longValueExact() < epoch) {
         behind.add(other.id());
       }
@@ -157,7 +157,7 @@ public final class EpochRecords implements AutoCloseable {
 
   private Map<BridgeAddress, BigInteger> table(long epoch) throws IOException {
     Map<BridgeAddress, BigInteger> stakes = new TreeMap<>();
-    for (Object row : (List<?>) ask(registry.table(BigInteger.valueOf(epoch))).component1()) {
+    for (Object row : (List<?>) Views.ask(registry.table(BigInteger.valueOf(epoch))).component1()) {
       StakeRegistry.Validator validator = (StakeRegistry.Validator) row;
       stakes.put(BridgeAddress.fromHex(validator.bridgeKey), validator.stake.divide(unit));
     }
@@ -179,16 +179,6 @@ public final class EpochRecords implements AutoCloseable {
 
   private static long gas(ChainClient chain, Log log) throws IOException {
     return chain.awaitReceipt(log.getTransactionHash()).getGasUsed().longValueExact();
-  }
-
-  private static <T> T ask(RemoteFunctionCall<T> view) throws IOException {
-    try {
-      return view.send();
-    } catch (IOException away) {
-      throw away;
-    } catch (Exception refused) { // web3j declares no less
-      throw new IOException(String.valueOf(refused.getMessage()), refused);
-    }
   }
 
   @Override

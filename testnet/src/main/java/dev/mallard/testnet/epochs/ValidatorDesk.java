@@ -199,8 +199,7 @@ public final class ValidatorDesk implements AutoCloseable {
 
   /** Who has registered a key, or else operates the chain node with the bridge node's number. */
   private StakingModule operator(Node node, Path among) throws IOException {
-    String word = chain.call(address.toHex(), registry.ownerOf(node.key()).encodeFunctionCall());
-    BridgeAddress owner = BridgeAddress.fromHex("0x" + word.substring(word.length() - 40));
+    BridgeAddress owner = BridgeAddress.fromHex(Views.ask(registry.ownerOf(node.key())));
     if (owner.equals(BridgeAddress.ZERO)) {
       return StakingModule.open(chain, among.resolve("node" + node.index()));
     }

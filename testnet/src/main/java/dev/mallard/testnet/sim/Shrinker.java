@@ -1,5 +1,10 @@
 package dev.mallard.testnet.sim;
 
+import dev.mallard.testnet.sim.plan.PlanRules;
+import dev.mallard.testnet.sim.plan.Reduction;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.spec.Violation;
+import dev.mallard.testnet.sim.world.Mutant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,6 +1,17 @@
 package dev.mallard.testnet.sim;
 
 import dev.mallard.stake.StakeTable;
+import dev.mallard.testnet.sim.check.Guarantees;
+import dev.mallard.testnet.sim.plan.PlanDraw;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.spec.Coverage;
+import dev.mallard.testnet.sim.spec.Violation;
+import dev.mallard.testnet.sim.trace.Trace;
+import dev.mallard.testnet.sim.world.Checker;
+import dev.mallard.testnet.sim.world.Mutant;
+import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.Run;
+import dev.mallard.testnet.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +27,7 @@ public final class Simulation {
    * @param violation the first guarantee that was broken; empty if all held
    * @param digest of all events: the same whenever the plan is run
    * @param endMillis virtual time at the end
-   * @param stories one for any two chains
+   * @param traces one for any two chains
    */
   public record Result(
       SimPlan plan,
@@ -26,26 +37,26 @@ public final class Simulation {
       long bundles,
       long endMillis,
       Coverage coverage,
-      List<Story> stories) {
+      List<Trace> traces) {
 
     /** What happened between the first two chains: all, where there are but two. */
-    public Story story() {
-      return stories.getFirst();
+    public Trace trace() {
+      return traces.getFirst();
     }
 
     /** The same run as any two of its chains saw it. */
     public List<Result> pairs() {
-      return stories.stream()
-          .map(story ->
+      return traces.stream()
+          .map(trace ->
               new Result(
-                  story.plan(),
+                  trace.plan(),
                   violation,
                   digest,
                   events,
                   bundles,
                   endMillis,
                   coverage,
-                  List.of(story)))
+                  List.of(trace)))
           .toList();
     }
   }
@@ -90,7 +101,7 @@ public final class Simulation {
    * @param isTraced whether every event is kept for telling
    */
   public static Result run(SimPlan plan, Mutant mutant, boolean isTraced) {
-    World world = new World(plan, mutant, isTraced, Checkers::guarantees);
+    World world = new World(plan, mutant, isTraced, Guarantees::of);
     Optional<Violation> violation = Optional.empty();
     try {
       new Run(world).toEnd();
@@ -105,11 +116,11 @@ public final class Simulation {
     return new Result(
         plan,
         violation,
-        pairs.stream().mapToLong(pair -> pair.story().digest()).reduce(0, (a, b) -> 31 * a + b),
-        pairs.stream().mapToLong(pair -> pair.story().count()).sum(),
+        pairs.stream().mapToLong(pair -> pair.trace().digest()).reduce(0, (a, b) -> 31 * a + b),
+        pairs.stream().mapToLong(pair -> pair.trace().count()).sum(),
         pairs.stream().mapToLong(pair -> pair.truth(0).count() + pair.truth(1).count()).sum(),
         world.time.now(),
         world.coverage,
-        pairs.stream().map(Pair::story).toList());
+        pairs.stream().map(Pair::trace).toList());
   }
 }

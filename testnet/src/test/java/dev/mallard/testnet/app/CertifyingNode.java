@@ -32,7 +32,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.store.MessageIndex;
 import dev.mallard.store.MessageRecord;
 import dev.mallard.testnet.app.HolderBridge.Side;
-import dev.mallard.testnet.sim.SilentIndex;
+import dev.mallard.testnet.sim.forward.SilentIndex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;

@@ -5,10 +5,16 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -16,6 +22,13 @@ import org.junit.jupiter.api.TestInstance;
 /** The walls of the house (docs/adr/0001-modules-and-walls.md), held by the build. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ArchitectureTest {
+  private static final String[] GENERATED = {
+    "dev.mallard.contracts..", "dev.mallard.chain.generated.."
+  };
+
+  /** Sub-packages that still depend on their parent. */
+  private static final String[] OPEN_CYCLES = {"dev.mallard.c3b.*"};
+
   private JavaClasses all = new ClassFileImporter().importClasses();
 
   @BeforeAll
@@ -181,14 +194,31 @@ final class ArchitectureTest {
   }
 
   @Test
+  void thePictureShowsEveryTopLevelPackageAndOnlyWhatExists() throws IOException {
+    String page = Files.readString(SpecMapTest.ROOT.resolve("docs/ARCHITECTURE.md"));
+    assertEquals(List.of(), PackagePicture.in(page).errors(all));
+  }
+
+  @Test
+  void aWrongPictureIsRefused() {
+    List<String> errors =
+        PackagePicture.in("%% packages\nstake --> c3b\nc3b --> stake & chain_none\n```")
+            .errors(all);
+    assertTrue(errors.contains("no package chain.none"), errors::toString);
+    assertTrue(errors.contains("wire is missing"), errors::toString);
+    assertTrue(errors.contains("stake does not depend on c3b"), errors::toString);
+    assertFalse(errors.contains("c3b does not depend on stake"), errors::toString);
+  }
+
+  /** Every package is a slice, so a package and its sub-packages form no cycle either. */
+  @Test
   void packagesHaveNoCycles() {
     slices()
-        .matching("dev.mallard.(*)..")
+        .matching("dev.mallard.(**)")
         .should()
         .beFreeOfCycles()
-        .ignoreDependency(
-            resideInAnyPackage("dev.mallard.contracts.."),
-            resideInAnyPackage("dev.mallard.contracts.."))
+        .ignoreDependency(resideInAnyPackage(GENERATED), resideInAnyPackage(GENERATED))
+        .ignoreDependency(resideInAnyPackage(OPEN_CYCLES), resideInAnyPackage("dev.mallard.c3b"))
         .check(all);
   }
 }

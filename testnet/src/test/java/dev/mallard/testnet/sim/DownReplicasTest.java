@@ -3,6 +3,12 @@ package dev.mallard.testnet.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.testnet.sim.plan.Fault;
+import dev.mallard.testnet.sim.plan.PlanFileTest;
+import dev.mallard.testnet.sim.plan.Reduction;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.trace.Trace;
+import dev.mallard.testnet.sim.world.Mutant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,10 +26,10 @@ class DownReplicasTest {
     assertEquals(Optional.empty(), result.violation());
     Map<String, Long> certifiedAt = new HashMap<>();
     Map<String, Long> crossings = new HashMap<>();
-    for (Story.Event event : result.story().events()) {
-      if (event.kind() == Story.Kind.CERTIFIED) {
+    for (Trace.Event event : result.trace().events()) {
+      if (event.kind() == Trace.Kind.CERTIFIED) {
         certifiedAt.putIfAbsent(name(plan.sideOf(event.node()), event), event.at());
-      } else if (event.kind() == Story.Kind.HELD) {
+      } else if (event.kind() == Trace.Kind.HELD) {
         String bundle = name(1 - plan.sideOf(event.node()), event);
         crossings.computeIfAbsent(bundle, b -> event.at() - certifiedAt.getOrDefault(b, 0L));
       }
@@ -31,7 +37,7 @@ class DownReplicasTest {
     return crossings;
   }
 
-  private static String name(int source, Story.Event event) {
+  private static String name(int source, Trace.Event event) {
     return (source == 0 ? "a-b " : "b-a ") + event.sequence();
   }
 

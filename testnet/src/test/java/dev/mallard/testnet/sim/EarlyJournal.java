@@ -3,11 +3,15 @@ package dev.mallard.testnet.sim;
 import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.store.Journal;
 import dev.mallard.store.StoreWrite;
+import dev.mallard.testnet.sim.forward.ForwardingJournal;
+import dev.mallard.testnet.sim.plan.Altered;
+import dev.mallard.testnet.sim.world.Mutant;
+import dev.mallard.testnet.sim.world.SimReplica;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** A planted fault: says that a write is durable before it is. */
-final class EarlyJournal extends JournalBeside {
+final class EarlyJournal extends ForwardingJournal {
   static final Mutant MUTANT =
       new Mutant() {
         @Override

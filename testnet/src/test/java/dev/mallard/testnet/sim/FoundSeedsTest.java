@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.testnet.sim.plan.PlanFileTest;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.world.Mutant;
+import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

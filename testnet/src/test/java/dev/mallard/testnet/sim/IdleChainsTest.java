@@ -5,6 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.testnet.sim.chain.BlockProduction;
 import dev.mallard.testnet.sim.chain.ChainProfile;
 import dev.mallard.testnet.sim.mutants.Mutants;
+import dev.mallard.testnet.sim.plan.Act;
+import dev.mallard.testnet.sim.plan.Fault;
+import dev.mallard.testnet.sim.plan.PlanDraft;
+import dev.mallard.testnet.sim.plan.PlanFileTest;
+import dev.mallard.testnet.sim.plan.Reduction;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.plan.TrafficPlan;
+import dev.mallard.testnet.sim.spec.Violation;
+import dev.mallard.testnet.sim.trace.Trace;
+import dev.mallard.testnet.sim.world.Mutant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,8 +59,8 @@ final class IdleChainsTest {
     assertEquals(Optional.empty(), result.violation());
     assertEquals(
         List.of(),
-        result.story().events().stream()
-            .filter(event -> event.kind() == Story.Kind.REFUSED)
+        result.trace().events().stream()
+            .filter(event -> event.kind() == Trace.Kind.REFUSED)
             .toList());
   }
 

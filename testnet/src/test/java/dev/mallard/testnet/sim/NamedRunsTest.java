@@ -3,6 +3,14 @@ package dev.mallard.testnet.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.testnet.sim.plan.Act;
+import dev.mallard.testnet.sim.plan.Fault;
+import dev.mallard.testnet.sim.plan.PlanDraft;
+import dev.mallard.testnet.sim.plan.PlanFileTest;
+import dev.mallard.testnet.sim.plan.Reduction;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.trace.Trace;
+import dev.mallard.testnet.sim.world.Mutant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,9 +45,9 @@ final class NamedRunsTest {
     Simulation.Result result = Simulation.run(plan, Mutant.NONE, true);
     assertEquals(Optional.empty(), result.violation());
     List<TreeMap<Long, Integer>> crossings = List.of(new TreeMap<>(), new TreeMap<>());
-    for (Story.Event event : result.story().events()) {
-      boolean isSent = event.fate() != Story.Fate.ENDED && event.fate() != Story.Fate.WITHHELD;
-      if (event.kind() == Story.Kind.CROSSING && isSent) {
+    for (Trace.Event event : result.trace().events()) {
+      boolean isSent = event.fate() != Trace.Fate.ENDED && event.fate() != Trace.Fate.WITHHELD;
+      if (event.kind() == Trace.Kind.CROSSING && isSent) {
         int side = result.plan().sideOf(event.node());
         crossings.get(side).merge(event.sequence(), 1, Integer::sum);
       }
@@ -121,8 +129,8 @@ final class NamedRunsTest {
     assertEquals(Optional.empty(), result.violation());
     long last = 0;
     long longest = 0;
-    for (Story.Event event : result.story().events()) {
-      if (event.kind() == Story.Kind.DELIVERED) {
+    for (Trace.Event event : result.trace().events()) {
+      if (event.kind() == Trace.Kind.DELIVERED) {
         longest = Math.max(longest, event.at() - last);
         last = event.at();
       }

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.chain;
 
-import dev.mallard.testnet.sim.Timeline;
+import dev.mallard.testnet.sim.time.Timeline;
 
 /**
  * What is wrong with one replica's RPC now. It belongs to the endpoint, so it outlives a restart of

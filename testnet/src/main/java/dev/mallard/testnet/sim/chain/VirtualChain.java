@@ -6,7 +6,7 @@ import dev.mallard.chain.ChainHeads;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
-import dev.mallard.testnet.sim.Timeline;
+import dev.mallard.testnet.sim.time.Timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;

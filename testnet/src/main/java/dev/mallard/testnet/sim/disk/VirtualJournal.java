@@ -16,7 +16,7 @@ import dev.mallard.store.StoreLimits;
 import dev.mallard.store.StoreMetrics;
 import dev.mallard.store.StoreRecovery;
 import dev.mallard.store.StoreWrite;
-import dev.mallard.testnet.sim.Timeline;
+import dev.mallard.testnet.sim.time.Timeline;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -2,12 +2,11 @@ package dev.mallard.testnet.sim.mutants;
 
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.c3b.stream.OfferedBundle;
-import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.ReplicaPorts;
-import dev.mallard.stake.ReplicaId;
 import dev.mallard.store.StoreException;
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.SimReplica;
+import dev.mallard.testnet.sim.forward.ForwardingTransport;
+import dev.mallard.testnet.sim.world.Mutant;
+import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.HashMap;
 import java.util.Map;
@@ -78,46 +77,29 @@ final class CatchUpMutants {
 
   /** Takes what a source replica has certified for quacked. */
   static Mutant announcedIsQuacked() {
-    return new Mutant() {
-      @Override
-      public PeerMessage arrival(SimReplica to, int from, PeerMessage message) {
-        return switch (message) {
-          case PeerMessage.AnnounceMessage said ->
-              new PeerMessage.AnnounceMessage(said.stream(), said.top(), said.top());
-          case PeerMessage.BundleMessage said ->
-              new PeerMessage.BundleMessage(said.bundle(), said.top(), said.top());
-          default -> message;
-        };
-      }
-    };
+    return Replacing.arrival((to, from, message) -> {
+      return switch (message) {
+        case PeerMessage.AnnounceMessage said ->
+            new PeerMessage.AnnounceMessage(said.stream(), said.top(), said.top());
+        case PeerMessage.BundleMessage said ->
+            new PeerMessage.BundleMessage(said.bundle(), said.top(), said.top());
+        default -> message;
+      };
+    });
   }
 
   /** Sends each fetch to all local peers. */
   static Mutant askingAll() {
-    return new Mutant() {
-      @Override
-      public PeerTransport transport(SimReplica replica, PeerTransport sound) {
-        return new PeerTransport() {
-          @Override
-          public boolean send(ReplicaId to, PeerMessage message) {
+    return Replacing.transport((replica, sound) -> {
+      return new ForwardingTransport(
+          sound,
+          (to, message) -> {
             if (!(message instanceof PeerMessage.FetchMessage)) {
               return sound.send(to, message);
             }
             replica.sendToLocalPeers(message);
             return true;
-          }
-
-          @Override
-          public boolean isConnected(ReplicaId peer) {
-            return sound.isConnected(peer);
-          }
-
-          @Override
-          public int wireVersion(ReplicaId peer) {
-            return sound.wireVersion(peer);
-          }
-        };
-      }
-    };
+          });
+    });
   }
 }

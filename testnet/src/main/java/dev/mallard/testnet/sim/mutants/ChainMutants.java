@@ -12,14 +12,14 @@ import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.Outcome;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.Pair;
-import dev.mallard.testnet.sim.SimNode;
 import dev.mallard.testnet.sim.chain.Application;
 import dev.mallard.testnet.sim.chain.ContractLogic;
 import dev.mallard.testnet.sim.chain.InboxRules;
 import dev.mallard.testnet.sim.chain.Ledger;
 import dev.mallard.testnet.sim.chain.Transfers;
+import dev.mallard.testnet.sim.forward.ForwardingConnector;
+import dev.mallard.testnet.sim.world.Mutant;
+import dev.mallard.testnet.sim.world.Pair;
 import java.util.function.UnaryOperator;
 
 /** Contracts and readers of the chain that are wrong. */
@@ -109,25 +109,15 @@ final class ChainMutants {
 
   /** Takes what an RPC says for whole, whatever is missing. */
   static Mutant believingReader() {
-    return new Mutant() {
-      @Override
-      public ChainConnector chain(SimNode node, ChainConnector sound) {
-        return node.believingConnector();
-      }
-    };
+    return Replacing.chain((node, sound) -> node.believingConnector());
   }
 
   /** Takes the newest block for final. */
   static Mutant hastyReader() {
-    return new Mutant() {
-      @Override
-      public ChainConnector chain(SimNode node, ChainConnector sound) {
-        return new HastyReader(sound);
-      }
-    };
+    return Replacing.chain((node, sound) -> new HastyReader(sound));
   }
 
-  private static final class HastyReader extends ConnectorBeside {
+  private static final class HastyReader extends ForwardingConnector {
     HastyReader(ChainConnector sound) {
       super(sound);
     }

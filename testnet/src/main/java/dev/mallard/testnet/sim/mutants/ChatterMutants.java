@@ -2,13 +2,13 @@ package dev.mallard.testnet.sim.mutants;
 
 import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.net.PeerTransport;
-import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.replica.StreamLoop;
 import dev.mallard.stake.ReplicaId;
-import dev.mallard.testnet.sim.Altered;
-import dev.mallard.testnet.sim.LoopBeside;
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.SimReplica;
+import dev.mallard.testnet.sim.forward.ForwardingLoop;
+import dev.mallard.testnet.sim.forward.ForwardingTransport;
+import dev.mallard.testnet.sim.plan.Altered;
+import dev.mallard.testnet.sim.world.Mutant;
+import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,61 +21,39 @@ final class ChatterMutants {
 
   /** With every tick, says what it said last to everybody once more. */
   static Mutant eachTick(Predicate<PeerMessage> which) {
-    return new Mutant() {
-      @Override
-      public ReplicaPorts ports(SimReplica replica, ReplicaPorts sound) {
-        Map<ReplicaId, PeerMessage> last = new LinkedHashMap<>();
-        PeerTransport remembering =
-            new PeerTransport() {
-              @Override
-              public boolean send(ReplicaId to, PeerMessage message) {
+    return Replacing.ports((replica, sound) -> {
+      Map<ReplicaId, PeerMessage> last = new LinkedHashMap<>();
+      PeerTransport remembering =
+          new ForwardingTransport(
+              sound.peers(),
+              (to, message) -> {
                 if (which.test(message)) {
                   last.put(to, message);
                 }
                 return sound.peers().send(to, message);
-              }
-
-              @Override
-              public boolean isConnected(ReplicaId peer) {
-                return sound.peers().isConnected(peer);
-              }
-
-              @Override
-              public int wireVersion(ReplicaId peer) {
-                return sound.peers().wireVersion(peer);
-              }
-            };
-        Runnable repeat = () -> last.forEach(sound.peers()::send);
-        StreamLoop.Factory loops = name -> LoopBeside.ticking(sound.loops().create(name), repeat);
-        return Altered.of(sound, Map.of("peers", remembering, "loops", loops));
-      }
-    };
+              });
+      Runnable repeat = () -> last.forEach(sound.peers()::send);
+      StreamLoop.Factory loops = name -> ForwardingLoop.ticking(sound.loops().create(name), repeat);
+      return Altered.of(sound, Map.of("peers", remembering, "loops", loops));
+    });
   }
 
   /** Sees no connection with one peer of its own side. */
   static Mutant blindTo(int local) {
-    return new Mutant() {
-      @Override
-      public PeerTransport transport(SimReplica replica, PeerTransport sound) {
-        ReplicaId unseen = replica.values().topology().localTable().replica(local);
-        return new PeerTransport() {
-          @Override
-          public boolean send(ReplicaId to, PeerMessage message) {
-            return sound.send(to, message);
-          }
+    return Replacing.transport((replica, sound) -> {
+      ReplicaId unseen = replica.values().topology().localTable().replica(local);
+      return new ForwardingTransport(sound, sound::send) {
+        @Override
+        public boolean isConnected(ReplicaId peer) {
+          return !peer.equals(unseen) && super.isConnected(peer);
+        }
 
-          @Override
-          public boolean isConnected(ReplicaId peer) {
-            return !peer.equals(unseen) && sound.isConnected(peer);
-          }
-
-          @Override
-          public int wireVersion(ReplicaId peer) {
-            return sound.wireVersion(peer);
-          }
-        };
-      }
-    };
+        @Override
+        public boolean isDependable(ReplicaId peer) {
+          return isConnected(peer);
+        }
+      };
+    });
   }
 
   /** The phi-list goes back to the first bundle instead of beginning behind p. */

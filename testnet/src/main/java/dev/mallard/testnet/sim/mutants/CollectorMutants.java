@@ -10,8 +10,8 @@ import dev.mallard.replica.ReplicaValues;
 import dev.mallard.replica.StateMachines;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.SimReplica;
+import dev.mallard.testnet.sim.world.Mutant;
+import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -64,7 +64,7 @@ final class CollectorMutants {
   }
 
   private static Mutant routing(UnaryOperator<Routing> wrong) {
-    return MachineMutants.of(
+    return Replacing.machines(
         new StateMachines() {
           @Override
           public Routing routing(ReplicaValues values, PeerTransport peers) {
@@ -95,7 +95,7 @@ final class CollectorMutants {
   }
 
   private static Mutant believing() {
-    return MachineMutants.of(
+    return Replacing.machines(
         new StateMachines() {
           @Override
           public CertificateVerifier localVerifier(ReplicaValues values, SignerRecovery scheme) {

@@ -11,7 +11,6 @@ import dev.mallard.certify.BundleVerdict;
 import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.certify.SignerRecovery;
 import dev.mallard.chain.BlockRef;
-import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.KeccakAccumulator;
@@ -22,12 +21,12 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTables;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.sim.Altered;
-import dev.mallard.testnet.sim.FormerValidators;
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.SimNode;
-import dev.mallard.testnet.sim.SimReplica;
-import dev.mallard.testnet.sim.SimSignatures;
+import dev.mallard.testnet.sim.forward.ForwardingConnector;
+import dev.mallard.testnet.sim.plan.Altered;
+import dev.mallard.testnet.sim.plan.SimSignatures;
+import dev.mallard.testnet.sim.world.FormerValidators;
+import dev.mallard.testnet.sim.world.Mutant;
+import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -93,17 +92,14 @@ final class EpochMutants {
 
   /** What the own Inbox says of who validates the other chain is not taken up. */
   static Mutant deafToInbox() {
-    return new Mutant() {
-      @Override
-      public ChainConnector chain(SimNode node, ChainConnector sound) {
-        return new ConnectorBeside(sound) {
-          @Override
-          public InboxState inbox(StreamId stream, BlockRef at) throws ChainUnavailableException {
-            return Altered.of(super.inbox(stream, at), "epoch", Epoch.FIRST);
-          }
-        };
-      }
-    };
+    return Replacing.chain((node, sound) -> {
+      return new ForwardingConnector(sound) {
+        @Override
+        public InboxState inbox(StreamId stream, BlockRef at) throws ChainUnavailableException {
+          return Altered.of(super.inbox(stream, at), "epoch", Epoch.FIRST);
+        }
+      };
+    });
   }
 
   private record Signed(Hash32 digest, Signature signature) {}

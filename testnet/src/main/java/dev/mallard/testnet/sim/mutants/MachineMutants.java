@@ -1,6 +1,5 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.c3b.StreamReceiver;
 import dev.mallard.c3b.StreamSender;
 import dev.mallard.c3b.schedule.Schedule;
 import dev.mallard.c3b.schedule.SendPair;
@@ -21,10 +20,8 @@ import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTables;
 import dev.mallard.stake.Validator;
-import dev.mallard.store.RecoveredDestination;
-import dev.mallard.testnet.sim.Altered;
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.SimReplica;
+import dev.mallard.testnet.sim.plan.Altered;
+import dev.mallard.testnet.sim.world.Mutant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -32,16 +29,6 @@ import java.util.stream.IntStream;
 /** State machines made with wrong tables and schedules. */
 final class MachineMutants {
   private MachineMutants() {}
-
-  /** The mutant that hands them out. */
-  static Mutant of(StateMachines machines) {
-    return new Mutant() {
-      @Override
-      public StateMachines machines(SimReplica replica, StateMachines sound) {
-        return machines;
-      }
-    };
-  }
 
   /** With other tables of the local and of the remote side. */
   private static ReplicaValues with(
@@ -57,26 +44,16 @@ final class MachineMutants {
 
   /** The sender judges acks by another table. */
   static Mutant sender(UnaryOperator<StakeTable> wrong) {
-    return of(
-        new StateMachines() {
-          @Override
-          public StreamSender sender(ReplicaValues values, long quacked) {
-            StakeTable judged = wrong.apply(values.topology().remoteTable());
-            return newSender(values, judged, sound(values), quacked);
-          }
-        });
+    return Replacing.sender((values, quacked) -> {
+      StakeTable judged = wrong.apply(values.topology().remoteTable());
+      return newSender(values, judged, sound(values), quacked);
+    });
   }
 
   /** The sender follows another schedule. */
   static Mutant schedule(UnaryOperator<Schedule> wrong) {
-    return of(
-        new StateMachines() {
-          @Override
-          public StreamSender sender(ReplicaValues values, long quacked) {
-            return newSender(
-                values, values.topology().remoteTable(), wrong.apply(sound(values)), quacked);
-          }
-        });
+    return Replacing.sender((values, quacked) ->
+        newSender(values, values.topology().remoteTable(), wrong.apply(sound(values)), quacked));
   }
 
   private static Schedule sound(ReplicaValues values) {
@@ -99,18 +76,13 @@ final class MachineMutants {
 
   /** The receiver believes announcements by another table of the source. */
   static Mutant receiver(UnaryOperator<StakeTable> wrong) {
-    return of(
-        new StateMachines() {
-          @Override
-          public StreamReceiver receiver(ReplicaValues values, RecoveredDestination held) {
-            return StateMachines.super.receiver(with(values, same -> same, wrong), held);
-          }
-        });
+    return Replacing.receiver(
+        (values, held) -> Replacing.SOUND.receiver(with(values, same -> same, wrong), held));
   }
 
   /** The certifier counts by another table. */
   static Mutant certifier(UnaryOperator<StakeTable> wrong) {
-    return of(
+    return Replacing.machines(
         new StateMachines() {
           @Override
           public Certifier certifier(ReplicaValues values, long quacked, Routing routing) {
@@ -122,7 +94,7 @@ final class MachineMutants {
 
   /** The verifier of what arrives counts by another table. */
   static Mutant verifier(UnaryOperator<StakeTable> wrong) {
-    return of(
+    return Replacing.machines(
         new StateMachines() {
           @Override
           public CertificateVerifier verifier(ReplicaValues values, SignerRecovery scheme) {
@@ -133,7 +105,7 @@ final class MachineMutants {
 
   /** Everybody thinks that it is the only one who submits. */
   static Mutant everybodySubmits() {
-    return of(
+    return Replacing.machines(
         new StateMachines() {
           @Override
           public DeliveryPlan plan(ReplicaValues values, long held, long highest) {
@@ -147,7 +119,7 @@ final class MachineMutants {
 
   /** After a restart nobody asks what was sent before. */
   static Mutant sentForgotten() {
-    return of(
+    return Replacing.machines(
         new StateMachines() {
           @Override
           public DeliveryPlan plan(ReplicaValues values, long held, long highest) {

@@ -4,13 +4,13 @@ import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.AckDigest;
-import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.Topology;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
-import dev.mallard.testnet.sim.Altered;
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.SimReplica;
+import dev.mallard.testnet.sim.forward.ForwardingTransport;
+import dev.mallard.testnet.sim.plan.Altered;
+import dev.mallard.testnet.sim.world.Mutant;
+import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.HashSet;
 import java.util.Map;
@@ -28,28 +28,14 @@ final class MessageMutants {
 
   /** The mutant that sends it. */
   static Mutant sending(Instead instead) {
-    return new Mutant() {
-      @Override
-      public PeerTransport transport(SimReplica replica, PeerTransport sound) {
-        return new PeerTransport() {
-          @Override
-          public boolean send(ReplicaId to, PeerMessage message) {
+    return Replacing.transport((replica, sound) -> {
+      return new ForwardingTransport(
+          sound,
+          (to, message) -> {
             PeerMessage said = instead.of(replica, to, message);
             return said == null || sound.send(to, said);
-          }
-
-          @Override
-          public boolean isConnected(ReplicaId peer) {
-            return sound.isConnected(peer);
-          }
-
-          @Override
-          public int wireVersion(ReplicaId peer) {
-            return sound.wireVersion(peer);
-          }
-        };
-      }
-    };
+          });
+    });
   }
 
   /** Leaves out one kind of message. */
@@ -116,41 +102,22 @@ final class MessageMutants {
 
   /** What those say who do not validate any more is passed over. */
   static Mutant deafToFormer() {
-    return new Mutant() {
-      @Override
-      public @Nullable PeerMessage arrival(SimReplica to, int from, PeerMessage message) {
-        return to.isInOffice(from) ? message : null;
-      }
-    };
+    return Replacing.arrival((to, from, message) -> to.isInOffice(from) ? message : null);
   }
 
   /** Sends messages of a kind that go across several times. */
   static Mutant repeating(int times, Class<? extends PeerMessage> kind) {
-    return new Mutant() {
-      @Override
-      public PeerTransport transport(SimReplica replica, PeerTransport sound) {
-        return new PeerTransport() {
-          @Override
-          public boolean send(ReplicaId to, PeerMessage message) {
+    return Replacing.transport((replica, sound) -> {
+      return new ForwardingTransport(
+          sound,
+          (to, message) -> {
             boolean isSent = sound.send(to, message);
             for (int i = 1; i < times && kind.isInstance(message) && isRemote(replica, to); i++) {
               isSent = sound.send(to, message);
             }
             return isSent;
-          }
-
-          @Override
-          public boolean isConnected(ReplicaId peer) {
-            return sound.isConnected(peer);
-          }
-
-          @Override
-          public int wireVersion(ReplicaId peer) {
-            return sound.wireVersion(peer);
-          }
-        };
-      }
-    };
+          });
+    });
   }
 
   private static boolean isRemote(SimReplica from, ReplicaId to) {
@@ -160,16 +127,13 @@ final class MessageMutants {
   /** Passes on what a local peer broadcast. */
   static Mutant rebroadcasting() {
     Set<String> passedOn = new HashSet<>();
-    return new Mutant() {
-      @Override
-      public @Nullable PeerMessage arrival(SimReplica to, int from, PeerMessage message) {
-        if (message instanceof PeerMessage.BundleMessage bundle
-            && to.isLocal(from)
-            && passedOn.add(to.name() + bundle.bundle().header())) {
-          to.sendToLocalPeers(message);
-        }
-        return message;
+    return Replacing.arrival((to, from, message) -> {
+      if (message instanceof PeerMessage.BundleMessage bundle
+          && to.isLocal(from)
+          && passedOn.add(to.name() + bundle.bundle().header())) {
+        to.sendToLocalPeers(message);
       }
-    };
+      return message;
+    });
   }
 }

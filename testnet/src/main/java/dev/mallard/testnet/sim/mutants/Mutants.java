@@ -3,7 +3,7 @@ package dev.mallard.testnet.sim.mutants;
 import dev.mallard.stake.Hash32;
 import dev.mallard.store.RecoveredSource;
 import dev.mallard.store.StoreWrite;
-import dev.mallard.testnet.sim.Altered;
+import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.wire.PeerMessage;
 import java.util.List;
 import java.util.Map;

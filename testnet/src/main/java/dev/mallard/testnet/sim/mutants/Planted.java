@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.testnet.sim.Mutant;
+import dev.mallard.testnet.sim.world.Mutant;
 
 /**
  * A planted fault.

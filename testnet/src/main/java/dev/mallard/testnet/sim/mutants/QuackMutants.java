@@ -7,9 +7,9 @@ import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.QuackCertificate;
 import dev.mallard.replica.StateMachines;
 import dev.mallard.stake.ReplicaId;
-import dev.mallard.testnet.sim.Altered;
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.SimReplica;
+import dev.mallard.testnet.sim.plan.Altered;
+import dev.mallard.testnet.sim.world.Mutant;
+import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,22 +57,19 @@ final class QuackMutants {
 
   /** Whatever a shared quack claims is signed on arrival, so that the check finds nothing. */
   private static Mutant unverified() {
-    return new Mutant() {
-      @Override
-      public PeerMessage arrival(SimReplica to, int from, PeerMessage message) {
-        if (!(message instanceof PeerMessage.QuackMessage quack)) {
-          return message;
-        }
-        AckDigest digests = new AckDigest(quack.proof().stream().source());
-        Map<ReplicaId, SignedAck> acks = new HashMap<>(quack.proof().acks());
-        acks.replaceAll((signer, ack) ->
-            Altered.of(
-                ack,
-                "signature",
-                to.peer(signer).sign(digests.of(ack.stream(), ack.epoch(), ack.cumulative()))));
-        return with(quack, acks);
+    return Replacing.arrival((to, from, message) -> {
+      if (!(message instanceof PeerMessage.QuackMessage quack)) {
+        return message;
       }
-    };
+      AckDigest digests = new AckDigest(quack.proof().stream().source());
+      Map<ReplicaId, SignedAck> acks = new HashMap<>(quack.proof().acks());
+      acks.replaceAll((signer, ack) ->
+          Altered.of(
+              ack,
+              "signature",
+              to.peer(signer).sign(digests.of(ack.stream(), ack.epoch(), ack.cumulative()))));
+      return with(quack, acks);
+    });
   }
 
   private static PeerMessage with(PeerMessage.QuackMessage quack, Map<ReplicaId, SignedAck> acks) {

@@ -15,7 +15,7 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTables;
 import dev.mallard.store.RecoveredDestination;
-import dev.mallard.testnet.sim.Mutant;
+import dev.mallard.testnet.sim.world.Mutant;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +25,7 @@ final class TableMutants {
 
   /** Former validators are believed beyond the end of their epoch. */
   static Mutant endlessEpochs() {
-    return MachineMutants.of(
+    return Replacing.machines(
         new StateMachines() {
           @Override
           public StreamReceiver receiver(ReplicaValues values, RecoveredDestination held) {
@@ -45,7 +45,7 @@ final class TableMutants {
 
   /** Who certifies a bundle is looked up in the newest table. */
   static Mutant certifierOfToday() {
-    return MachineMutants.of(
+    return Replacing.machines(
         new StateMachines() {
           @Override
           public Certifier certifier(ReplicaValues values, long quacked, Routing routing) {
@@ -62,46 +62,33 @@ final class TableMutants {
 
   /** Acks weigh as in the first epoch. */
   static Mutant acksOfFormers() {
-    return MachineMutants.of(
-        new StateMachines() {
-          @Override
-          public StreamSender sender(ReplicaValues values, long quacked) {
-            Topology topology = values.topology();
-            return newSender(values, topology.locals(), first(topology.remotes()), quacked);
-          }
-        });
+    return Replacing.sender((values, quacked) -> {
+      Topology topology = values.topology();
+      return newSender(values, topology.locals(), first(topology.remotes()), quacked);
+    });
   }
 
   /** Everything crosses by the first epoch's schedule. */
   static Mutant scheduleOfFormers() {
-    return MachineMutants.of(
-        new StateMachines() {
-          @Override
-          public StreamSender sender(ReplicaValues values, long quacked) {
-            Topology topology = values.topology();
-            return newSender(
-                values,
-                StakeTables.only(topology.locals().known().getFirst()),
-                topology.remotes(),
-                quacked);
-          }
-        });
+    return Replacing.sender((values, quacked) -> {
+      Topology topology = values.topology();
+      return newSender(
+          values,
+          StakeTables.only(topology.locals().known().getFirst()),
+          topology.remotes(),
+          quacked);
+    });
   }
 
   /** What is announced weighs as in the first epoch. */
   static Mutant announcementsOfFormers() {
-    return MachineMutants.of(
-        new StateMachines() {
-          @Override
-          public StreamReceiver receiver(ReplicaValues values, RecoveredDestination held) {
-            return newReceiver(values, first(values.topology().remotes()), held);
-          }
-        });
+    return Replacing.receiver(
+        (values, held) -> newReceiver(values, first(values.topology().remotes()), held));
   }
 
   /** Turns to submit are those of the first epoch. */
   static Mutant turnsOfFormers() {
-    return MachineMutants.of(
+    return Replacing.machines(
         new StateMachines() {
           @Override
           public DeliveryPlan plan(ReplicaValues values, long held, long highest) {
@@ -118,14 +105,10 @@ final class TableMutants {
 
   /** What was built in a former epoch goes by today's schedule. */
   static Mutant scheduleOfToday() {
-    return MachineMutants.of(
-        new StateMachines() {
-          @Override
-          public StreamSender sender(ReplicaValues values, long quacked) {
-            Topology topology = values.topology();
-            return newSender(values, newestOnly(topology.locals()), topology.remotes(), quacked);
-          }
-        });
+    return Replacing.sender((values, quacked) -> {
+      Topology topology = values.topology();
+      return newSender(values, newestOnly(topology.locals()), topology.remotes(), quacked);
+    });
   }
 
   private static StreamSender newSender(

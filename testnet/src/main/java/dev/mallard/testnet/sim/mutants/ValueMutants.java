@@ -2,9 +2,9 @@ package dev.mallard.testnet.sim.mutants;
 
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.replica.ReplicaValues;
-import dev.mallard.testnet.sim.Altered;
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.SimReplica;
+import dev.mallard.testnet.sim.plan.Altered;
+import dev.mallard.testnet.sim.world.Mutant;
+import dev.mallard.testnet.sim.world.SimReplica;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 

@@ -1,15 +1,13 @@
 package dev.mallard.testnet.sim.mutants;
 
-import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.Journal;
 import dev.mallard.store.RecoveredSource;
 import dev.mallard.store.StoreException;
 import dev.mallard.store.StoreWrite;
-import dev.mallard.testnet.sim.Altered;
-import dev.mallard.testnet.sim.JournalBeside;
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.SimReplica;
+import dev.mallard.testnet.sim.forward.ForwardingJournal;
+import dev.mallard.testnet.sim.plan.Altered;
+import dev.mallard.testnet.sim.world.Mutant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -21,17 +19,13 @@ final class WrongJournal {
 
   /** The mutant that hands it to replicas. */
   static Mutant in(UnaryOperator<Journal> wrong) {
-    return new Mutant() {
-      @Override
-      public ReplicaPorts ports(SimReplica replica, ReplicaPorts ports) {
-        return Altered.of(ports, "journal", wrong.apply(ports.journal()));
-      }
-    };
+    return Replacing.ports(
+        (replica, ports) -> Altered.of(ports, "journal", wrong.apply(ports.journal())));
   }
 
   /** Says "durable" before the fsync for commits that hold such a write. */
   static Journal early(Journal sound, Predicate<StoreWrite> which) {
-    return new JournalBeside(sound) {
+    return new ForwardingJournal(sound) {
       @Override
       public CompletableFuture<Void> commit(List<StoreWrite> writes) {
         CompletableFuture<Void> real = super.commit(writes);
@@ -42,7 +36,7 @@ final class WrongJournal {
 
   /** Writes all but some records. */
   static Journal without(Journal sound, Predicate<StoreWrite> which) {
-    return new JournalBeside(sound) {
+    return new ForwardingJournal(sound) {
       @Override
       public CompletableFuture<Void> commit(List<StoreWrite> writes) {
         return super.commit(writes.stream().filter(which.negate()).toList());
@@ -52,7 +46,7 @@ final class WrongJournal {
 
   /** Reads back something else of the source side. */
   static Journal remembering(Journal sound, UnaryOperator<RecoveredSource> wrong) {
-    return new JournalBeside(sound) {
+    return new ForwardingJournal(sound) {
       @Override
       public RecoveredSource loadSource(StreamId stream) throws StoreException {
         return wrong.apply(super.loadSource(stream));

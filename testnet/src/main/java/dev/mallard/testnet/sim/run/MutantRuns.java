@@ -1,9 +1,9 @@
 package dev.mallard.testnet.sim.run;
 
-import dev.mallard.testnet.sim.SimPlan;
 import dev.mallard.testnet.sim.Simulation;
-import dev.mallard.testnet.sim.Violation;
 import dev.mallard.testnet.sim.mutants.Planted;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.spec.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.run;
 
-import dev.mallard.testnet.sim.Clause;
+import dev.mallard.testnet.sim.spec.Clause;
 import java.util.List;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;

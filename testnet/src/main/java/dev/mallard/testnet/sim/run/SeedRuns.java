@@ -1,10 +1,10 @@
 package dev.mallard.testnet.sim.run;
 
-import dev.mallard.testnet.sim.Coverage;
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.SimPlan;
 import dev.mallard.testnet.sim.Simulation;
-import dev.mallard.testnet.sim.Violation;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.spec.Coverage;
+import dev.mallard.testnet.sim.spec.Violation;
+import dev.mallard.testnet.sim.world.Mutant;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -4,12 +4,13 @@ import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
-import dev.mallard.testnet.sim.Act;
-import dev.mallard.testnet.sim.MachinePlan;
-import dev.mallard.testnet.sim.NetPlan;
-import dev.mallard.testnet.sim.SimPlan;
-import dev.mallard.testnet.sim.TrafficPlan;
 import dev.mallard.testnet.sim.chain.ChainProfile;
+import dev.mallard.testnet.sim.plan.Act;
+import dev.mallard.testnet.sim.plan.MachinePlan;
+import dev.mallard.testnet.sim.plan.NetPlan;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.plan.TrafficPlan;
+import dev.mallard.testnet.sim.plan.WirePlan;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -101,7 +102,8 @@ public record ScaleOptions(
         new TrafficPlan(transfers, GAP_MILLIS, 0, 0, 0, 0),
         List.of(),
         silent,
-        (long) transfers * GAP_MILLIS);
+        (long) transfers * GAP_MILLIS,
+        WirePlan.CURRENT);
   }
 
   private static SimPlan.Side side(long rsm, int size, ScaleStakes spread) {

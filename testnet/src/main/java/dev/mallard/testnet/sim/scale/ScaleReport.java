@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.scale;
 
 import dev.mallard.api.TextTable;
-import dev.mallard.testnet.sim.Story;
+import dev.mallard.testnet.sim.trace.Trace;
 import java.util.List;
 import java.util.Locale;
 import tools.jackson.databind.SerializationFeature;
@@ -40,11 +40,11 @@ public record ScaleReport(List<ScaleRow> runs) {
               run.stakes().name().toLowerCase(Locale.ROOT),
               run.silentPercent() + " %",
               Long.toString(run.bundles()),
-              number(2, run.messagesOfABundle(Story.Kind.CROSSING)),
+              number(2, run.messagesOfABundle(Trace.Kind.CROSSING)),
               Integer.toString(run.crossingsMax()),
-              number(0, run.messagesOfABundle(Story.Kind.LOCAL_COPY)),
-              number(0, run.messagesOfABundle(Story.Kind.ACK)),
-              number(0, run.messagesOfABundle(Story.Kind.ATTESTATION)),
+              number(0, run.messagesOfABundle(Trace.Kind.LOCAL_COPY)),
+              number(0, run.messagesOfABundle(Trace.Kind.ACK)),
+              number(0, run.messagesOfABundle(Trace.Kind.ATTESTATION)),
               number(0, run.controlOfABundle()),
               number(0, run.bytesOfABundle()),
               run.heldMillis() + " ms",

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.scale;
 
-import dev.mallard.testnet.sim.Story;
+import dev.mallard.testnet.sim.trace.Trace;
 import java.util.Map;
 
 /**
@@ -34,7 +34,7 @@ public record ScaleRow(
     long heldMillisMax,
     long runMillis) {
 
-  double messagesOfABundle(Story.Kind kind) {
+  double messagesOfABundle(Trace.Kind kind) {
     return (double) messages.getOrDefault(kind.label(), 0L) / bundles;
   }
 

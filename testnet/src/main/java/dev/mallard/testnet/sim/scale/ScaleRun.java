@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.scale;
 
-import dev.mallard.testnet.sim.SimPlan;
 import dev.mallard.testnet.sim.Simulation;
+import dev.mallard.testnet.sim.plan.SimPlan;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +14,8 @@ public final class ScaleRun {
   /**
    * Runs every size, a line of progress each.
    *
-   * @throws dev.mallard.testnet.sim.Violation if a run does not deliver everything: a bug in the
-   *     protocol
+   * @throws dev.mallard.testnet.sim.spec.Violation if a run does not deliver everything: a bug in
+   *     the protocol
    */
   public static ScaleReport run(ScaleOptions options, PrintWriter progress) {
     List<ScaleRow> runs = new ArrayList<>();

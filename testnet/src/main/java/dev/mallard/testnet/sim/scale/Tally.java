@@ -1,11 +1,11 @@
 package dev.mallard.testnet.sim.scale;
 
 import dev.mallard.store.StoreWrite;
-import dev.mallard.testnet.sim.Checker;
-import dev.mallard.testnet.sim.Pair;
-import dev.mallard.testnet.sim.SimReplica;
-import dev.mallard.testnet.sim.Story;
-import dev.mallard.testnet.sim.Truth;
+import dev.mallard.testnet.sim.trace.Trace;
+import dev.mallard.testnet.sim.world.Checker;
+import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.SimReplica;
+import dev.mallard.testnet.sim.world.Truth;
 import dev.mallard.wire.MessageSize;
 import dev.mallard.wire.PeerMessage;
 import java.util.EnumMap;
@@ -26,7 +26,7 @@ final class Tally implements Checker {
   }
 
   private final Pair pair;
-  private final Map<Story.Kind, Sum> sums = new EnumMap<>(Story.Kind.class);
+  private final Map<Trace.Kind, Sum> sums = new EnumMap<>(Trace.Kind.class);
   private final List<Map<Long, Integer>> crossings = List.of(new HashMap<>(), new HashMap<>());
   private final List<Map<Long, Long>> heldAt = List.of(new HashMap<>(), new HashMap<>());
 
@@ -47,7 +47,7 @@ final class Tally implements Checker {
     } else if (isStarted(message)) {
       laterControl++;
     }
-    sums.merge(pair.story().kindOf(from.node(), to, message), new Sum(1, bytes), Sum::plus);
+    sums.merge(pair.trace().kindOf(from.node(), to, message), new Sum(1, bytes), Sum::plus);
   }
 
   /** Whether the stream that a message is about has its second bundle. */

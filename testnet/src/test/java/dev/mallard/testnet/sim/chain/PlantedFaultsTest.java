@@ -18,7 +18,7 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTables;
-import dev.mallard.testnet.sim.SimSignatures;
+import dev.mallard.testnet.sim.plan.SimSignatures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

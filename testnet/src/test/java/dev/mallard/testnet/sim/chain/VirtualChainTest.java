@@ -12,7 +12,7 @@ import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.Submission;
 import dev.mallard.stake.Epoch;
-import dev.mallard.testnet.sim.Altered;
+import dev.mallard.testnet.sim.plan.Altered;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;

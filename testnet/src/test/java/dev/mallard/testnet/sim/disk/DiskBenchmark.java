@@ -2,7 +2,7 @@ package dev.mallard.testnet.sim.disk;
 
 import dev.mallard.store.StoreLimits;
 import dev.mallard.store.StoreWrite;
-import dev.mallard.testnet.sim.Timeline;
+import dev.mallard.testnet.sim.time.Timeline;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -17,7 +17,7 @@ import dev.mallard.store.RecoveredSource;
 import dev.mallard.store.StoreException;
 import dev.mallard.store.StoreLimits;
 import dev.mallard.store.StoreWrite;
-import dev.mallard.testnet.sim.Timeline;
+import dev.mallard.testnet.sim.time.Timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,13 +3,13 @@ package dev.mallard.testnet.sim.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.PlanException;
-import dev.mallard.testnet.sim.PlanFile;
-import dev.mallard.testnet.sim.SimPlan;
 import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.mutants.Mutants;
 import dev.mallard.testnet.sim.mutants.Planted;
+import dev.mallard.testnet.sim.plan.PlanException;
+import dev.mallard.testnet.sim.plan.PlanFile;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.world.Mutant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

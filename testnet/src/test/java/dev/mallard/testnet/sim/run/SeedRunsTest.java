@@ -3,11 +3,11 @@ package dev.mallard.testnet.sim.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.sim.Clause;
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.SimPlan;
 import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.mutants.Mutants;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.world.Mutant;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.List;

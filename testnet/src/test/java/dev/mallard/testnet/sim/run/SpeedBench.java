@@ -1,10 +1,11 @@
 package dev.mallard.testnet.sim.run;
 
-import dev.mallard.testnet.sim.Mutant;
-import dev.mallard.testnet.sim.SideSpec;
-import dev.mallard.testnet.sim.SimPlan;
 import dev.mallard.testnet.sim.Simulation;
-import dev.mallard.testnet.sim.TrafficPlan;
+import dev.mallard.testnet.sim.plan.SideSpec;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.plan.TrafficPlan;
+import dev.mallard.testnet.sim.plan.WirePlan;
+import dev.mallard.testnet.sim.world.Mutant;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -89,6 +90,7 @@ public final class SpeedBench {
             traffic.probes()),
         drawn.faults(),
         drawn.liars(),
-        drawn.healAtMillis());
+        drawn.healAtMillis(),
+        WirePlan.CURRENT);
   }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.sim.Story;
+import dev.mallard.testnet.sim.trace.Trace;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.List;
@@ -30,10 +30,10 @@ final class ScaleRunTest {
   void withoutFaultsABundleCrossesOnceAndIsCopiedOnceToEachReplica() {
     for (ScaleRow row : run(List.of(4, 10), 0)) {
       assertTrue(row.bundles() > TRANSFERS, row::toString);
-      assertEquals(1, row.messagesOfABundle(Story.Kind.CROSSING));
+      assertEquals(1, row.messagesOfABundle(Trace.Kind.CROSSING));
       assertEquals(1, row.crossingsMax());
-      assertEquals(row.size() - 1, row.messagesOfABundle(Story.Kind.LOCAL_COPY));
-      assertEquals(0, row.messagesOfABundle(Story.Kind.FETCH));
+      assertEquals(row.size() - 1, row.messagesOfABundle(Trace.Kind.LOCAL_COPY));
+      assertEquals(0, row.messagesOfABundle(Trace.Kind.FETCH));
     }
   }
 
@@ -43,9 +43,9 @@ final class ScaleRunTest {
   void controlMessagesOfABundleAreAboutOneForEachPair() {
     for (ScaleRow row : run(List.of(4, 10), 0)) {
       double pairs = (double) row.size() * row.size();
-      double acks = row.messagesOfABundle(Story.Kind.ACK);
+      double acks = row.messagesOfABundle(Trace.Kind.ACK);
       assertTrue(acks > 0.5 * pairs && acks < 2 * pairs, () -> "acks " + acks);
-      assertEquals(pairs - row.size(), row.messagesOfABundle(Story.Kind.ATTESTATION), pairs / 4);
+      assertEquals(pairs - row.size(), row.messagesOfABundle(Trace.Kind.ATTESTATION), pairs / 4);
     }
   }
 

@@ -1,0 +1,123 @@
+package dev.mallard.testnet.sim.check;
+
+import dev.mallard.c3b.schedule.TransmissionSchedule;
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.SimReplica;
+import dev.mallard.testnet.sim.world.Truth;
+import dev.mallard.wire.PeerMessage;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * Acks go to collectors ([ACK-3]), and each quack is shared once and with a valid proof
+ * ([QUACK-3]). In a fault-free run a replica that never falls behind sends a source replica no more
+ * acks than that one has collected bundles and has asked for.
+ */
+final class AckRouteCheck extends PairCheck {
+  private final List<TransmissionSchedule> schedules;
+  private final int nodes;
+  private final long[] acks;
+  private final long[] asks;
+  private final long[] shared;
+  private final BitSet wasBehind = new BitSet();
+  private final long connectedBy;
+
+  AckRouteCheck(Pair pair, List<TransmissionSchedule> schedules) {
+    super(pair);
+    this.schedules = schedules;
+    this.nodes = plan.nodes();
+    this.acks = new long[nodes * nodes];
+    this.asks = new long[nodes * nodes];
+    this.shared = new long[nodes * nodes];
+    this.connectedBy = CollectorCheck.connectedBy(plan) + 2 * SimReplica.IDLE_TICK_MILLIS;
+  }
+
+  @Override
+  public void onSend(SimReplica from, int to, PeerMessage message) {
+    int link = from.node() * nodes + to;
+    if (message instanceof PeerMessage.AckMessage && pair.time().now() > connectedBy) {
+      acks[link]++;
+    } else if (message instanceof PeerMessage.QuackMessage quack && plan.isSteady()) {
+      long quacked = quack.proof().quacked();
+      check(
+          Clause.QUACK_3,
+          quack
+              .proof()
+              .isValid(
+                  plan.sides().get(1 - from.side()).table(),
+                  pair.ackDigest(from.side()),
+                  pair.world().scheme),
+          () -> from.name() + " shares a quack for " + quacked + " that does not hold");
+      check(
+          Clause.QUACK_3,
+          quacked > shared[link] || !plan.isFaultless(),
+          () -> from.name() + " shares the quack for " + quacked + " again");
+      shared[link] = quacked;
+    }
+  }
+
+  @Override
+  public void onArrival(int from, SimReplica to, PeerMessage message) {
+    BridgeReplica running = to.replica();
+    long quacked =
+        switch (message) {
+          case PeerMessage.AnnounceMessage announce -> announce.quacked();
+          case PeerMessage.BundleMessage bundle when !to.isLocal(from) -> bundle.quacked();
+          default -> -1;
+        };
+    if (quacked >= 0 && running != null) {
+      asks[to.node() * nodes + from]++;
+      if (quacked > running.destination().core().held()) {
+        wasBehind.set(to.node());
+      }
+    }
+  }
+
+  @Override
+  public void onStep(SimReplica replica) {
+    BridgeReplica running = replica.replica();
+    if (running != null && plan.isFaultless()) {
+      long next = running.destination().core().held() + 1;
+      Truth source = pair.truth(1 - replica.side());
+      long patience = 2L * plan.c3b().lossTimeoutMillisInitial();
+      if (next <= source.count() && pair.time().now() - source.finalizedAt(next) >= patience) {
+        wasBehind.set(replica.node());
+      }
+    }
+  }
+
+  @Override
+  public void onEnd() {
+    for (int to = 0; to < nodes && plan.isFaultless(); to++) {
+      if (plan.hasCollectors(plan.sideOf(to))) {
+        checkAcksTo(to);
+      }
+    }
+  }
+
+  /** Two at the start, then one when a bundle is durable and one when p reaches it. */
+  private void checkAcksTo(int to) {
+    int side = plan.sideOf(to);
+    long collected =
+        LongStream.rangeClosed(1, pair.truth(side).count())
+            .filter(k -> schedules.get(side).collectors(k).contains(plan.indexOf(to)))
+            .count();
+    long heartbeats = pair.time().now() / plan.c3b().heartbeatMillis() + 1;
+    plan.nodesOf(1 - side)
+        .filter(from -> !wasBehind.get(from) && !plan.isReleased(from, to))
+        .forEach(from -> {
+          long said = acks[from * nodes + to];
+          long most = 2 + 2 * collected + asks[from * nodes + to] + heartbeats;
+          check(
+              Clause.ACK_3,
+              said <= most,
+              () ->
+                  text(
+                      "%s sends %s %s acks, %s are enough",
+                      plan.nameOf(from), plan.nameOf(to), said, most));
+        });
+  }
+}

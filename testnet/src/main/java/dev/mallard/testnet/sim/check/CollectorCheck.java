@@ -1,0 +1,195 @@
+package dev.mallard.testnet.sim.check;
+
+import dev.mallard.c3b.schedule.TransmissionSchedule;
+import dev.mallard.c3b.stream.Certificate;
+import dev.mallard.certify.CollectorOrder;
+import dev.mallard.certify.Collectors;
+import dev.mallard.store.StoreWrite;
+import dev.mallard.testnet.sim.plan.Act;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.Run;
+import dev.mallard.testnet.sim.world.SimReplica;
+import dev.mallard.wire.PeerMessage;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Attestations go to the scheduled sender and to released nodes at once, and to few others before a
+ * timeout; collectors share what they make, and only valid certificates are stored ([CERT-4]).
+ * Watches sides with collectors, in runs whose stakes stay.
+ */
+final class CollectorCheck extends PairCheck {
+  private record Key(int node, int life, long sequence) {
+    Key(SimReplica replica, long sequence) {
+      this(replica.node(), replica.life(), sequence);
+    }
+  }
+
+  /** When an attestation first left, and who has got it. */
+  private record Sent(long atMillis, BitSet to) {}
+
+  private final List<TransmissionSchedule> schedules;
+  private final List<CollectorOrder> orders;
+  private final boolean isSteady;
+  private final boolean isFaultless;
+
+  /** Whether connections stay up; a peer that reconnects is told by itself. */
+  private final boolean isConnected;
+
+  private final long connectedBy;
+  private final Map<Key, Sent> attestations = new HashMap<>();
+  private final Map<Key, BitSet> shared = new HashMap<>();
+  private final Set<Key> received = new HashSet<>();
+
+  /** Attestations that first left in the step that is under way. */
+  private final Set<Key> fresh = new HashSet<>();
+
+  /** Nodes that had a timeout, and so may suspect collectors. */
+  private final BitSet widened = new BitSet();
+
+  CollectorCheck(Pair pair, List<TransmissionSchedule> schedules) {
+    super(pair);
+    this.schedules = schedules;
+    this.orders = orders(plan);
+    this.isSteady = plan.isSteady();
+    this.isFaultless = plan.isFaultless();
+    this.isConnected =
+        plan.faults().isEmpty()
+            && plan.liars().values().stream().noneMatch(acts -> acts.contains(Act.HANGS_UP));
+    this.connectedBy = connectedBy(plan);
+  }
+
+  /** Of each side's first validator set. */
+  static List<CollectorOrder> orders(SimPlan plan) {
+    return plan.sides().stream()
+        .map(side -> new CollectorOrder(side.table(), plan.c3b().quantum()))
+        .toList();
+  }
+
+  /** When all nodes of a run without faults have heard of all their connections. */
+  static long connectedBy(SimPlan plan) {
+    return Run.START_SPREAD_MILLIS + 2L * plan.net().delayMillis() + plan.machine().lagMillis();
+  }
+
+  private boolean isWatched(SimReplica replica) {
+    return isSteady && plan.hasCollectors(replica.side());
+  }
+
+  @Override
+  public void onSend(SimReplica from, int to, PeerMessage message) {
+    if (!isWatched(from) || !from.isLocal(to)) {
+      return;
+    }
+    if (message instanceof PeerMessage.AttestationMessage(var signed)) {
+      onAttestation(from, to, new Key(from, signed.attestation().sequence()));
+    } else if (message instanceof PeerMessage.CertificateMessage(var made)) {
+      shared
+          .computeIfAbsent(new Key(from, made.attestation().sequence()), any -> new BitSet())
+          .set(to);
+    }
+  }
+
+  private void onAttestation(SimReplica from, int to, Key key) {
+    long now = pair.time().now();
+    if (!attestations.containsKey(key) && isConnected && now > connectedBy) {
+      fresh.add(key);
+    }
+    Sent sent = attestations.computeIfAbsent(key, any -> new Sent(now, new BitSet()));
+    sent.to().set(to);
+    if (now - sent.atMillis() >= Collectors.TIMEOUT_MILLIS_MIN) {
+      widened.set(from.node());
+    }
+    if (isFaultless && sent.atMillis() > connectedBy && !widened.get(from.node())) {
+      long collectors =
+          sent.to().stream().filter(peer -> !plan.isReleased(from.node(), peer)).count();
+      check(
+          Clause.CERT_4,
+          collectors <= Collectors.FIRST,
+          () ->
+              text(
+                  "%s attests bundle %s to %s collectors before any timeout",
+                  from.name(), key.sequence(), collectors));
+    }
+  }
+
+  @Override
+  public void onStep(SimReplica replica) {
+    fresh.removeIf(key -> {
+      if (key.node() == replica.node()) {
+        checkFirstRecipients(replica, key);
+      }
+      return key.node() == replica.node();
+    });
+  }
+
+  private void checkFirstRecipients(SimReplica from, Key key) {
+    int sender =
+        plan.nodeOf(from.side(), schedules.get(from.side()).firstPair(key.sequence()).sender());
+    BitSet reached = Objects.requireNonNull(attestations.get(key)).to();
+    peers(from)
+        .filter(peer -> peer == sender || plan.isReleased(from.node(), peer))
+        .forEach(peer ->
+            check(
+                Clause.CERT_4,
+                reached.get(peer),
+                () ->
+                    text(
+                        "%s does not attest bundle %s to %s",
+                        from.name(), key.sequence(), plan.nameOf(peer))));
+  }
+
+  @Override
+  public void onArrival(int from, SimReplica to, PeerMessage message) {
+    if (isFaultless && message instanceof PeerMessage.CertificateMessage(var made)) {
+      received.add(new Key(to, made.attestation().sequence()));
+    }
+  }
+
+  @Override
+  public void onDurable(SimReplica replica, List<StoreWrite> writes) {
+    for (StoreWrite write : writes) {
+      if (write instanceof StoreWrite.OutboundCertified made && isWatched(replica)) {
+        onStored(replica, made.certificate());
+      }
+    }
+  }
+
+  private void onStored(SimReplica replica, Certificate certificate) {
+    long sequence = certificate.attestation().sequence();
+    check(
+        Clause.CERT_2,
+        pair.judge(1 - replica.side()).isValid(certificate),
+        () ->
+            replica.name() + " stores a certificate of bundle " + sequence + " that does not hold");
+    Key key = new Key(replica, sequence);
+    boolean isCollected =
+        isFaultless
+            && pair.truth(replica.side()).finalizedAt(sequence) > connectedBy
+            && !received.contains(key)
+            && orders.get(replica.side()).of(sequence).contains(plan.replicaOf(replica.node()));
+    if (isCollected) {
+      BitSet reached = shared.getOrDefault(key, new BitSet());
+      check(
+          Clause.CERT_4,
+          peers(replica)
+              .allMatch(peer -> reached.get(peer) || plan.isReleased(replica.node(), peer)),
+          () ->
+              replica.name()
+                  + " collects bundle "
+                  + sequence
+                  + " and does not share the certificate");
+    }
+  }
+
+  private IntStream peers(SimReplica replica) {
+    return plan.nodesOf(replica.side()).filter(peer -> peer != replica.node());
+  }
+}

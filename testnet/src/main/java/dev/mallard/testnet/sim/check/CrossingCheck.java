@@ -1,0 +1,185 @@
+package dev.mallard.testnet.sim.check;
+
+import dev.mallard.c3b.schedule.SendPair;
+import dev.mallard.c3b.schedule.TransmissionSchedule;
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.SimReplica;
+import dev.mallard.wire.PeerMessage;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What crosses between the RSMs: by whose turn it is ([SEND-1], [SCHED-2]), within the window
+ * ([SEND-2]), with a certificate ([CERT-2]), and in a fault-free run once ([G-5], [LOSS-1]). Where
+ * a slow network made a peer fetch what was on its way to it, there are as many local copies more;
+ * that each of them was asked for by that very peer is {@link ServingCheck}'s.
+ */
+final class CrossingCheck extends PairCheck {
+  private record Asked(int by, int of, long sequence) {}
+
+  private static final class Sends {
+    int crossings;
+    int localCopies;
+    int fetches;
+  }
+
+  private final BitSet[] missed;
+  private final List<TransmissionSchedule> schedules;
+  private final StandIns standIns;
+  private final List<Map<Long, Sends>> sends = List.of(new HashMap<>(), new HashMap<>());
+
+  /** What replicas have asked the other side for, because nobody of theirs has it ([EPOCH-4]). */
+  private final Set<Asked> asked = new HashSet<>();
+
+  CrossingCheck(Pair pair, List<TransmissionSchedule> schedules, StandIns standIns) {
+    super(pair);
+    this.standIns = standIns;
+    this.schedules = schedules;
+    this.missed = new BitSet[plan.nodes()];
+    Arrays.setAll(missed, node -> new BitSet());
+    count(Clause.SCHED_1);
+  }
+
+  @Override
+  public void onSend(SimReplica from, int to, PeerMessage message) {
+    switch (message) {
+      case PeerMessage.BundleMessage bundle -> {
+        if (plan.sideOf(to) == from.side()) {
+          onLocalCopy(from, bundle);
+        } else {
+          onCrossing(from, to, bundle);
+        }
+      }
+      case PeerMessage.AnnounceMessage announce -> {
+        count(Clause.SEND_3);
+        check(
+            Clause.SEND_3,
+            announce.quacked() <= announce.top()
+                && announce.top() <= pair.truth(from.side()).count(),
+            () -> from.name() + " announces " + announce);
+      }
+      case PeerMessage.FetchMessage fetch -> {
+        count(Clause.GC_2);
+        for (int i = 0; i < fetch.count(); i++) {
+          sendsOf(1 - from.side(), fetch.from() + i).fetches++;
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void onLocalCopy(SimReplica from, PeerMessage.BundleMessage message) {
+    BundleHeader header = message.bundle().header();
+    count(Clause.RECV_2);
+    sendsOf(1 - from.side(), header.sequence()).localCopies++;
+  }
+
+  private void onCrossing(SimReplica from, int to, PeerMessage.BundleMessage message) {
+    BundleHeader header = message.bundle().header();
+    long sequence = header.sequence();
+    check(
+        Clause.CERT_2,
+        pair.judge(1 - from.side()).isValid(message.bundle().proof()),
+        () -> from.name() + " sends " + sequence + " with a certificate that does not hold");
+    if (message.quacked() == 0 && asked.contains(new Asked(to, from.node(), sequence))) {
+      check(
+          Clause.G_5,
+          !plan.isFaultless(),
+          () -> from.name() + " gives " + sequence + " again, though nobody there lacks it");
+      return;
+    }
+    SendPair ends = new SendPair(from.index(), plan.indexOf(to));
+    List<SendPair> pairs = schedules.get(from.side()).pairs(sequence);
+    boolean isStandIn = standIns.isStandIn(from, to, sequence);
+    count(Clause.SCHED_5);
+    check(
+        Clause.SEND_1,
+        pairs.contains(ends) || isStandIn || !plan.isSteady(),
+        () ->
+            text(
+                "%s sends %s to %s, whose turn it never is",
+                from.name(), sequence, plan.nameOf(to)));
+    check(
+        Clause.SEND_2,
+        sequence <= message.quacked() + plan.c3b().windowBundles(),
+        () -> from.name() + " sends " + sequence + " with " + message.quacked() + " quacked");
+    Sends of = sendsOf(from.side(), sequence);
+    of.crossings++;
+    if (plan.isSteady()) {
+      onRepeat(from, sequence, ends, of, isStandIn);
+    }
+  }
+
+  /** A replica of the destination shows this one which bundles it misses, or asks for them. */
+  @Override
+  public void onArrival(int from, SimReplica to, PeerMessage message) {
+    if (message instanceof PeerMessage.FetchMessage fetch && !to.isLocal(from)) {
+      long last = Math.min(fetch.from() + fetch.count() - 1L, pair.truth(to.side()).count());
+      for (long k = Math.max(1, fetch.from()); k <= last; k++) {
+        asked.add(new Asked(from, to.node(), k));
+      }
+    }
+    if (message instanceof PeerMessage.AckMessage ack && pair.replica(from).isHonest()) {
+      long p = ack.ack().cumulative();
+      for (int i = 0; i < ack.phi().length(); i++) {
+        if (!ack.phi().isHeld(i)) {
+          missed[to.node()].set(Math.toIntExact(p + 1 + i));
+        }
+      }
+    }
+  }
+
+  private void onRepeat(
+      SimReplica from, long sequence, SendPair ends, Sends of, boolean isStandIn) {
+    SendPair first = schedules.get(from.side()).firstPair(sequence);
+    if (of.crossings == 1 && ends.equals(first)) {
+      count(Clause.SCHED_2);
+      return;
+    }
+    count(isStandIn ? Clause.DLV_5 : Clause.LOSS_2);
+    check(
+        Clause.LOSS_1,
+        ends.equals(first) || isStandIn || missed[from.node()].get(Math.toIntExact(sequence)),
+        () ->
+            from.name()
+                + " resends "
+                + sequence
+                + ", which only Byzantine replicas told it was missing");
+    check(
+        Clause.LOSS_1,
+        !pair.isLossless(),
+        () -> from.name() + " resends " + sequence + " though nothing was lost");
+  }
+
+  private Sends sendsOf(int side, long sequence) {
+    return sends.get(side).computeIfAbsent(sequence, ignored -> new Sends());
+  }
+
+  @Override
+  public void onEnd() {
+    for (int side = 0; side < 2; side++) {
+      if (!plan.isFaultless()) {
+        continue;
+      }
+      int peers = plan.sides().get(1 - side).table().size() - 1;
+      for (long k = 1; k <= pair.truth(side).count(); k++) {
+        Sends of = sendsOf(side, k);
+        long sequence = k;
+        check(
+            Clause.G_5,
+            of.crossings == 1 && of.localCopies >= peers && of.localCopies <= peers + of.fetches,
+            () ->
+                text(
+                    "%s crossed %s times, with %s local copies for %s peers",
+                    sequence, of.crossings, of.localCopies, peers));
+      }
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package dev.mallard.testnet.sim.check;
+
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.certify.CollectorOrder;
+import dev.mallard.certify.Collectors;
+import dev.mallard.certify.SignedAttestation;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.store.StoreWrite;
+import dev.mallard.testnet.sim.plan.Act;
+import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.SimReplica;
+import dev.mallard.wire.PeerMessage;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * A statement that differs from the chain is relayed, and evidence reaches every correct local peer
+ * ([CERT-5]). Watches runs in which no relayed message can get lost.
+ */
+final class RelayCheck extends PairCheck {
+  /** A run may end before what was relayed so late is durable. */
+  private static final long LAST_MILLIS = 2_000;
+
+  private record Evidence(int node, int byzantine) {}
+
+  private record Told(int node, int byzantine, long sequence) {}
+
+  private final List<CollectorOrder> orders;
+  private final boolean isLossless;
+  private final Map<Integer, Long> attested = new HashMap<>();
+  private final Set<Told> heard = new HashSet<>();
+  private final Set<Evidence> relayed = new HashSet<>();
+  private final Set<Evidence> kept = new HashSet<>();
+
+  /** Both say since when. */
+  private final Map<Told, Long> unrelayed = new HashMap<>();
+
+  private final Map<Evidence, Long> owed = new HashMap<>();
+
+  RelayCheck(Pair pair) {
+    super(pair);
+    this.orders = CollectorCheck.orders(plan);
+    this.isLossless =
+        plan.faults().isEmpty()
+            && plan.isAllTaken()
+            && plan.liars().values().stream().noneMatch(acts -> acts.contains(Act.FLOODS));
+  }
+
+  private boolean isWatched(SimReplica replica) {
+    return isLossless
+        && plan.hasCollectors(replica.side())
+        && pair.time().now() > CollectorCheck.connectedBy(plan);
+  }
+
+  @Override
+  public void onSend(SimReplica from, int to, PeerMessage message) {
+    if (message instanceof PeerMessage.AttestationMessage(var signed)) {
+      attested.merge(from.node(), signed.attestation().sequence(), Math::max);
+    } else if (message instanceof PeerMessage.ConflictMessage(var signer, var statements)) {
+      long sequence = statements.getFirst().attestation().sequence();
+      nodesOf(from, signer)
+          .forEach(byzantine -> unrelayed.remove(new Told(from.node(), byzantine, sequence)));
+    }
+  }
+
+  private IntStream nodesOf(SimReplica local, BridgeAddress key) {
+    return plan.nodesOf(local.side()).filter(node -> plan.replicaOf(node).key().equals(key));
+  }
+
+  @Override
+  public void onArrival(int from, SimReplica to, PeerMessage message) {
+    if (message instanceof PeerMessage.ConflictMessage(var signer, var statements)) {
+      if (statements.size() == 2) {
+        nodesOf(to, signer).forEach(byzantine -> relayed.add(new Evidence(to.node(), byzantine)));
+      }
+    } else if (message instanceof PeerMessage.AttestationMessage(var signed)
+        && isLossless
+        && to.isLocal(from)
+        && !pair.replica(from).isHonest()
+        && pair.isSigned(from, signed)) {
+      onStatement(from, to, signed);
+    }
+  }
+
+  /** A relay is owed by a replica that is at this bundle, and is told nothing else about it. */
+  private void onStatement(int byzantine, SimReplica to, SignedAttestation signed) {
+    Attestation said = signed.attestation();
+    long sequence = said.sequence();
+    Told told = new Told(to.node(), byzantine, sequence);
+    if (!heard.add(told)) {
+      unrelayed.remove(told);
+    } else if (isWatched(to)
+        && attested.getOrDefault(to.node(), 0L) == sequence
+        && !said.equals(pair.truth(to.side()).attestation(sequence))
+        && orders.get(to.side()).of(sequence).stream()
+            .limit(Collectors.FIRST)
+            .map(pair::nodeOf)
+            .anyMatch(peer ->
+                peer != to.node()
+                    && pair.replica(peer).isHonest()
+                    && !plan.isReleased(to.node(), peer))) {
+      unrelayed.put(told, pair.time().now());
+    }
+  }
+
+  @Override
+  public void onDurable(SimReplica replica, List<StoreWrite> writes) {
+    for (StoreWrite write : writes) {
+      if (write instanceof StoreWrite.Evidence evidence) {
+        onEvidence(replica, pair.nodeOf(evidence.replica()));
+      }
+    }
+  }
+
+  private void onEvidence(SimReplica replica, int byzantine) {
+    Evidence own = new Evidence(replica.node(), byzantine);
+    kept.add(own);
+    boolean wasConnected = pair.time().now() > CollectorCheck.connectedBy(plan) + LAST_MILLIS;
+    if (isWatched(replica) && wasConnected && !relayed.contains(own)) {
+      plan.nodesOf(replica.side())
+          .filter(peer -> pair.replica(peer).isHonest() && !plan.isReleased(replica.node(), peer))
+          .forEach(peer -> owed.putIfAbsent(new Evidence(peer, byzantine), pair.time().now()));
+    }
+  }
+
+  @Override
+  public void onEnd() {
+    unrelayed.forEach((told, since) ->
+        check(
+            Clause.CERT_5,
+            since > pair.time().now() - LAST_MILLIS,
+            () ->
+                plan.nameOf(told.node())
+                    + " does not relay what "
+                    + plan.nameOf(told.byzantine())
+                    + " says of bundle "
+                    + told.sequence()));
+    owed.forEach((evidence, since) ->
+        check(
+            Clause.CERT_5,
+            kept.contains(evidence) || since > pair.time().now() - LAST_MILLIS,
+            () ->
+                plan.nameOf(evidence.node())
+                    + " has no evidence against "
+                    + plan.nameOf(evidence.byzantine())));
+  }
+}

@@ -1,0 +1,121 @@
+package dev.mallard.testnet.sim.check;
+
+import dev.mallard.c3b.receive.ServeBudget;
+import dev.mallard.store.RecoveredDestination;
+import dev.mallard.store.RecoveredSource;
+import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.SimReplica;
+import dev.mallard.wire.PeerMessage;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Catching up has a budget of its own beside live traffic ([CATCH-1]). What a replica shows a local
+ * peer is a broadcast of what crossed to it, once for each crossing, or was asked for by that peer;
+ * and what it was asked for it serves within a burst of requests and one more each interval,
+ * however often it is asked. {@link FetchCheck} watches those who ask.
+ */
+final class ServingCheck extends PairCheck {
+  /** What a server owes its peers of one bundle. */
+  private static final class Owed {
+    final int[] broadcasts;
+    final int[] asked;
+
+    Owed(int nodes) {
+      broadcasts = new int[nodes];
+      asked = new int[nodes];
+    }
+  }
+
+  private final long batch;
+  private final long refillMillis;
+  private final long budgetMax;
+  private final int nodes;
+  private final long[] budget;
+  private final long[] refilledAt;
+  private final Map<Long, Owed> owed = new HashMap<>();
+
+  ServingCheck(Pair pair) {
+    super(pair);
+    this.batch = plan.c3b().fetchBatchBundles();
+    this.refillMillis = plan.c3b().ackIntervalMillis();
+    this.nodes = plan.nodes();
+    this.budgetMax = (ServeBudget.BURST_REQUESTS + underWay()) * batch;
+    this.budget = new long[nodes * nodes];
+    this.refilledAt = new long[nodes * nodes];
+    Arrays.fill(budget, budgetMax);
+  }
+
+  /**
+   * Requests granted that the disk has yet to answer: as many as are earned while a worker is busy,
+   * and one that was earned just now.
+   */
+  private long underWay() {
+    return plan.machine().workMillis() / refillMillis + 1;
+  }
+
+  @Override
+  public void onStart(
+      SimReplica replica, RecoveredSource source, RecoveredDestination destination) {
+    Arrays.fill(budget, replica.node() * nodes, (replica.node() + 1) * nodes, budgetMax);
+  }
+
+  @Override
+  public void onArrival(int from, SimReplica to, PeerMessage message) {
+    if (message instanceof PeerMessage.BundleMessage bundle && !to.isLocal(from)) {
+      Owed of = owedBy(to.node(), bundle.bundle().header().sequence());
+      for (int peer = 0; peer < nodes; peer++) {
+        of.broadcasts[peer]++;
+      }
+    } else if (message instanceof PeerMessage.FetchMessage fetch && to.isLocal(from)) {
+      long last = Math.min(fetch.from() + fetch.count() - 1L, pair.truth(1 - to.side()).count());
+      for (long k = Math.max(1, fetch.from()); k <= last; k++) {
+        owedBy(to.node(), k).asked[from]++;
+      }
+    }
+  }
+
+  @Override
+  public void onSend(SimReplica from, int to, PeerMessage message) {
+    if (message instanceof PeerMessage.BundleMessage bundle && from.isLocal(to)) {
+      onCopy(from, to, bundle.bundle().header().sequence());
+    }
+  }
+
+  private void onCopy(SimReplica from, int to, long sequence) {
+    Owed of = owedBy(from.node(), sequence);
+    if (of.broadcasts[to] > 0) {
+      of.broadcasts[to]--;
+      return;
+    }
+    check(
+        Clause.CATCH_1,
+        of.asked[to] > 0,
+        () ->
+            text(
+                "%s shows %s bundle %s, which did not cross to it and was not asked for",
+                from.name(), plan.nameOf(to), sequence));
+    of.asked[to]--;
+    onServed(from, to);
+  }
+
+  private void onServed(SimReplica from, int to) {
+    int link = from.node() * nodes + to;
+    long earned = (pair.time().now() - refilledAt[link]) / refillMillis;
+    refilledAt[link] += earned * refillMillis;
+    budget[link] = Math.min(budgetMax, budget[link] + earned * batch) - 1;
+    check(
+        Clause.CATCH_1,
+        budget[link] >= 0,
+        () ->
+            text(
+                "%s serves %s more than %s bundles each %s ms",
+                from.name(), plan.nameOf(to), batch, refillMillis));
+  }
+
+  private Owed owedBy(int node, long sequence) {
+    return owed.computeIfAbsent(((long) node << 40) | sequence, ignored -> new Owed(nodes));
+  }
+}

@@ -1,0 +1,155 @@
+package dev.mallard.testnet.sim.check;
+
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.certify.QuackCertificate;
+import dev.mallard.store.RecoveredDestination;
+import dev.mallard.store.RecoveredSource;
+import dev.mallard.store.StoreWrite;
+import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.trace.Trace;
+import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.SimReplica;
+import dev.mallard.testnet.sim.world.World;
+import dev.mallard.wire.PeerMessage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The source side: bundles are the chain's ([OUT-2], [OUT-3]), nothing is signed twice or before it
+ * is durable ([CERT-1]), certificates hold ([CERT-2]), what is dropped is held by somebody correct
+ * ([QUACK-1], [GC-1]) and that can be shown ([QUACK-2]).
+ */
+final class SourceCheck extends PairCheck {
+  private final ReceiveCheck receivers;
+  private final long[] highWater;
+  private final long[] attested;
+  private final Map<Long, Attestation> said = new HashMap<>();
+
+  SourceCheck(Pair pair, ReceiveCheck receivers) {
+    super(pair);
+    this.receivers = receivers;
+    this.highWater = new long[plan.nodes()];
+    this.attested = new long[plan.nodes()];
+  }
+
+  @Override
+  public void onDurable(SimReplica replica, List<StoreWrite> writes) {
+    for (StoreWrite write : writes) {
+      switch (write) {
+        case StoreWrite.Outbound built -> {
+          count(Clause.OUT_1);
+          count(Clause.OUT_2);
+          check(
+              Clause.OUT_3,
+              pair.truth(replica.side()).isTrue(built.header()),
+              () -> replica.name() + " built another bundle than the chain: " + built.header());
+        }
+        case StoreWrite.OutboundCertified made ->
+            pair.trace()
+                .show(
+                    Trace.Kind.CERTIFIED,
+                    replica.node(),
+                    made.certificate().attestation().sequence(),
+                    "");
+        case StoreWrite.HighWater mark ->
+            highWater[replica.node()] =
+                Math.max(highWater[replica.node()], mark.attestation().sequence());
+        case StoreWrite.QuackFrontier frontier -> onFrontier(replica, frontier);
+        default -> {}
+      }
+    }
+  }
+
+  private void onFrontier(SimReplica replica, StoreWrite.QuackFrontier frontier) {
+    long q = frontier.quacked();
+    int remote = 1 - replica.side();
+    boolean isHeld =
+        q <= pair.contracts(remote).inboxFinalized().sequence()
+            || plan.nodesOf(remote)
+                .filter(node -> pair.replica(node).isHonest() && !plan.isLostForEver(node))
+                .anyMatch(node -> receivers.heldOf(node).upTo() >= q);
+    check(
+        Clause.QUACK_1,
+        isHeld,
+        () -> replica.name() + " drops up to " + q + ", which nobody correct holds");
+    count(Clause.GC_1);
+    check(
+        Clause.QUACK_2,
+        !plan.isSteady() // acks of two epochs are behind it for a moment
+            || new QuackCertificate(frontier.stream(), q, frontier.acks())
+                .isValid(
+                    plan.sides().get(remote).table(),
+                    pair.ackDigest(replica.side()),
+                    pair.world().scheme),
+        () -> replica.name() + " cannot show why it drops up to " + q);
+    pair.trace().mark(Trace.Kind.QUACKED, replica.node(), q);
+  }
+
+  @Override
+  public void onSend(SimReplica from, int to, PeerMessage message) {
+    if (message instanceof PeerMessage.AttestationMessage attestation) {
+      Attestation said = attestation.signed().attestation();
+      onAttestation(from, first(from, said));
+    } else if (message instanceof PeerMessage.CertificateMessage made) {
+      check(
+          Clause.CERT_2,
+          pair.judge(1 - from.side()).isValid(made.certificate()),
+          () -> from.name() + " tells of a certificate that does not hold");
+    }
+  }
+
+  /** What it repeats in a later epoch. */
+  private Attestation first(SimReplica from, Attestation renewed) {
+    Attestation first = pair.truth(from.side()).attestation(renewed.sequence());
+    if (first == null || renewed.epoch().equals(first.epoch())) {
+      return renewed;
+    }
+    check(
+        Clause.EPOCH_8,
+        renewed.epoch().compareTo(first.epoch()) > 0,
+        () -> from.name() + " signs " + renewed + " in an epoch that was over");
+    count(Clause.EPOCH_8);
+    return renewed.in(first.epoch());
+  }
+
+  private void onAttestation(SimReplica from, Attestation attestation) {
+    long sequence = attestation.sequence();
+    Attestation before = said.putIfAbsent(((long) from.node() << 40) | sequence, attestation);
+    check(
+        Clause.CERT_1,
+        before == null || before.equals(attestation),
+        () -> from.name() + " signs " + attestation + " after " + before);
+    check(
+        Clause.CERT_1,
+        sequence <= highWater[from.node()],
+        () ->
+            text(
+                "%s signs bundle %s with %s on disk",
+                from.name(), sequence, highWater[from.node()]));
+    check(
+        Clause.G_1,
+        attestation.equals(pair.truth(from.side()).attestation(sequence)),
+        () -> from.name() + " attests what the chain does not hold: " + attestation);
+    attested[from.node()] = Math.max(attested[from.node()], sequence);
+  }
+
+  @Override
+  public void onStart(
+      SimReplica replica, RecoveredSource source, RecoveredDestination destination) {
+    long remembered = source.highWater().map(Attestation::sequence).orElse(0L);
+    highWater[replica.node()] = Math.max(highWater[replica.node()], remembered);
+    check(
+        Clause.CERT_1,
+        attested[replica.node()] <= remembered,
+        () ->
+            text(
+                "%s attested %s and remembers %s",
+                replica.name(), attested[replica.node()], remembered));
+    int pendingMax = 2 * plan.c3b().windowBundles() + World.READING_BUNDLES_MAX;
+    check(
+        Clause.CATCH_1,
+        source.outbound().size() <= pendingMax,
+        () -> replica.name() + " reads " + source.outbound().size() + " bundles at its start");
+  }
+}

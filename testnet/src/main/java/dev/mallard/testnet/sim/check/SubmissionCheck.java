@@ -1,0 +1,93 @@
+package dev.mallard.testnet.sim.check;
+
+import dev.mallard.chain.Delivery;
+import dev.mallard.deliver.DeliveryLimits;
+import dev.mallard.store.RecoveredDestination;
+import dev.mallard.store.RecoveredSource;
+import dev.mallard.testnet.sim.chain.BlockProduction;
+import dev.mallard.testnet.sim.chain.ChainProfile;
+import dev.mallard.testnet.sim.plan.Fault;
+import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.SimReplica;
+
+/**
+ * A crash between the sending of a transaction and the news of it is no reason to pay twice
+ * ([DLV-2]): whoever starts again does not know what it has sent, so what was due before waits for
+ * T blocks, in which a transaction that is out gets executed. Once the Inbox has moved the rest is
+ * new business; an RPC that is wrong, or a chain that takes blocks back, may show an older one.
+ */
+final class SubmissionCheck extends PairCheck {
+  /** What one replica sent, and how its present life began. */
+  private static final class Account {
+    long sentEarlier;
+    long sent;
+    long startBlock;
+    long startMillis;
+    long acceptedAtStart;
+  }
+
+  private final Account[] accounts;
+
+  SubmissionCheck(Pair pair) {
+    super(pair);
+    this.accounts = new Account[plan.nodes()];
+    for (int node = 0; node < accounts.length; node++) {
+      accounts[node] = new Account();
+    }
+  }
+
+  @Override
+  public void onStart(
+      SimReplica replica, RecoveredSource source, RecoveredDestination destination) {
+    Account account = accounts[replica.node()];
+    account.sentEarlier = account.sent;
+    account.startBlock = latestBlock(replica);
+    account.startMillis = pair.time().now();
+    account.acceptedAtStart = accepted(replica);
+  }
+
+  @Override
+  public void onSubmitted(SimReplica replica, Delivery delivery) {
+    Account account = accounts[replica.node()];
+    account.sent = Math.max(account.sent, delivery.lastIndex());
+    boolean isOldBusiness =
+        delivery.firstIndex() <= account.sentEarlier
+            && accepted(replica) == account.acceptedAtStart
+            && isChainTrue(replica);
+    if (isOldBusiness) {
+      long waited = latestBlock(replica) - account.startBlock;
+      check(
+          Clause.DLV_2,
+          isWaitOver(replica, waited, pair.time().now() - account.startMillis),
+          () ->
+              text(
+                  "%s had sent entries up to %s before it was killed, and sends them again %s blocks after its start",
+                  replica.name(), account.sentEarlier, waited));
+    }
+  }
+
+  /** Time replaces blocks only as far as the chain produced none. */
+  private boolean isWaitOver(SimReplica replica, long blocks, long millis) {
+    ChainProfile chain = plan.sides().get(replica.side()).chain();
+    if (chain.production() == BlockProduction.ON_DEMAND) {
+      return blocks + millis / DeliveryLimits.SLOT_MILLIS >= plan.takeoverBlocks();
+    }
+    long gapMillisMax = millis - Math.max(0, blocks - 2) * chain.blockMillis();
+    return blocks >= plan.takeoverBlocks() || gapMillisMax >= DeliveryLimits.STALL_MILLIS;
+  }
+
+  private long latestBlock(SimReplica replica) {
+    return pair.chain(replica.side()).heads().latest().ref().number();
+  }
+
+  private long accepted(SimReplica replica) {
+    return pair.contracts(replica.side()).inboxLatest().sequence();
+  }
+
+  private boolean isChainTrue(SimReplica replica) {
+    return plan.sides().get(replica.side()).chain().reorgPerMille() == 0
+        && plan.faults().stream()
+            .noneMatch(fault -> fault instanceof Fault.Rpc rpc && rpc.node() == replica.node());
+  }
+}

@@ -1,0 +1,65 @@
+package dev.mallard.testnet.sim.forward;
+
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.stake.EpochStart;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.Journal;
+import dev.mallard.store.RecoveredDestination;
+import dev.mallard.store.RecoveredSource;
+import dev.mallard.store.StoreException;
+import dev.mallard.store.StoreWrite;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Forwards every call to a journal; subclasses override what they observe or alter. */
+public class ForwardingJournal implements Journal {
+  private final Journal delegate;
+
+  protected ForwardingJournal(Journal delegate) {
+    this.delegate = delegate;
+  }
+
+  @Override
+  public CompletableFuture<Void> commit(List<StoreWrite> writes) {
+    return delegate.commit(writes);
+  }
+
+  @Override
+  public boolean hasRoom(long bytes) {
+    return delegate.hasRoom(bytes);
+  }
+
+  @Override
+  public RecoveredSource loadSource(StreamId stream) throws StoreException {
+    return delegate.loadSource(stream);
+  }
+
+  @Override
+  public RecoveredDestination loadDestination(StreamId stream) throws StoreException {
+    return delegate.loadDestination(stream);
+  }
+
+  @Override
+  public List<EpochStart> loadStakes(StreamId stream) throws StoreException {
+    return delegate.loadStakes(stream);
+  }
+
+  @Override
+  public Optional<CertifiedBundle> readInbound(StreamId stream, long sequence)
+      throws StoreException {
+    return delegate.readInbound(stream, sequence);
+  }
+
+  @Override
+  public Optional<CertifiedBundle> readOutbound(StreamId stream, long sequence)
+      throws StoreException {
+    return delegate.readOutbound(stream, sequence);
+  }
+
+  @Override
+  public Optional<Attestation> readAttested(StreamId stream, long sequence) throws StoreException {
+    return delegate.readAttested(stream, sequence);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.mallard.testnet.sim.forward;
+
+import dev.mallard.replica.StreamLoop;
+
+/** Forwards every call to a loop; subclasses override what they observe or alter. */
+public class ForwardingLoop implements StreamLoop {
+  private final StreamLoop delegate;
+
+  protected ForwardingLoop(StreamLoop delegate) {
+    this.delegate = delegate;
+  }
+
+  /** Does something more with every tick. */
+  public static StreamLoop ticking(StreamLoop delegate, Runnable more) {
+    return new ForwardingLoop(delegate) {
+      @Override
+      public void start(Driven driven) {
+        super.start(
+            new Driven() {
+              @Override
+              public void onTick(long nowMillis) {
+                driven.onTick(nowMillis);
+                more.run();
+              }
+
+              @Override
+              public boolean isIdle() {
+                return driven.isIdle();
+              }
+
+              @Override
+              public void onHalt(Throwable cause) {
+                driven.onHalt(cause);
+              }
+            });
+      }
+    };
+  }
+
+  @Override
+  public void start(Driven driven) {
+    delegate.start(driven);
+  }
+
+  @Override
+  public long nowMillis() {
+    return delegate.nowMillis();
+  }
+
+  @Override
+  public long wallMillis() {
+    return delegate.wallMillis();
+  }
+
+  @Override
+  public boolean offer(Runnable work, Runnable done) {
+    return delegate.offer(work, done);
+  }
+
+  @Override
+  public void post(Runnable completion) {
+    delegate.post(completion);
+  }
+
+  @Override
+  public void halt(Throwable cause) {
+    delegate.halt(cause);
+  }
+
+  @Override
+  public int waiting() {
+    return delegate.waiting();
+  }
+
+  @Override
+  public void close() {
+    delegate.close();
+  }
+}

@@ -1,0 +1,59 @@
+package dev.mallard.testnet.sim.forward;
+
+import dev.mallard.c3b.PeerFault;
+import dev.mallard.net.PeerTransport;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.wire.PeerMessage;
+import java.util.function.BiPredicate;
+
+/** A transport with another {@link #send}; every other call goes to its delegate. */
+public class ForwardingTransport implements PeerTransport {
+  private final PeerTransport delegate;
+  private final BiPredicate<ReplicaId, PeerMessage> send;
+
+  public ForwardingTransport(PeerTransport delegate, BiPredicate<ReplicaId, PeerMessage> send) {
+    this.delegate = delegate;
+    this.send = send;
+  }
+
+  @Override
+  public boolean send(ReplicaId to, PeerMessage message) {
+    return send.test(to, message);
+  }
+
+  @Override
+  public String name(ReplicaId replica) {
+    return delegate.name(replica);
+  }
+
+  @Override
+  public void expect(StakeTable validators) {
+    delegate.expect(validators);
+  }
+
+  @Override
+  public boolean isConnected(ReplicaId peer) {
+    return delegate.isConnected(peer);
+  }
+
+  @Override
+  public boolean isDependable(ReplicaId peer) {
+    return delegate.isDependable(peer);
+  }
+
+  @Override
+  public int wireVersion(ReplicaId peer) {
+    return delegate.wireVersion(peer);
+  }
+
+  @Override
+  public void onFault(ReplicaId peer, PeerFault fault) {
+    delegate.onFault(peer, fault);
+  }
+
+  @Override
+  public boolean isHeard(ReplicaId peer) {
+    return delegate.isHeard(peer);
+  }
+}

@@ -1,0 +1,94 @@
+package dev.mallard.testnet.sim.mutants;
+
+import dev.mallard.c3b.StreamReceiver;
+import dev.mallard.c3b.StreamSender;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.net.PeerTransport;
+import dev.mallard.replica.ReplicaPorts;
+import dev.mallard.replica.ReplicaValues;
+import dev.mallard.replica.StateMachines;
+import dev.mallard.store.RecoveredDestination;
+import dev.mallard.testnet.sim.world.Mutant;
+import dev.mallard.testnet.sim.world.SimNode;
+import dev.mallard.testnet.sim.world.SimReplica;
+import dev.mallard.wire.PeerMessage;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a mutant that replaces one part of a node. */
+final class Replacing {
+  /** The state machines that a node runs. */
+  static final StateMachines SOUND = new StateMachines() {};
+
+  private Replacing() {}
+
+  /** What a replica gets in place of a message; null for nothing. */
+  interface Arrival {
+    @Nullable PeerMessage of(SimReplica to, int from, PeerMessage message);
+  }
+
+  static Mutant arrival(Arrival wrong) {
+    return new Mutant() {
+      @Override
+      public @Nullable PeerMessage arrival(SimReplica to, int from, PeerMessage message) {
+        return wrong.of(to, from, message);
+      }
+    };
+  }
+
+  static Mutant ports(BiFunction<SimReplica, ReplicaPorts, ReplicaPorts> wrong) {
+    return new Mutant() {
+      @Override
+      public ReplicaPorts ports(SimReplica replica, ReplicaPorts sound) {
+        return wrong.apply(replica, sound);
+      }
+    };
+  }
+
+  static Mutant transport(BiFunction<SimReplica, PeerTransport, PeerTransport> wrong) {
+    return new Mutant() {
+      @Override
+      public PeerTransport transport(SimReplica replica, PeerTransport sound) {
+        return wrong.apply(replica, sound);
+      }
+    };
+  }
+
+  static Mutant chain(BiFunction<SimNode, ChainConnector, ChainConnector> wrong) {
+    return new Mutant() {
+      @Override
+      public ChainConnector chain(SimNode node, ChainConnector sound) {
+        return wrong.apply(node, sound);
+      }
+    };
+  }
+
+  static Mutant machines(StateMachines wrong) {
+    return new Mutant() {
+      @Override
+      public StateMachines machines(SimReplica replica, StateMachines sound) {
+        return wrong;
+      }
+    };
+  }
+
+  static Mutant sender(BiFunction<ReplicaValues, Long, StreamSender> wrong) {
+    return machines(
+        new StateMachines() {
+          @Override
+          public StreamSender sender(ReplicaValues values, long quacked) {
+            return wrong.apply(values, quacked);
+          }
+        });
+  }
+
+  static Mutant receiver(BiFunction<ReplicaValues, RecoveredDestination, StreamReceiver> wrong) {
+    return machines(
+        new StateMachines() {
+          @Override
+          public StreamReceiver receiver(ReplicaValues values, RecoveredDestination held) {
+            return wrong.apply(values, held);
+          }
+        });
+  }
+}

@@ -1,0 +1,351 @@
+package dev.mallard.testnet.sim.plan;
+
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.chain.TableUpdate;
+import dev.mallard.stake.FaultModel;
+import dev.mallard.stake.Stake;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.testnet.sim.chain.BlockProduction;
+import dev.mallard.testnet.sim.chain.ChainProfile;
+import dev.mallard.testnet.sim.chain.SendRequest;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Draws a plan from a seed. Some runs have faults of many kinds, some of one kind only, some none:
+ * what hides behind the noise of one kind shows in runs without it ("swarm testing").
+ */
+public final class PlanDraw {
+  private static final int BIG_REPLICAS_MAX = 31;
+  private static final int MEDIUM_REPLICAS_MAX = 13;
+  private static final int SMALL_REPLICAS_MAX = 7;
+
+  /** Where three chains are connected, each node works for two neighbours. */
+  private static final int REPLICAS_OF_THREE_MAX = 4;
+
+  /** With the amount in front of it, as much as the Outbox takes. */
+  private static final int PADDING_BYTES_MAX = SendRequest.PAYLOAD_BYTES_MAX - Long.BYTES;
+
+  /** So many runs have one in which stakes change. */
+  private static final int EPOCHS_ONE_IN = 5;
+
+  private static final int EPOCHS_MAX = 3;
+
+  /** Of the runs with epochs. */
+  private static final int TABLES_END_ONE_IN = 3;
+
+  /** So many runs have one with chains that produce blocks on demand. */
+  private static final int ON_DEMAND_ONE_IN = 11;
+
+  /** Two of so many runs have released nodes in them. */
+  private static final int MIXED_ONE_IN = 13;
+
+  /** So many runs have one in which even the smallest sets use collectors. */
+  private static final int COLLECTORS_ONE_IN = 3;
+
+  private final Random random;
+  private final long seed;
+  private final Set<FaultKind> kinds;
+
+  private PlanDraw(long seed) {
+    this.seed = seed;
+    this.random = new Random(seed * 0x9E3779B97F4A7C15L);
+    this.kinds = kinds();
+  }
+
+  /** The plan of a seed. */
+  public static SimPlan draw(long seed) {
+    return draw(seed, Optional.empty());
+  }
+
+  /** The plan of a seed with given tables. */
+  public static SimPlan draw(long seed, Optional<List<StakeTable>> tables) {
+    return new PlanDraw(seed).plan(tables);
+  }
+
+  private Set<FaultKind> kinds() {
+    FaultKind[] all = FaultKind.values();
+    Set<FaultKind> drawn = EnumSet.noneOf(FaultKind.class);
+    int style = random.nextInt(12);
+    if (style == 0) {
+      return drawn;
+    }
+    if (style > 9) {
+      drawn.add(FaultKind.LIARS);
+      return drawn;
+    }
+    if (style < 4) {
+      drawn.add(all[random.nextInt(all.length)]);
+      return drawn;
+    }
+    for (FaultKind kind : all) {
+      if (random.nextBoolean()) {
+        drawn.add(kind);
+      }
+    }
+    return drawn;
+  }
+
+  private boolean has(FaultKind kind) {
+    return kinds.contains(kind);
+  }
+
+  private SimPlan plan(Optional<List<StakeTable>> tables) {
+    int chains = Math.floorMod(seed, 7) == 5 ? 3 : 2;
+    boolean isBig = random.nextInt(100) == 0 && chains == 2;
+    int replicasMax = replicasMax(chains, isBig, random.nextInt(20) == 0);
+    List<SimPlan.Side> sides = new ArrayList<>();
+    for (int i = 0; i < tables.map(List::size).orElse(chains); i++) {
+      int side = i;
+      StakeTable table =
+          tables.map(given -> given.get(side)).orElseGet(() -> table(side + 1L, replicasMax));
+      sides.add(new SimPlan.Side(table, chain().withProduction(production(side))));
+    }
+    TrafficPlan traffic = traffic(isBig);
+    long healAt = 2_000 + (long) traffic.transfers() * traffic.gapMillis() + random.nextInt(8_000);
+    SimPlan peaceful =
+        new SimPlan(
+            seed,
+            sides,
+            c3b(),
+            2 + random.nextInt(6),
+            random.nextInt(20),
+            net(),
+            machine(),
+            traffic,
+            List.of(),
+            Map.of(),
+            healAt,
+            wire());
+    FaultDraw faults = new FaultDraw(random, kinds);
+    PlanDraft draft = new PlanDraft(peaceful);
+    if (has(FaultKind.LIARS)) {
+      draft.liars.putAll(faults.liars(peaceful));
+    }
+    draft.faults.addAll(faults.faults(peaceful, draft.liars));
+    if (seed % (2 * COLLECTORS_ONE_IN) == 1) { // half of the runs with collectors relay conflicts
+      draft.liars.replaceAll((node, acts) -> EnumSet.of(Act.EQUIVOCATES, acts.toArray(Act[]::new)));
+    }
+    if (Math.floorMod(seed, EPOCHS_ONE_IN) == EPOCHS_ONE_IN - 1 && !kinds.isEmpty()) {
+      addEpochs(draft);
+    }
+    return draft.plan();
+  }
+
+  /** As long as no epoch has more liars than may be. */
+  private static void addEpochs(PlanDraft draft) {
+    Random itsOwn = new Random(draft.seed);
+    for (int i = 0; i < EPOCHS_MAX; i++) {
+      int side = itsOwn.nextInt(draft.sides.size());
+      int places = 1 + itsOwn.nextInt(Math.max(1, draft.sides.get(side).table().size() - 1));
+      long at = 100L + itsOwn.nextInt((int) draft.healAtMillis - 200);
+      Fault next =
+          new Fault.NewEpoch(side, places, away(draft.plan(), side, itsOwn), at, Fault.FOR_EVER);
+      draft.faults.add(next);
+      if (!canTell(draft.sides.get(side)) || !PlanRules.objection(draft.plan()).isEmpty()) {
+        draft.faults.remove(next);
+      }
+    }
+    if (draft.seed / EPOCHS_ONE_IN % TABLES_END_ONE_IN == 0) {
+      addTablesEnd(draft, itsOwn);
+    }
+    if (itsOwn.nextBoolean()) { // liars buy the keys of those who have left
+      draft.liars.replaceAll((node, acts) -> EnumSet.of(Act.OTHER_EPOCH, acts.toArray(Act[]::new)));
+    }
+    if (itsOwn.nextBoolean()) {
+      draft.faults.replaceAll(
+          fault -> fault instanceof Fault.NewEpoch ? PlanCuts.until(fault, fault.from()) : fault);
+    }
+  }
+
+  /** Whether an entry of its Outbox has room for its stakes. */
+  private static boolean canTell(SimPlan.Side side) {
+    return side.table().total().units().bitLength() <= TableUpdate.STAKE_BITS_MAX;
+  }
+
+  /** The council can name others only where others validate. */
+  private static void addTablesEnd(PlanDraft draft, Random itsOwn) {
+    int council = itsOwn.nextInt(draft.sides.size());
+    long end = 100L + itsOwn.nextInt((int) draft.healAtMillis - 200);
+    long renewed = end + itsOwn.nextInt((int) (draft.healAtMillis - end));
+    List<Fault> faults = new ArrayList<>();
+    faults.add(new Fault.TablesEnd(council, end, renewed));
+    for (int side = 0; side < draft.sides.size(); side++) {
+      if (side != council) {
+        faults.add(new Fault.NewEpoch(side, 0, Set.of(), end, Fault.FOR_EVER));
+      }
+    }
+    draft.faults.addAll(faults);
+    if (!draft.sides.stream().allMatch(PlanDraw::canTell)
+        || !PlanRules.objection(draft.plan()).isEmpty()) {
+      draft.faults.removeAll(faults);
+    }
+  }
+
+  /** Nobody in half of the epochs; in some runs two thirds leave, in the others one. */
+  private static Set<Integer> away(SimPlan plan, int side, Random random) {
+    if (random.nextBoolean()) {
+      return Set.of();
+    }
+    int thirds = plan.seed() / EPOCHS_ONE_IN % 4 == 0 ? 2 : 1;
+    Set<Integer> away = new TreeSet<>();
+    plan.nodesOf(side).filter(node -> random.nextInt(3) < thirds).forEach(away::add);
+    return away;
+  }
+
+  // --- who ---
+
+  private static int replicasMax(int chains, boolean isBig, boolean isMedium) {
+    if (isBig) {
+      return BIG_REPLICAS_MAX;
+    }
+    if (chains > 2) {
+      return REPLICAS_OF_THREE_MAX;
+    }
+    return isMedium ? MEDIUM_REPLICAS_MAX : SMALL_REPLICAS_MAX;
+  }
+
+  private StakeTable table(long rsm, int replicasMax) {
+    int size = 1 + random.nextInt(replicasMax);
+    int another = 1 + random.nextInt(replicasMax);
+    List<Stake> stakes = stakes(Math.max(size, another));
+    Stake total =
+        new Stake(stakes.stream().map(Stake::units).reduce(BigInteger.ZERO, BigInteger::add));
+    return SimPlan.table(rsm, stakes, model(total));
+  }
+
+  /** Crash faults only, the common Byzantine one, or any u and r that the stake allows. */
+  private FaultModel model(Stake total) {
+    return switch (random.nextInt(6)) {
+      case 0, 1 -> FaultModel.cft(total);
+      case 2 -> {
+        BigInteger rest = total.units().subtract(BigInteger.ONE);
+        BigInteger r = share(rest.divide(BigInteger.valueOf(3)));
+        BigInteger most = rest.subtract(r).shiftRight(1);
+        yield new FaultModel(new Stake(r.max(share(most))), new Stake(r));
+      }
+      default -> FaultModel.bft(total);
+    };
+  }
+
+  private BigInteger share(BigInteger of) {
+    return of.multiply(BigInteger.valueOf(random.nextInt(101))).divide(BigInteger.valueOf(100));
+  }
+
+  private List<Stake> stakes(int size) {
+    BigInteger unit = random.nextInt(8) == 0 ? BigInteger.TWO.pow(200) : BigInteger.ONE;
+    int style = random.nextInt(5);
+    List<Stake> stakes = new ArrayList<>();
+    for (int i = 0; i < size; i++) {
+      long share =
+          switch (style) {
+            case 0 -> 1;
+            case 1 -> 1 + random.nextInt(100);
+            case 2 -> 840 / (i + 1);
+            case 3 -> i == 0 ? 97 : 1;
+            default -> i > 0 && random.nextInt(3) == 0 ? 0 : 10;
+          };
+      stakes.add(new Stake(unit.multiply(BigInteger.valueOf(Math.max(share, i == 0 ? 1 : share)))));
+    }
+    return stakes;
+  }
+
+  // --- how ---
+
+  private ChainProfile chain() {
+    int[] blockMillis = {200, 400, 1_000};
+    ChainProfile chain = ChainProfile.calm(blockMillis[random.nextInt(3)], random.nextInt(4));
+    if (has(FaultKind.REORGS)) {
+      chain = chain.withReorgs(random.nextInt(150), 3);
+    }
+    if (has(FaultKind.POOL)) {
+      chain = chain.withPool(random.nextInt(200), random.nextInt(150), random.nextInt(300), 3);
+    }
+    return chain;
+  }
+
+  /** Such runs go through all combinations, in base 3. No random number is drawn for it. */
+  private BlockProduction production(int side) {
+    if (Math.floorMod(seed, ON_DEMAND_ONE_IN) != ON_DEMAND_ONE_IN - 1) {
+      return BlockProduction.REGULAR;
+    }
+    List<BlockProduction> choices =
+        List.of(
+            BlockProduction.ON_DEMAND,
+            BlockProduction.ON_DEMAND_UNDETECTED,
+            BlockProduction.REGULAR);
+    long digits = seed / ON_DEMAND_ONE_IN;
+    for (int before = 0; before < side; before++) {
+      digits /= choices.size();
+    }
+    return choices.get(Math.floorMod(digits, choices.size()));
+  }
+
+  private C3bParameters c3b() {
+    int[] windows = {4, 8, 16, 64};
+    int[] quanta = {8, 32, 256};
+    int window = windows[random.nextInt(windows.length)];
+    return new C3bParameters(
+        window,
+        1L << (12 + random.nextInt(10)),
+        1 + random.nextInt(window),
+        quanta[random.nextInt(quanta.length)],
+        100,
+        1_500,
+        600 + random.nextInt(600),
+        8_000,
+        100,
+        1_000 + random.nextInt(2_000),
+        1 + random.nextInt(32));
+  }
+
+  /** No random number is drawn for it. */
+  private WirePlan wire() {
+    boolean isMixed = Math.floorMod(seed, MIXED_ONE_IN) < 2;
+    int releasedEvery = isMixed ? 1 + Math.floorMod(seed / MIXED_ONE_IN, 4) : 0;
+    boolean hasCollectors = Math.floorMod(seed, COLLECTORS_ONE_IN) == 1;
+    return new WirePlan(releasedEvery, hasCollectors ? 1 : WirePlan.CURRENT.allToAllMax());
+  }
+
+  private NetPlan net() {
+    return new NetPlan(
+        1 + random.nextInt(80),
+        random.nextInt(3) == 0 ? random.nextInt(200) : random.nextInt(20),
+        has(FaultKind.LOSS) ? 1 + random.nextInt(300) : 0,
+        has(FaultKind.DUPLICATES) ? 1 + random.nextInt(300) : 0,
+        has(FaultKind.DISORDER));
+  }
+
+  /** Sometimes so few that the disk has no room now and then. */
+  private MachinePlan machine() {
+    int journalCommits = seed % 4 == 3 ? 1 + (int) (seed / 4 % 4) : MachinePlan.JOURNAL_COMMITS_MAX;
+    return random.nextInt(3) == 0
+        ? new MachinePlan(
+            random.nextInt(20),
+            random.nextInt(50),
+            random.nextInt(60),
+            random.nextInt(150),
+            journalCommits)
+        : new MachinePlan(
+            0, random.nextInt(3), 1 + random.nextInt(10), random.nextInt(20), journalCommits);
+  }
+
+  private TrafficPlan traffic(boolean isBig) {
+    int transfers = isBig ? 3 + random.nextInt(6) : 1 + random.nextInt(40);
+    int padding = random.nextInt(6) == 0 ? PADDING_BYTES_MAX : random.nextInt(100);
+    return new TrafficPlan(
+        transfers,
+        50 + random.nextInt(400),
+        padding,
+        random.nextInt(200),
+        random.nextInt(200),
+        1 + random.nextInt(3));
+  }
+}

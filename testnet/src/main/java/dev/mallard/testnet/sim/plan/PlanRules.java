@@ -1,0 +1,111 @@
+package dev.mallard.testnet.sim.plan;
+
+import dev.mallard.stake.FaultModel;
+import dev.mallard.stake.StakeTable;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What a plan must keep to for the guarantees to be owed: lies within r, failures within u, faults
+ * before healing.
+ */
+public final class PlanRules {
+  private static final int COUNT_MAX = 1_000_000;
+  private static final long MILLIS_MAX = 86_400_000;
+
+  private PlanRules() {}
+
+  /** Why nothing can be asked of a run of the plan; empty if it is sound. */
+  public static String objection(SimPlan plan) {
+    String size = sizes(plan);
+    if (!size.isEmpty()) {
+      return size;
+    }
+    for (int side = 0; side < plan.sides().size(); side++) {
+      for (StakeTable table : plan.tables(side)) {
+        String stakes = stakes(plan, side, table);
+        if (!stakes.isEmpty()) {
+          return stakes;
+        }
+      }
+    }
+    return plan.faults().stream()
+        .filter(fault -> fault.from() >= plan.healAtMillis() || fault.to() < fault.from())
+        .map(
+            fault -> fault + " must begin before it ends and before " + plan.healAtMillis() + " ms")
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Who lies or is gone in one epoch of a side may be too much; empty if not. */
+  private static String stakes(SimPlan plan, int side, StakeTable table) {
+    FaultModel model = table.faultModel();
+    String name = plan.sideName(side);
+    BigInteger lying = stake(plan, table, plan.nodesOf(side).filter(plan.liars()::containsKey));
+    if (lying.compareTo(model.r().units()) > 0) {
+      return "Byzantine replicas of side "
+          + name
+          + " have stake "
+          + lying
+          + ", at most r = "
+          + model.r();
+    }
+    BigInteger failing =
+        stake(
+            plan,
+            table,
+            plan.nodesOf(side)
+                .filter(node -> plan.liars().containsKey(node) || plan.isLostForEver(node)));
+    return failing.compareTo(model.u().units()) <= 0
+        ? ""
+        : "Byzantine replicas of side "
+            + name
+            + " and replicas that never come back have stake "
+            + failing
+            + ", at most u = "
+            + model.u();
+  }
+
+  /** What no run could be made of; empty if there is nothing. */
+  private static String sizes(SimPlan plan) {
+    List<Integer> counts =
+        List.of(
+            plan.takeoverBlocks(),
+            plan.retentionBundles(),
+            plan.net().delayMillis(),
+            plan.net().jitterMillis(),
+            plan.machine().lagMillis(),
+            plan.machine().workMillis(),
+            plan.machine().fsyncMillis(),
+            plan.machine().rpcMillis(),
+            plan.machine().journalCommits(),
+            plan.traffic().transfers(),
+            plan.traffic().gapMillis(),
+            plan.traffic().probes());
+    if (plan.sides().size() < 2 || plan.sides().size() > SideSpec.SIDES_MAX) {
+      return "there must be 2 to " + SideSpec.SIDES_MAX + " chains, not " + plan.sides().size();
+    }
+    if (counts.stream().anyMatch(count -> count < 0 || count > COUNT_MAX)) {
+      return "numbers must be 0 to " + COUNT_MAX + ", as those in " + plan.describe() + " are not";
+    }
+    if (plan.healAtMillis() < 0 || plan.healAtMillis() > MILLIS_MAX) {
+      return "healAtMillis must be 0 to " + MILLIS_MAX + ", not " + plan.healAtMillis();
+    }
+    return Stream.concat(
+            plan.liars().keySet().stream(),
+            plan.faults().stream().flatMap(fault -> fault.nodes().stream()))
+        .filter(node -> node < 0 || node >= plan.nodes())
+        .findFirst()
+        .map(node -> "there is no node " + node + ", only 0 to " + (plan.nodes() - 1))
+        .orElse("");
+  }
+
+  private static BigInteger stake(SimPlan plan, StakeTable table, IntStream nodes) {
+    return nodes
+        .flatMap(node -> table.indexOf(plan.replicaOf(node)).stream())
+        .mapToObj(place -> table.stakeOf(place).units())
+        .reduce(BigInteger.ZERO, BigInteger::add);
+  }
+}

@@ -1,0 +1,249 @@
+package dev.mallard.testnet.sim.plan;
+
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.FaultModel;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.Stake;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.Validator;
+import dev.mallard.testnet.sim.chain.ChainProfile;
+import dev.mallard.wire.WireFormat;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Everything that is decided before a run; with the seed it decides the run.
+ *
+ * @param sides the RSMs, each connected to all others; nodes are numbered through, those of the
+ *     first side first
+ * @param faults until {@code healAtMillis}, then all but crashes for ever are over
+ * @param liars Byzantine nodes and what they do; they go on after healing
+ */
+public record SimPlan(
+    long seed,
+    List<Side> sides,
+    C3bParameters c3b,
+    int takeoverBlocks,
+    int retentionBundles,
+    NetPlan net,
+    MachinePlan machine,
+    TrafficPlan traffic,
+    List<Fault> faults,
+    Map<Integer, Set<Act>> liars,
+    long healAtMillis,
+    WirePlan wire) {
+
+  /** One RSM: who validates, and how its chain behaves. */
+  public record Side(StakeTable table, ChainProfile chain) {}
+
+  /** A stake table with the simulator's keys. */
+  public static StakeTable table(long rsm, List<Stake> stakes, FaultModel model) {
+    SimSignatures scheme = new SimSignatures();
+    List<Validator> validators =
+        IntStream.range(0, stakes.size())
+            .mapToObj(i ->
+                new Validator(
+                    i,
+                    BridgeKey.of(scheme, SimSignatures.privateKey(rsm, i)).address(),
+                    stakes.get(i)))
+            .toList();
+    return new StakeTable(new RsmId(rsm), Epoch.FIRST, validators, model);
+  }
+
+  public SimPlan {
+    sides = List.copyOf(sides);
+    faults = List.copyOf(faults);
+    liars = Map.copyOf(liars);
+  }
+
+  /** The wire version that two connected nodes agree on ([WIRE-1]). */
+  public int wireVersion(int node, int other) {
+    return Math.min(wire.versionOf(indexOf(node)), wire.versionOf(indexOf(other)));
+  }
+
+  /** Whether a side's first validator set is large enough for collectors ([CERT-4]). */
+  public boolean hasCollectors(int side) {
+    return sides.get(side).table().size() > wire.allToAllMax();
+  }
+
+  /** Whether two nodes exchange nothing that a released node would not understand. */
+  public boolean isReleased(int node, int other) {
+    return wireVersion(node, other) < WireFormat.VERSION_LINEAR;
+  }
+
+  /** Who validates a side, epoch by epoch; all of its replicas in the first one. */
+  public List<StakeTable> tables(int side) {
+    List<StakeTable> tables = new ArrayList<>(List.of(sides.get(side).table()));
+    List<Stake> stakes = new ArrayList<>(tables.getFirst().stakes());
+    faults.stream()
+        .filter(fault -> fault instanceof Fault.NewEpoch next && next.side() == side)
+        .sorted(Comparator.comparingLong(Fault::from))
+        .map(Fault.NewEpoch.class::cast)
+        .forEach(next -> {
+          Collections.rotate(stakes, next.places());
+          tables.add(without(next.away(), side, stakes, tables.getLast().epoch().next()));
+        });
+    return List.copyOf(tables);
+  }
+
+  /** Nobody is left out if that would leave no stake. */
+  private StakeTable without(Set<Integer> away, int side, List<Stake> stakes, Epoch epoch) {
+    StakeTable all = sides.get(side).table();
+    List<Validator> validators = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      if (!away.contains(nodeOf(side, i))) {
+        validators.add(new Validator(validators.size(), all.keyOf(i), stakes.get(i)));
+      }
+    }
+    Stake total = validators.stream().map(Validator::stake).reduce(Stake.ZERO, Stake::plus);
+    if (total.isZero()) {
+      return without(Set.of(), side, stakes, epoch);
+    }
+    FaultModel model =
+        away.isEmpty() ? all.faultModel() : PlanCuts.model(all.faultModel(), all.total(), total);
+    return new StakeTable(all.rsm(), epoch, validators, model);
+  }
+
+  /** Whether nobody's stake changes. */
+  public boolean isSteady() {
+    return faults.stream().noneMatch(Fault.NewEpoch.class::isInstance);
+  }
+
+  /** All replicas of all sides. */
+  public int nodes() {
+    return nodeOf(sides.size(), 0);
+  }
+
+  /** Which side a node belongs to. */
+  public int sideOf(int node) {
+    int side = 0;
+    for (int left = node; left >= sides.get(side).table().size(); side++) {
+      left -= sides.get(side).table().size();
+    }
+    return side;
+  }
+
+  /** A node's index in its stake table. */
+  public int indexOf(int node) {
+    return node - nodeOf(sideOf(node), 0);
+  }
+
+  /** Who a node is. */
+  public ReplicaId replicaOf(int node) {
+    return sides.get(sideOf(node)).table().replica(indexOf(node));
+  }
+
+  /** The node of a replica. */
+  public int nodeOf(int side, int index) {
+    int node = index;
+    for (int before = 0; before < side; before++) {
+      node += sides.get(before).table().size();
+    }
+    return node;
+  }
+
+  /** The plan as two of the sides see it: without the others and what befalls them alone. */
+  public SimPlan between(int one, int other) {
+    PlanDraft draft = new PlanDraft(this);
+    for (int side = sides.size() - 1; side >= 0; side--) {
+      if (side != one && side != other) {
+        PlanCuts.removeSide(draft, side);
+      }
+    }
+    return draft.plan();
+  }
+
+  /** Whether a node is down from some time on. */
+  public boolean isLostForEver(int node) {
+    return faults.stream()
+        .anyMatch(f ->
+            f instanceof Fault.Crash crash && crash.node() == node && f.to() == Fault.FOR_EVER);
+  }
+
+  /** Bundles of a turn to deliver: few, so that a run sees many turns. */
+  public int turnBundles() {
+    return 1 + (int) (seed % 8);
+  }
+
+  /** Whether nothing at all goes wrong: no fault, no liar, and all that is sent is taken. */
+  public boolean isFaultless() {
+    return faults.isEmpty() && liars.isEmpty() && isAllTaken();
+  }
+
+  /** Whether the network only delays, and no disk is so far behind that bundles are turned away. */
+  public boolean isAllTaken() {
+    return net.isFaultless() && machine.journalCommits() == MachinePlan.JOURNAL_COMMITS_MAX;
+  }
+
+  /** Whether a side's chain keeps its blocks and its pool does what it should. */
+  public boolean isCalm(int side) {
+    ChainProfile chain = sides.get(side).chain();
+    return chain.equals(chain.calmed());
+  }
+
+  /**
+   * Whether a takeover waits long enough: T blocks outlast a bundle's broadcast to the replica
+   * whose turn it is, its submission, the block that takes it and the news of it. Otherwise two may
+   * pay though nothing is wrong ([DLV-2]).
+   */
+  public boolean isTakeoverPatient(int side) {
+    long broadcast = (long) net.delayMillis() + net.jitterMillis() + machine.workMillis();
+    long disk = 2L * machine.fsyncMillis();
+    long submission = 2L * (machine.rpcMillis() + sides.get(side).chain().blockMillis());
+    return (long) takeoverBlocks * sides.get(side).chain().blockMillis()
+        > broadcast + disk + submission + 5L * machine.lagMillis();
+  }
+
+  /** A few lines for people. */
+  public String describe() {
+    StringBuilder text = new StringBuilder();
+    for (int side = 0; side < sides.size(); side++) {
+      StakeTable table = sides.get(side).table();
+      text.append(sideName(side))
+          .append(": ")
+          .append(table.stakes().stream().map(Object::toString).toList())
+          .append(" u=")
+          .append(table.faultModel().u())
+          .append(" r=")
+          .append(table.faultModel().r())
+          .append(' ')
+          .append(sides.get(side).chain())
+          .append('\n');
+    }
+    text.append(net).append('\n').append(machine).append('\n').append(traffic).append('\n');
+    if (!wire.equals(WirePlan.CURRENT)) {
+      text.append(wire).append('\n');
+    }
+    faults.stream()
+        .sorted(Comparator.comparingLong(Fault::from))
+        .forEach(f -> text.append(f).append('\n'));
+    new TreeMap<>(liars)
+        .forEach((node, acts) ->
+            text.append("Byzantine ").append(nameOf(node)).append(' ').append(acts).append('\n'));
+    return text.append("healed at ").append(healAtMillis).append(" ms").toString();
+  }
+
+  /** {@code a0}, {@code b3}: side and index. */
+  public String nameOf(int node) {
+    return sideName(sideOf(node)) + indexOf(node);
+  }
+
+  /** {@code a} for the chain with the number 1, {@code b} for 2. */
+  public String sideName(int side) {
+    return Character.toString((char) ('a' + sides.get(side).table().rsm().value() - 1));
+  }
+
+  /** All nodes of a side. */
+  public IntStream nodesOf(int side) {
+    return IntStream.range(0, sides.get(side).table().size()).map(i -> nodeOf(side, i));
+  }
+}

@@ -1,0 +1,62 @@
+package dev.mallard.testnet.sim.time;
+
+import dev.mallard.replica.Workers;
+import dev.mallard.testnet.sim.spec.Violation;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Workers in virtual time: work takes a while, and dies with its process; only so much may wait.
+ */
+public final class VirtualWorkers implements Workers {
+  private final Timeline time;
+  private final LongSupplier delayMillis;
+  private final int waitingMax;
+  private final BooleanSupplier isAlive;
+  private int waiting;
+
+  public VirtualWorkers(
+      Timeline time, LongSupplier delayMillis, int waitingMax, BooleanSupplier isAlive) {
+    this.time = time;
+    this.delayMillis = delayMillis;
+    this.waitingMax = waitingMax;
+    this.isAlive = isAlive;
+  }
+
+  @Override
+  public boolean offer(Runnable work, Runnable failed) {
+    if (waiting >= waitingMax) {
+      return false;
+    }
+    post(work, failed);
+    return true;
+  }
+
+  @Override
+  public void post(Runnable work, Runnable failed) {
+    long delay = delayMillis.getAsLong();
+    if (delay == 0) {
+      run(work, failed);
+    } else {
+      waiting++;
+      time.after(
+          delay,
+          () -> {
+            waiting--;
+            if (isAlive.getAsBoolean()) {
+              run(work, failed);
+            }
+          });
+    }
+  }
+
+  private static void run(Runnable work, Runnable failed) {
+    try {
+      work.run();
+    } catch (Violation violation) {
+      throw violation;
+    } catch (RuntimeException | Error bug) {
+      failed.run();
+    }
+  }
+}

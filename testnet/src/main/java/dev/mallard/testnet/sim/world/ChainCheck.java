@@ -1,0 +1,114 @@
+package dev.mallard.testnet.sim.world;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
+import dev.mallard.testnet.sim.chain.ChainObserver;
+import dev.mallard.testnet.sim.chain.Execution;
+import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.spec.Violation;
+import dev.mallard.testnet.sim.trace.Trace;
+import java.util.List;
+
+/**
+ * What happens on one chain: entries are executed in order and once ([DLV-1]), by one transaction
+ * where nothing goes wrong ([DLV-2]); wrong certificates do nothing ([DLV-3]); receipts come back
+ * and value is conserved ([DLV-4]).
+ */
+final class ChainCheck implements ChainObserver {
+  private final Pair pair;
+  private final int side;
+  private int executionsSeen;
+
+  ChainCheck(Pair pair, int side) {
+    this.pair = pair;
+    this.side = side;
+  }
+
+  @Override
+  public void onFinalized(BlockHead block) {
+    long before = pair.truth(side).count();
+    pair.truth(side).onFinalized(pair.contracts(side).finalizedEntries(), pair.time().now());
+    if (pair.trace().isTraced()) {
+      show(block, before);
+    }
+    guarded(this::checkExecutions);
+  }
+
+  private void show(BlockHead block, long before) {
+    long last = pair.truth(side).count();
+    long entries = pair.truth(side).entriesUpTo(last) - pair.truth(side).entriesUpTo(before);
+    String text = last == before ? "" : (before + 1) + " " + last + " " + entries;
+    pair.trace().show(Trace.Kind.BLOCK, Trace.chain(side), block.ref().number(), text);
+  }
+
+  /** Entries count from 1, each follows the one before, and each is what the source sent. */
+  private void checkExecutions() {
+    List<Execution> all = pair.contracts(side).executions();
+    int finalCount = pair.contracts(side).finalizedExecutions();
+    for (; executionsSeen < finalCount; executionsSeen++) {
+      Execution execution = all.get(executionsSeen);
+      long expected = executionsSeen + 1L;
+      pair.coverage()
+          .check(
+              Clause.DLV_1,
+              execution.index() == expected,
+              () -> "entry " + expected + " of side " + side + " is executed as " + execution);
+    }
+    String broken = pair.supply().violation().orElse("");
+    pair.coverage().check(Clause.DLV_4, broken.isEmpty(), () -> broken);
+  }
+
+  @Override
+  public void onDelivered(
+      Delivery delivery, int submitter, List<Outcome> outcomes, BlockHead block) {
+    pair.coverage().count(Clause.DLV_2);
+    pair.trace()
+        .tell(Trace.Kind.DELIVERED, pair.plan().nodeOf(side, submitter), delivery.sequence(), "");
+    guarded(() ->
+        pair.coverage()
+            .check(
+                Clause.DLV_3,
+                pair.truth(1 - side).entriesUpTo(delivery.sequence()) == delivery.lastIndex()
+                    && delivery.entries().stream().allMatch(this::isSent),
+                () -> "a false delivery was accepted: bundle " + delivery.sequence()));
+  }
+
+  private boolean isSent(OutboxEntry entry) {
+    return entry.equals(pair.contracts(1 - side).sent(entry.index()));
+  }
+
+  @Override
+  public void onRefused(Delivery delivery, int submitter, String reason) {
+    int node = pair.plan().nodeOf(side, submitter);
+    pair.coverage().count(Clause.DLV_3);
+    pair.trace().tell(Trace.Kind.REFUSED, node, delivery.sequence(), reason);
+    guarded(() ->
+        pair.coverage()
+            .check(
+                Clause.DLV_2,
+                !pair.plan().isFaultless()
+                    || !pair.plan().isCalm(side)
+                    || !pair.plan().isTakeoverPatient(side),
+                () ->
+                    pair.plan().nameOf(node)
+                        + " pays for a delivery that reverts in a fault-free run: "
+                        + reason));
+  }
+
+  @Override
+  public void onReorg(int depth) {
+    pair.trace().tell(Trace.Kind.REORG, Trace.chain(side), depth, "");
+  }
+
+  /** Violations must survive whatever called. */
+  private void guarded(Runnable check) {
+    try {
+      check.run();
+    } catch (Violation violation) {
+      pair.world().onViolation(violation);
+      throw violation;
+    }
+  }
+}

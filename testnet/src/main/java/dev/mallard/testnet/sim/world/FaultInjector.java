@@ -1,0 +1,178 @@
+package dev.mallard.testnet.sim.world;
+
+import dev.mallard.stake.StakeTable;
+import dev.mallard.testnet.sim.chain.RpcFault;
+import dev.mallard.testnet.sim.chain.VirtualChain;
+import dev.mallard.testnet.sim.disk.CrashFate;
+import dev.mallard.testnet.sim.disk.VirtualDisk;
+import dev.mallard.testnet.sim.plan.Fault;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Makes the planned faults happen, each in its time. */
+final class FaultInjector {
+  private static final int STALE_BLOCKS = 5;
+  private static final int PER_MILLE_OF_LOGS = 300;
+  private static final int PER_MILLE_OF_CALLS = 200;
+
+  private final World world;
+  private final Leavers leavers;
+
+  /** That each side has ended. */
+  private final int[] epochs;
+
+  FaultInjector(World world) {
+    this.world = world;
+    this.leavers = new Leavers(world);
+    this.epochs = new int[world.plan.sides().size()];
+  }
+
+  void schedule() {
+    for (Fault fault : world.plan.faults()) {
+      if (fault instanceof Fault.TablesEnd end) { // it is written in the tables
+        long seconds = VirtualChain.EPOCH_SECONDS + end.from() / 1000;
+        pairsOf(end.side()).forEach(pair -> pair.endTables(end.side(), seconds));
+      }
+      at(fault.from(), () -> begin(fault));
+      if (fault.to() != Fault.FOR_EVER) {
+        at(Math.min(fault.to(), world.plan.healAtMillis()), () -> end(fault));
+      }
+    }
+  }
+
+  private Stream<Pair> pairsOf(int side) {
+    return world.pairs.stream().filter(pair -> pair.has(side));
+  }
+
+  private void at(long millis, Runnable event) {
+    world.time.after(millis, event);
+  }
+
+  private void begin(Fault fault) {
+    switch (fault) {
+      case Fault.Crash crash -> world.node(crash.node()).crash(anyFate());
+      case Fault.Partition partition -> {
+        world.tell(
+            "a partition begins: "
+                + names(partition.group())
+                + (partition.isOneWay() ? " are not heard by the others" : " and the others"));
+        cut(partition, 1);
+      }
+      case Fault.SlowLinks slow -> {
+        world.tell(
+            "links of "
+                + world.plan.nameOf(slow.node())
+                + " are slow by "
+                + slow.extraMillis()
+                + " ms");
+        world.network.slow(slow.node(), slow.extraMillis());
+      }
+      case Fault.Rpc rpc -> {
+        world.tell("the chain RPC of " + world.plan.nameOf(rpc.node()) + ": " + rpc.kind());
+        world
+            .chain(world.plan.sideOf(rpc.node()))
+            .faults(world.plan.indexOf(rpc.node()))
+            .during(faultOf(rpc.kind()), rpc.to() - rpc.from());
+      }
+      case Fault.ChainHalt halt -> {
+        world.tell("chain " + world.plan.sideName(halt.side()) + " makes no blocks");
+        world.chain(halt.side()).halt(halt.to() - halt.from());
+      }
+      case Fault.TablesEnd end -> {
+        world.tell(
+            "chain " + world.plan.sideName(end.side()) + " no longer trusts any validator set");
+      }
+      case Fault.NewEpoch next -> {
+        StakeTable table = world.plan.tables(next.side()).get(++epochs[next.side()]);
+        world.tell(
+            "chain " + world.plan.sideName(next.side()) + " ends its epoch: " + table.stakes());
+        world.chain(next.side()).endEpoch(table);
+      }
+      case Fault.DiskFull full -> {
+        world.tell("the disk of " + world.plan.nameOf(full.node()) + " is full");
+        world.node(full.node()).disk().fill();
+      }
+      case Fault.DiskReads reads -> {
+        world.tell("the disk of " + world.plan.nameOf(reads.node()) + " cannot be read");
+        world.node(reads.node()).disk().failReads(Integer.MAX_VALUE);
+      }
+    }
+  }
+
+  private void end(Fault fault) {
+    switch (fault) {
+      case Fault.Crash crash -> world.node(crash.node()).start();
+      case Fault.Partition partition -> {
+        world.tell("a partition ends");
+        cut(partition, -1);
+      }
+      case Fault.SlowLinks slow -> {
+        world.tell("links of " + world.plan.nameOf(slow.node()) + " are as before");
+        world.network.slow(slow.node(), -slow.extraMillis());
+      }
+      case Fault.Rpc rpc ->
+          world.tell("the chain RPC of " + world.plan.nameOf(rpc.node()) + " is well");
+      case Fault.ChainHalt halt ->
+          world.tell("chain " + world.plan.sideName(halt.side()) + " goes on");
+      case Fault.TablesEnd end -> {
+        world.tell(
+            "chain " + world.plan.sideName(end.side()) + "'s council names the present validators");
+        pairsOf(end.side()).forEach(pair -> pair.renewTable(end.side()));
+      }
+      case Fault.NewEpoch next -> leavers.watch(next.side());
+      case Fault.DiskFull full -> {
+        world.tell("the disk of " + world.plan.nameOf(full.node()) + " has room again");
+        startAnew(world.node(full.node()), disk -> disk.freeSpace());
+      }
+      case Fault.DiskReads reads -> {
+        world.tell("the disk of " + world.plan.nameOf(reads.node()) + " can be read again");
+        startAnew(world.node(reads.node()), disk -> disk.failReads(0));
+      }
+    }
+  }
+
+  private static void startAnew(SimNode node, Consumer<VirtualDisk> mend) {
+    boolean wasUp = node.isUp() || node.isUnreadable();
+    node.crash(CrashFate.LOST);
+    mend.accept(node.disk());
+    if (wasUp) {
+      node.start();
+    }
+  }
+
+  private static RpcFault faultOf(Fault.RpcKind kind) {
+    return switch (kind) {
+      case DOWN -> new RpcFault.Down();
+      case STALE -> new RpcFault.Stale(STALE_BLOCKS);
+      case DROPS_LOGS -> new RpcFault.DropsLogs(PER_MILLE_OF_LOGS);
+      case ERRORS -> new RpcFault.Errors(PER_MILLE_OF_CALLS);
+      case BREAKS_FINALITY -> new RpcFault.BreaksFinality();
+    };
+  }
+
+  private CrashFate anyFate() {
+    return switch (world.random.nextInt(3)) {
+      case 0 -> CrashFate.LOST;
+      case 1 -> CrashFate.KEPT;
+      default -> underWay -> world.random.nextInt(underWay + 1);
+    };
+  }
+
+  private void cut(Fault.Partition partition, int change) {
+    for (int inside : partition.group().stream().sorted().toList()) {
+      for (int outside = 0; outside < world.plan.nodes(); outside++) {
+        if (!partition.group().contains(outside)) {
+          world.network.cut(inside, outside, change);
+          if (!partition.isOneWay()) {
+            world.network.cut(outside, inside, change);
+          }
+        }
+      }
+    }
+  }
+
+  private String names(Set<Integer> group) {
+    return group.stream().sorted().map(world.plan::nameOf).toList().toString();
+  }
+}

@@ -1,0 +1,284 @@
+package dev.mallard.testnet.sim.world;
+
+import dev.mallard.bundle.BuiltBundle;
+import dev.mallard.bundle.EntriesCodec;
+import dev.mallard.c3b.ack.LastCrossing;
+import dev.mallard.c3b.ack.PhiList;
+import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.c3b.stream.Certificate;
+import dev.mallard.c3b.stream.EncodedEntries;
+import dev.mallard.c3b.stream.OfferedBundle;
+import dev.mallard.c3b.stream.Signature;
+import dev.mallard.certify.AckDigest;
+import dev.mallard.certify.AttestationDigest;
+import dev.mallard.certify.Attestations;
+import dev.mallard.certify.QuackCertificate;
+import dev.mallard.certify.SignedAttestation;
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.sim.plan.Altered;
+import dev.mallard.wire.PeerMessage;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Makes false statements, signed where a liar's own key, or one of its league, can sign them. */
+final class Forgery {
+  private final Pair pair;
+  private final SimReplica self;
+  private final Random random;
+  private final AttestationDigest attestations;
+  private final AckDigest acks;
+
+  Forgery(Pair pair, SimReplica self, Random random) {
+    this.pair = pair;
+    this.self = self;
+    this.random = random;
+    StreamId outgoing = self.values().outgoing();
+    this.attestations =
+        new AttestationDigest(outgoing.destination(), pair.inboxOf(1 - self.side()));
+    this.acks = new AckDigest(outgoing.destination());
+  }
+
+  /** An ack for any number, signed. */
+  PeerMessage ack(StreamId stream, long cumulative, PhiList phi) {
+    Epoch epoch = self.values().topology().localTable().epoch();
+    Signature signature = self.key().sign(acks.of(stream, epoch, cumulative));
+    return new PeerMessage.AckMessage(
+        new SignedAck(stream, epoch, cumulative, signature), phi, anyCrossing(cumulative));
+  }
+
+  /** A quack for more than was acknowledged, under the same signatures. */
+  static PeerMessage raised(PeerMessage.QuackMessage message, int more) {
+    QuackCertificate proof = message.proof();
+    long quacked = proof.quacked() + more;
+    Map<ReplicaId, SignedAck> acks = new HashMap<>(proof.acks());
+    acks.replaceAll((signer, ack) -> Altered.of(ack, "cumulative", quacked));
+    return new PeerMessage.QuackMessage(
+        message.epoch(), new QuackCertificate(proof.stream(), quacked, acks));
+  }
+
+  /** The same bundle number with another accumulator, signed. */
+  PeerMessage otherAttestation(Attestation honest) {
+    return new PeerMessage.AttestationMessage(signed(Altered.of(honest, "acc", anyHash())));
+  }
+
+  /** A true statement with too little stake behind it. */
+  static PeerMessage withoutASigner(Certificate whole) {
+    BitSet signers = (BitSet) whole.signers().clone();
+    signers.clear(signers.length() - 1);
+    return new PeerMessage.CertificateMessage(
+        new Certificate(
+            whole.attestation(), signers, whole.signatures().subList(0, signers.cardinality())));
+  }
+
+  /** Of a bundle that may come one day: whoever keeps such statements keeps very many. */
+  PeerMessage attestationFarAhead() {
+    long sequence = 1L + random.nextInt(1 << 20);
+    Epoch epoch = self.values().topology().localTable().epoch();
+    return new PeerMessage.AttestationMessage(
+        signed(
+            new Attestation(
+                self.values().outgoing(), epoch, sequence, sequence, anyHash(), anyHash())));
+  }
+
+  private SignedAttestation signed(Attestation attestation) {
+    return new SignedAttestation(attestation, self.key().sign(attestations.of(attestation)));
+  }
+
+  private Hash32 anyHash() {
+    byte[] bytes = new byte[32];
+    random.nextBytes(bytes);
+    return Hash32.of(bytes);
+  }
+
+  /** A bundle that was heard, with something in it changed. */
+  Optional<PeerMessage> falseCopy(List<PeerMessage> heard) {
+    return heard.stream()
+        .filter(m -> m instanceof PeerMessage.BundleMessage)
+        .findFirst()
+        .map(this::mutated);
+  }
+
+  /** Says of whomever that a bundle came from it just now: slow pairs are waited for ([LOSS-1]). */
+  private LastCrossing anyCrossing(long cumulative) {
+    StakeTable sources = self.values().topology().remoteTable();
+    BridgeAddress sender = sources.keyOf(random.nextInt(sources.size()));
+    return new LastCrossing(sender, Math.max(0, cumulative - random.nextInt(4)));
+  }
+
+  /** The message with one thing changed that its signature or certificate should protect. */
+  PeerMessage mutated(PeerMessage message) {
+    return switch (message) {
+      case PeerMessage.BundleMessage m -> Altered.of(m, "bundle", mutated(m.bundle()));
+      case PeerMessage.AckMessage m -> {
+        Epoch epoch = random.nextBoolean() ? m.ack().epoch() : new Epoch(7);
+        long cumulative = m.ack().cumulative() + 1 + random.nextInt(20);
+        SignedAck said = Altered.of(m.ack(), Map.of("epoch", epoch, "cumulative", cumulative));
+        yield Altered.of(m, "ack", said);
+      }
+      case PeerMessage.AttestationMessage m -> {
+        Attestation said = m.signed().attestation();
+        long sequence = said.sequence() + random.nextInt(3);
+        long count = said.count() + random.nextInt(3);
+        Attestation other =
+            Altered.of(said, Map.of("sequence", sequence, "count", count, "acc", anyHash()));
+        yield Altered.of(m, "signed", Altered.of(m.signed(), "attestation", other));
+      }
+      case PeerMessage.AnnounceMessage m -> Altered.of(m, "stream", m.stream().reverse());
+      case PeerMessage.FetchMessage m ->
+          new PeerMessage.FetchMessage(m.stream(), -m.from(), random.nextInt());
+      default -> message;
+    };
+  }
+
+  private OfferedBundle mutated(OfferedBundle bundle) {
+    BundleHeader header = bundle.header();
+    return switch (random.nextInt(4)) {
+      case 0 -> with(bundle, "sequence", header.sequence() + 1);
+      case 1 -> with(bundle, "stream", header.stream().reverse());
+      case 2 -> with(bundle, "epoch", FormerValidators.EPOCH);
+      default -> new OfferedBundle(header, falseBody(bundle), bundle.proof());
+    };
+  }
+
+  private static OfferedBundle with(OfferedBundle bundle, String component, Object value) {
+    BundleHeader header = Altered.of(bundle.header(), component, value);
+    return new OfferedBundle(header, bundle.body(), bundle.proof());
+  }
+
+  private static EncodedEntries falseBody(OfferedBundle bundle) {
+    byte[] bytes = bundle.body().encoded().toArray();
+    bytes[bytes.length - 1] ^= 1;
+    return new EncodedEntries(Bytes.wrap(bytes));
+  }
+
+  /**
+   * A false bundle whose hash chain is whole, certified by all liars of this side together: they
+   * have at most r stake, which is not enough.
+   */
+  Optional<PeerMessage> shortCertificate() {
+    return falseBundle(Epoch.FIRST, this::ofTheLeague);
+  }
+
+  /** A false bundle whose hash chain is whole, certified by all validators of another epoch. */
+  Optional<PeerMessage> ofAnotherEpoch() {
+    FormerValidators former = former(self.side());
+    return falseBundle(
+        former.table().epoch(), header -> former.certify(Attestations.of(header), attestations));
+  }
+
+  /**
+   * Who has nothing to lose any more: strangers, or those of an epoch that everybody knows to be
+   * over ([EPOCH-5]).
+   */
+  private FormerValidators former(int side) {
+    int over = pair.epochsOver(side);
+    return over == 0 || random.nextBoolean()
+        ? FormerValidators.of(pair.plan().sides().get(side).table())
+        : FormerValidators.ended(pair.plan().tables(side).get(over - 1));
+  }
+
+  private Optional<PeerMessage> falseBundle(
+      Epoch epoch, Function<BundleHeader, Certificate> certify) {
+    long count = pair.truth(self.side()).count();
+    if (count == 0) {
+      return Optional.empty();
+    }
+    BuiltBundle real = pair.truth(self.side()).bundle(1 + random.nextLong(count));
+    if (real == null || real.header().epoch().equals(epoch)) {
+      return Optional.empty(); // what lies before an epoch's end all have
+    }
+    List<OutboxEntry> entries = new ArrayList<>(real.entries());
+    entries.set(0, richer(entries.getFirst()));
+    Hash32 acc = real.header().accBefore();
+    for (OutboxEntry entry : entries) {
+      acc = new KeccakAccumulator().extend(real.header().stream(), acc, entry);
+    }
+    BundleHeader header = Altered.of(real.header(), Map.of("epoch", epoch, "accAfter", acc));
+    return Optional.of(
+        new PeerMessage.BundleMessage(
+            new OfferedBundle(header, EntriesCodec.encode(entries), certify.apply(header)),
+            header.sequence(),
+            0));
+  }
+
+  private static OutboxEntry richer(OutboxEntry entry) {
+    return Altered.of(entry, "gasLimit", entry.gasLimit() + 1);
+  }
+
+  private Certificate ofTheLeague(BundleHeader header) {
+    Attestation attestation = Attestations.of(header);
+    Hash32 digest = attestations.of(attestation);
+    BitSet signers = new BitSet();
+    List<Signature> signatures = new ArrayList<>();
+    pair.plan()
+        .nodesOf(self.side())
+        .filter(pair.plan().liars()::containsKey)
+        .forEach(node -> {
+          signers.set(pair.plan().indexOf(node));
+          signatures.add(pair.replica(node).key().sign(digest));
+        });
+    return new Certificate(attestation, signers, signatures);
+  }
+
+  /**
+   * The delivery with richer entries, certified by all validators of another epoch of its source.
+   */
+  Delivery ofAnotherEpoch(Delivery delivery) {
+    List<OutboxEntry> entries = new ArrayList<>(delivery.entries());
+    entries.set(0, richer(entries.getFirst()));
+    Hash32 acc = pair.contracts(self.side()).inboxLatest().acc();
+    long count = delivery.firstIndex() - 1;
+    if (pair.contracts(self.side()).inboxLatest().count() != count) {
+      return delivery; // overtaken: there is nothing to continue
+    }
+    for (OutboxEntry entry : entries) {
+      acc = new KeccakAccumulator().extend(delivery.stream(), acc, entry);
+    }
+    FormerValidators former = former(1 - self.side());
+    Epoch epoch = former.table().epoch();
+    Attestation attestation =
+        new Attestation(
+            delivery.stream(),
+            epoch,
+            delivery.sequence(),
+            delivery.lastIndex(),
+            acc,
+            delivery.header());
+    AttestationDigest digests =
+        new AttestationDigest(delivery.stream().destination(), pair.inboxOf(self.side()));
+    Certificate made = former.certify(attestation, digests);
+    return Altered.of(
+        delivery,
+        Map.of(
+            "entries",
+            entries,
+            "epoch",
+            epoch,
+            "signers",
+            Bytes.wrap(made.signers().toByteArray()),
+            "signatures",
+            Bytes.concatenate(made.signatures().stream().map(Signature::compact).toList())));
+  }
+
+  /** The delivery with a certificate that does not fit it. */
+  Delivery wronglyCertified(Delivery delivery) {
+    return Altered.of(delivery, "sequence", delivery.sequence() + 1);
+  }
+}

@@ -1,0 +1,74 @@
+package dev.mallard.testnet.sim.world;
+
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.c3b.stream.Certificate;
+import dev.mallard.c3b.stream.Signature;
+import dev.mallard.certify.AttestationDigest;
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.Validator;
+import dev.mallard.testnet.sim.plan.SimSignatures;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Those who validated an RSM in another epoch. They have nothing to lose any more: liars got hold
+ * of all their keys ([DLV-3]).
+ */
+public final class FormerValidators {
+  /** Of those who never validated in a run; none has so many epochs. */
+  static final Epoch EPOCH = new Epoch(1_000);
+
+  private static final int KEYS_FROM = 1_000;
+
+  private final StakeTable table;
+  private final List<BridgeKey> keys;
+
+  private FormerValidators(StakeTable table, List<BridgeKey> keys) {
+    this.table = table;
+    this.keys = keys;
+  }
+
+  /** Others than those of any table of a run, with keys of their own and as much stake. */
+  public static FormerValidators of(StakeTable inForce) {
+    List<BridgeKey> keys = keys(inForce, KEYS_FROM);
+    List<Validator> validators =
+        IntStream.range(0, inForce.size())
+            .mapToObj(i -> new Validator(i, keys.get(i).address(), inForce.stakeOf(i)))
+            .toList();
+    return new FormerValidators(
+        new StakeTable(inForce.rsm(), EPOCH, validators, inForce.faultModel()), keys);
+  }
+
+  /** Those of an epoch of the run that is over. */
+  static FormerValidators ended(StakeTable table) {
+    return new FormerValidators(table, keys(table, 0));
+  }
+
+  private static List<BridgeKey> keys(StakeTable table, int from) {
+    SimSignatures scheme = new SimSignatures();
+    return IntStream.range(0, table.size())
+        .mapToObj(
+            i -> BridgeKey.of(scheme, SimSignatures.privateKey(table.rsm().value(), from + i)))
+        .toList();
+  }
+
+  /** Their stake table. */
+  public StakeTable table() {
+    return table;
+  }
+
+  /** All of them certify. */
+  Certificate certify(Attestation attestation, AttestationDigest digests) {
+    Hash32 digest = digests.of(attestation);
+    BitSet signers = new BitSet();
+    signers.set(0, keys.size());
+    List<Signature> signatures = new ArrayList<>();
+    keys.forEach(key -> signatures.add(key.sign(digest)));
+    return new Certificate(attestation, signers, signatures);
+  }
+}

@@ -1,0 +1,155 @@
+package dev.mallard.testnet.sim.world;
+
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.testnet.sim.chain.VirtualChain;
+import dev.mallard.testnet.sim.chain.VirtualContracts;
+import dev.mallard.testnet.sim.disk.CrashFate;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.spec.Violation;
+import dev.mallard.testnet.sim.time.Timeline;
+import java.util.List;
+
+/**
+ * Lets things happen in a world: faults first, then healing, after which everything is owed within
+ * {@link LivenessBound} ([G-2]).
+ */
+public final class Run {
+  private static final int DONE_CHECK_MILLIS = 250;
+  public static final int START_SPREAD_MILLIS = 50;
+
+  private final World world;
+  private final SimPlan plan;
+  private final Timeline time;
+  private final List<Clients> clients;
+  private boolean isHealed;
+
+  public Run(World world) {
+    this.world = world;
+    this.plan = world.plan;
+    this.time = world.time;
+    this.clients = world.pairs.stream().map(Clients::new).toList();
+  }
+
+  /**
+   * Goes on until everything that is owed has happened.
+   *
+   * @throws Violation if a guarantee is broken
+   */
+  public void toEnd() {
+    begin();
+    long deadline = plan.healAtMillis() + LivenessBound.millis(world.pairs);
+    long nextLook = 0;
+    while (!isHealed || time.now() < nextLook || !isDone()) {
+      if (isHealed && time.now() >= nextLook) {
+        nextLook = time.now() + DONE_CHECK_MILLIS;
+      }
+      boolean hasMore = time.advance(deadline);
+      world.throwIfViolated();
+      if (!hasMore) {
+        throw new Violation(
+            "G-2", "not everything was delivered by " + deadline + " ms: " + owed());
+      }
+    }
+    for (Pair pair : world.pairs) {
+      pair.replicas().stream()
+          .filter(Run::isOwed)
+          .forEach(settled -> world.coverage.count(Clause.G_2));
+      pair.checkers().tell(each -> each.onEnd());
+    }
+  }
+
+  private void begin() {
+    world.chains.forEach(VirtualChain::start);
+    for (SimNode node : world.nodes) {
+      time.after(world.random.nextInt(START_SPREAD_MILLIS), node::start);
+    }
+    new FaultInjector(world).schedule();
+    clients.forEach(Clients::schedule);
+    time.after(plan.healAtMillis(), this::heal);
+  }
+
+  private void heal() {
+    isHealed = true;
+    world.tell("all faults are over");
+    world.network.heal();
+    for (SimNode node : world.nodes) {
+      if (!plan.isLostForEver(node.number())) {
+        world.chain(node.side()).faults(node.index()).heal();
+        node.disk().freeSpace();
+        node.disk().failReads(0);
+        if (node.isSick()) {
+          node.crash(CrashFate.LOST);
+        }
+        node.start();
+      }
+    }
+  }
+
+  private boolean isDone() {
+    return clients.stream().allMatch(Clients::areDone)
+        && world.pairs.stream().allMatch(Run::isSettled);
+  }
+
+  private static boolean isSettled(Pair pair) {
+    for (int side = 0; side < 2; side++) {
+      VirtualContracts source = pair.contracts(side);
+      VirtualContracts destination = pair.contracts(1 - side);
+      if (source.finalizedOutboxCount() != source.outboxCount()
+          || destination.inboxFinalized().count() != source.outboxCount()) {
+        return false;
+      }
+    }
+    return pair.replicas().stream().allMatch(replica -> isSettled(pair, replica));
+  }
+
+  private static boolean isOwed(SimReplica replica) {
+    return replica.isHonest()
+        && !replica.process().hasLeft()
+        && !replica.pair().plan().isLostForEver(replica.node());
+  }
+
+  private static boolean isSettled(Pair pair, SimReplica replica) {
+    if (!isOwed(replica)) {
+      return true;
+    }
+    BridgeReplica running = replica.replica();
+    return running != null
+        && running.destination().core().held() == pair.truth(1 - replica.side()).count()
+        && running.source().core().quacked() == pair.truth(replica.side()).count();
+  }
+
+  private String owed() {
+    StringBuilder text = new StringBuilder();
+    for (Pair pair : world.pairs) {
+      for (int side = 0; side < 2; side++) {
+        text.append("stream ")
+            .append(pair.plan().sideName(side))
+            .append('-')
+            .append(pair.plan().sideName(1 - side))
+            .append(": sent ")
+            .append(pair.contracts(side).outboxCount())
+            .append(", accepted ")
+            .append(pair.contracts(1 - side).inboxFinalized().count())
+            .append(", bundles ")
+            .append(pair.truth(side).count())
+            .append("; ");
+      }
+      for (SimReplica replica : pair.replicas()) {
+        if (!isSettled(pair, replica)) {
+          BridgeReplica running = replica.replica();
+          text.append(replica.name())
+              .append(' ')
+              .append(
+                  running == null
+                      ? "is down; "
+                      : running.source().core().status()
+                          + " "
+                          + running.destination().core().status()
+                          + "; ");
+        }
+      }
+    }
+    return text.toString();
+  }
+}

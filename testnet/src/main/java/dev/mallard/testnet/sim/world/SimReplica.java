@@ -1,0 +1,423 @@
+package dev.mallard.testnet.sim.world;
+
+import dev.mallard.c3b.stream.Signature;
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.Submission;
+import dev.mallard.deliver.DeliveryLimits;
+import dev.mallard.follow.LinkFollower;
+import dev.mallard.follow.LinkListener;
+import dev.mallard.net.PeerTransport;
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.ReplicaPorts;
+import dev.mallard.replica.ReplicaValues;
+import dev.mallard.replica.StreamLoop;
+import dev.mallard.replica.Topology;
+import dev.mallard.stake.BelievedTable;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.EpochTables;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.store.CommitQueue;
+import dev.mallard.store.Journal;
+import dev.mallard.store.RecoveredDestination;
+import dev.mallard.store.StoreException;
+import dev.mallard.testnet.sim.chain.VirtualRpc;
+import dev.mallard.testnet.sim.disk.VirtualDisk;
+import dev.mallard.testnet.sim.disk.VirtualJournal;
+import dev.mallard.testnet.sim.forward.ForwardingSubmitter;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.time.VirtualWorkers;
+import dev.mallard.wire.PeerMessage;
+import dev.mallard.wire.WireFormat;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link SimNode} does in one {@link Pair}: the real {@link BridgeReplica} on virtual loops,
+ * network and chain. Nodes are numbered within the pair here.
+ */
+public final class SimReplica {
+  private static final int ENTRIES_OF_A_DELIVERY_MAX = 128;
+
+  private static final int REGISTRY_MILLIS = 15_000;
+
+  public static final int IDLE_TICK_MILLIS = 1_000;
+
+  private final Pair pair;
+  private final World world;
+  private final SimNode process;
+  private final int node;
+
+  /** Of the present life: what stake tables a process has learnt, only its disk keeps. */
+  private ReplicaValues values;
+
+  private final @Nullable ByzantineReplica liar;
+  private final List<StreamLoop> loops = new ArrayList<>();
+  private @Nullable BridgeReplica replica;
+  private @Nullable RecoveredDestination held;
+
+  SimReplica(Pair pair, SimNode process, int node) {
+    this.pair = pair;
+    this.world = pair.world();
+    this.process = process;
+    this.node = node;
+    this.values = newValues();
+    this.liar =
+        pair.plan().liars().containsKey(node)
+            ? new ByzantineReplica(pair, this, pair.plan().liars().get(node))
+            : null;
+  }
+
+  private ReplicaValues newValues() {
+    SimPlan plan = pair.plan();
+    int side = side();
+    StakeTable local = plan.sides().get(side).table();
+    StakeTable remote = plan.sides().get(1 - side).table();
+    return new ReplicaValues(
+        Topology.of(local, remote, index()),
+        plan.c3b(),
+        new DeliveryLimits(ENTRIES_OF_A_DELIVERY_MAX, plan.turnBundles(), plan.takeoverBlocks()),
+        pair.inboxOf(side),
+        pair.inboxOf(1 - side),
+        plan.retentionBundles(),
+        BundleLimits.V1,
+        Optional.empty(),
+        plan.wire().allToAllMax());
+  }
+
+  // --- life and death ---
+
+  /** Takes up what the disk remembers. */
+  BridgeReplica open(VirtualJournal disk, VirtualWorkers workers, ChainConnector chain)
+      throws StoreException {
+    values = newValues();
+    EpochTables remotes = values.topology().remotes();
+    remotes.settle(pair.contracts(side()).believed());
+    remotes.onTime(VirtualLoop.wallMillis(world.time));
+    Mutant mutant = isHonest() ? world.mutant : Mutant.NONE;
+    Journal watched = isHonest() ? new WatchedJournal(pair, this, disk) : disk;
+    ReplicaPorts ports =
+        new ReplicaPorts(
+            name -> newLoop(),
+            workers,
+            workers,
+            process.workers(world::rpcMillis),
+            transport(),
+            watched,
+            world.index,
+            submitter(chain.submitter(values.incoming())),
+            key(),
+            world.scheme,
+            process::wakeFollower);
+    BridgeReplica made =
+        new BridgeReplica(
+            mutant.values(this, values),
+            mutant.ports(this, ports),
+            mutant.machines(this, world.machines()));
+    replica = made;
+    held = disk.loadDestination(values.incoming());
+    return made;
+  }
+
+  /** Begins; returns what is to be read of the chain for it. */
+  LinkFollower start(ChainConnector chain) {
+    BridgeReplica made = Objects.requireNonNull(replica);
+    if (isHonest()) {
+      pair.checkers()
+          .tell(each -> each.onStart(this, made.recovered(), Objects.requireNonNull(held)));
+    }
+    made.start();
+    lookAtRegistry(made);
+    return new LinkFollower(
+        chain, made.source().stream(), made.recovered().cursor(), 0, new Reading(made));
+  }
+
+  /** As the node does it now and then. */
+  private void lookAtRegistry(BridgeReplica running) {
+    if (running == replica) {
+      if (running.source().isUncertified()) {
+        pair.contracts(side()).registered().ifPresent(running.source()::onRegistry);
+      }
+      world.time.after(REGISTRY_MILLIS, () -> lookAtRegistry(running));
+    }
+  }
+
+  void startLying() {
+    if (liar != null) {
+      liar.start(life());
+    }
+  }
+
+  void stop() {
+    loops.forEach(StreamLoop::close);
+    loops.clear();
+    replica = null;
+  }
+
+  /** What a node does with the news of its chain, but for what is for people. */
+  private final class Reading implements LinkListener {
+    private final BridgeReplica replica;
+
+    Reading(BridgeReplica replica) {
+      this.replica = replica;
+    }
+
+    @Override
+    public boolean isReadWanted() {
+      return replica.source().isReadWanted();
+    }
+
+    @Override
+    public void onOutbox(OutboxRead.Progress progress) {
+      replica.source().onOutbox(progress);
+    }
+
+    @Override
+    public void onFinalityBroken(BlockRef expected, BlockRef found) {
+      replica.source().onFinalityBroken(expected, found);
+    }
+
+    @Override
+    public void onInbox(InboxState latest, InboxState finalized) {
+      replica.destination().onInbox(latest, finalized);
+    }
+
+    @Override
+    public void onInboxEpoch(BelievedTable believed) {
+      replica.destination().onInboxEpoch(believed);
+    }
+
+    @Override
+    public void onInboxEvents(List<InboxEvent> events) {
+      for (InboxEvent event : events) {
+        if (event instanceof InboxEvent.Delivered done) {
+          keyOf(done.submitter())
+              .ifPresent(key -> replica.destination().onDelivered(done.sequence(), key));
+        }
+      }
+    }
+  }
+
+  /** Whose account this is on the chain of this replica. */
+  private Optional<BridgeAddress> keyOf(BridgeAddress account) {
+    return pair.replicas().stream()
+        .filter(each -> each.side() == side())
+        .filter(each -> VirtualRpc.account(each.index()).equals(account))
+        .map(each -> each.key().address())
+        .findFirst();
+  }
+
+  private StreamLoop newLoop() {
+    VirtualLoop loop =
+        new VirtualLoop(
+            world.time,
+            new VirtualLoop.Pace(
+                values.c3b().tickMillis(),
+                Math.max(values.c3b().tickMillis(), IDLE_TICK_MILLIS),
+                queueMax(),
+                world::lagMillis),
+            new VirtualLoop.Watch() {
+              @Override
+              public void onStep() {
+                if (isHonest() && replica != null) {
+                  pair.checkers().tell(each -> each.onStep(SimReplica.this));
+                }
+              }
+
+              @Override
+              public void onHalt(Throwable cause) {
+                process.onSick();
+                tell("a stream halts: " + cause.getMessage());
+                if (isHonest()) {
+                  pair.checkers().tell(each -> each.onHalt(SimReplica.this, cause));
+                }
+              }
+            });
+    loops.add(loop);
+    return loop;
+  }
+
+  /** Something that is rare and needs words. */
+  void tell(String what) {
+    pair.trace().tell(node, what);
+  }
+
+  // --- peers and chain ---
+
+  private PeerTransport transport() {
+    PeerTransport network = new NodeTransport();
+    return liar == null ? world.mutant.transport(this, network) : liar.transport(network);
+  }
+
+  private DeliverySubmitter submitter(DeliverySubmitter honest) {
+    if (liar != null) {
+      return liar.submitter(honest);
+    }
+    return new ForwardingSubmitter(
+        honest,
+        delivery -> {
+          Submission submission = honest.submit(delivery);
+          if (submission instanceof Submission.Sent) {
+            pair.checkers().tell(each -> each.onSubmitted(this, delivery));
+          }
+          return submission;
+        });
+  }
+
+  /** What this node gives to the network. */
+  private final class NodeTransport implements PeerTransport {
+    @Override
+    public boolean send(ReplicaId to, PeerMessage message) {
+      return SimReplica.this.send(pair.nodeOf(to), message);
+    }
+
+    @Override
+    public boolean isConnected(ReplicaId peer) {
+      return pair.isConnected(node, pair.nodeOf(peer));
+    }
+
+    @Override
+    public int wireVersion(ReplicaId peer) {
+      return isConnected(peer)
+          ? pair.plan().wireVersion(node, pair.nodeOf(peer))
+          : WireFormat.VERSION_MIN;
+    }
+  }
+
+  /** Sends for this node, whoever thought of it. */
+  public boolean send(int to, PeerMessage message) {
+    if (message.wireVersion() > pair.plan().wireVersion(node, to)) {
+      return false; // as a real link drops it
+    }
+    if (isHonest()) {
+      pair.checkers().tell(each -> each.onSend(this, to, message));
+    }
+    pair.trace().onSend(node, to, message);
+    return world.network.send(process.number(), pair.numberOf(to), message);
+  }
+
+  /** A message reached it; what is handed on to the node, null for nothing. */
+  @Nullable PeerMessage onArrival(int from, PeerMessage message) {
+    if (isHonest()) {
+      pair.checkers().tell(each -> each.onArrival(from, this, message));
+    }
+    if (liar != null) {
+      liar.onHeard(message);
+    }
+    return isHonest() ? world.mutant.arrival(this, from, message) : message;
+  }
+
+  // --- views ---
+
+  /** The pair of chains that it serves. */
+  public Pair pair() {
+    return pair;
+  }
+
+  /** The process that it belongs to. */
+  public SimNode process() {
+    return process;
+  }
+
+  /** {@code a0}, {@code b3}. */
+  public String name() {
+    return process.name();
+  }
+
+  /** Its number among all nodes of the pair. */
+  public int node() {
+    return node;
+  }
+
+  /** 0 or 1. */
+  public int side() {
+    return pair.plan().sideOf(node);
+  }
+
+  /** What may wait for a loop or for the workers, from outside. */
+  public int queueMax() {
+    return process.queueMax();
+  }
+
+  /** What waits for its disk; null if it never ran. */
+  public @Nullable CommitQueue commits() {
+    return process.commits();
+  }
+
+  /** Its index in its stake table. */
+  public int index() {
+    return pair.plan().indexOf(node);
+  }
+
+  /** Whether it does what the protocol says. */
+  public boolean isHonest() {
+    return process.isHonest();
+  }
+
+  /** Whether its process runs. */
+  public boolean isUp() {
+    return process.isUp();
+  }
+
+  /** How often it was started. */
+  public int life() {
+    return process.life();
+  }
+
+  /** What a node runs; null while it is down. */
+  public @Nullable BridgeReplica replica() {
+    return replica;
+  }
+
+  /** Its values. */
+  public ReplicaValues values() {
+    return values;
+  }
+
+  /** Another replica of its pair. */
+  public SimReplica peer(ReplicaId other) {
+    return pair.replica(pair.nodeOf(other));
+  }
+
+  /** Signs with this replica's key. */
+  public Signature sign(Hash32 digest) {
+    return key().sign(digest);
+  }
+
+  /** Whether a node is of the same RSM. */
+  public boolean isLocal(int other) {
+    return pair.plan().sideOf(other) == side();
+  }
+
+  /** Whether this replica has a node for one of those who validate now. */
+  public boolean isInOffice(int other) {
+    Topology topology = values.topology();
+    StakeTable now = isLocal(other) ? topology.localTable() : topology.remoteTable();
+    return now.indexOf(pair.plan().replicaOf(other)).isPresent();
+  }
+
+  /** Sends to all others of the same RSM. */
+  public void sendToLocalPeers(PeerMessage message) {
+    pair.plan().nodesOf(side()).filter(peer -> peer != node).forEach(peer -> send(peer, message));
+  }
+
+  BridgeKey key() {
+    return process.key();
+  }
+
+  /** The disk of its process. */
+  public VirtualDisk disk() {
+    return process.disk();
+  }
+}

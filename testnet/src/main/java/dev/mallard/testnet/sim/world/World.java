@@ -1,0 +1,248 @@
+package dev.mallard.testnet.sim.world;
+
+import dev.mallard.certify.AckDigest;
+import dev.mallard.certify.AttestationDigest;
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.SignerCheck;
+import dev.mallard.chain.Accumulator;
+import dev.mallard.replica.StateMachines;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.store.MessageIndex;
+import dev.mallard.testnet.sim.chain.RememberedAccumulator;
+import dev.mallard.testnet.sim.chain.VirtualChain;
+import dev.mallard.testnet.sim.forward.SilentIndex;
+import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.plan.SimSignatures;
+import dev.mallard.testnet.sim.spec.Coverage;
+import dev.mallard.testnet.sim.spec.Violation;
+import dev.mallard.testnet.sim.time.Timeline;
+import dev.mallard.testnet.sim.trace.Trace;
+import dev.mallard.wire.PeerMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Two or more chains, the node processes of their validators, and everything that can go wrong, in
+ * virtual time. What any two chains have to do with each other is a {@link Pair}'s.
+ */
+public final class World implements VirtualNetwork.Arrivals {
+  /** Bundles that readings under way may add beyond the window when a node is killed. */
+  public static final int READING_BUNDLES_MAX = 256;
+
+  final SimPlan plan;
+  final Mutant mutant;
+  public final Timeline time = new Timeline();
+  final Random random;
+  public final Coverage coverage = new Coverage();
+  final RememberedAccumulator accumulator = new RememberedAccumulator();
+  public final SimSignatures scheme = new SimSignatures();
+  final SignerCheck signers = new SignerCheck(scheme);
+  final MessageIndex index = new SilentIndex();
+  final VirtualNetwork network;
+  private final List<AckDigest> ackDigests = new ArrayList<>();
+  private final List<AttestationDigest> attestationDigests = new ArrayList<>();
+  final List<VirtualChain> chains = new ArrayList<>();
+  final List<SimNode> nodes = new ArrayList<>();
+  public final List<Pair> pairs = new ArrayList<>();
+  private @Nullable Violation violation;
+
+  public World(
+      SimPlan plan, Mutant mutant, boolean isTraced, Function<Pair, List<Checker>> checkers) {
+    this.plan = plan;
+    this.mutant = mutant;
+    this.random = new Random(plan.seed() ^ 0x5DEECE66DL);
+    this.network = new VirtualNetwork(time, random, plan.net(), plan.nodes(), this);
+    int sides = plan.sides().size();
+    for (int side = 0; side < sides; side++) {
+      RsmId id = plan.sides().get(side).table().rsm();
+      ackDigests.add(new AckDigest(id));
+      attestationDigests.add(new AttestationDigest(id, inboxOf(side)));
+      Random itsOwn = new Random(plan.seed() * 7 + side);
+      chains.add(new VirtualChain(id, time, plan.sides().get(side).chain(), itsOwn));
+    }
+    for (int node = 0; node < plan.nodes(); node++) {
+      nodes.add(new SimNode(this, node, keyOf(node)));
+    }
+    for (int one = 0; one < sides; one++) {
+      for (int other = one + 1; other < sides; other++) {
+        pairs.add(new Pair(this, one, other, isTraced, checkers));
+      }
+    }
+  }
+
+  private BridgeKey keyOf(int node) {
+    long rsm = plan.sides().get(plan.sideOf(node)).table().rsm().value();
+    return BridgeKey.of(scheme, SimSignatures.privateKey(rsm, plan.indexOf(node)));
+  }
+
+  /** The Inbox of a side's chain. */
+  static BridgeAddress inboxOf(int side) {
+    byte[] address = new byte[BridgeAddress.ADDRESS_BYTES];
+    address[0] = (byte) (0xA0 + side);
+    return BridgeAddress.of(address, 0);
+  }
+
+  void onViolation(Violation found) {
+    if (violation == null) {
+      violation = found;
+    }
+  }
+
+  /** Ends the run with the first violation, wherever it was thrown. */
+  void throwIfViolated() {
+    Violation found = violation;
+    if (found != null) {
+      throw found;
+    }
+  }
+
+  // --- processes and what they say ---
+
+  void onUp(SimNode node) {
+    tell(node, Trace.Kind.STARTS);
+    network.onStart(node.number());
+  }
+
+  void onDown(SimNode node) {
+    tell(node, Trace.Kind.KILLED);
+    network.onKilled(node.number());
+  }
+
+  private void tell(SimNode node, Trace.Kind kind) {
+    node.replicas().forEach(each -> each.pair().trace().tell(kind, each.node(), 0, ""));
+  }
+
+  /** A fault begins or ends. */
+  void tell(String what) {
+    pairs.forEach(pair -> pair.trace().tell(Trace.Kind.FAULT, Trace.NOBODY, 0, what));
+  }
+
+  @Override
+  public void onConnected(int one, int other) {
+    nodes.get(one).onConnected(other);
+    nodes.get(other).onConnected(one);
+  }
+
+  @Override
+  public boolean isUp(int node) {
+    return nodes.get(node).isUp();
+  }
+
+  @Override
+  public int life(int node) {
+    return nodes.get(node).life();
+  }
+
+  @Override
+  public void onMessage(int from, int to, PeerMessage message) {
+    nodes.get(to).onMessage(from, message);
+  }
+
+  @Override
+  public void onFate(int from, int to, PeerMessage message, Trace.Fate fate, long until) {
+    pairOf(from, to, message).onFate(from, to, message, fate, until);
+  }
+
+  /** Whose matter a message is: of the two chains between which it goes, or else of its stream. */
+  Pair pairOf(int from, int to, PeerMessage message) {
+    if (pairs.size() == 1) {
+      return pairs.getFirst();
+    }
+    int one = plan.sideOf(from);
+    int other = plan.sideOf(to);
+    List<Pair> theirs = pairs.stream().filter(pair -> pair.has(one) && pair.has(other)).toList();
+    return theirs.stream()
+        .filter(pair -> pair.isAbout(message))
+        .findFirst()
+        .orElseGet(theirs::getFirst);
+  }
+
+  // --- how long things take ---
+
+  private long upTo(int millis) {
+    return millis == 0 ? 0 : random.nextInt(millis + 1);
+  }
+
+  long lagMillis() {
+    return upTo(plan.machine().lagMillis());
+  }
+
+  long workMillis() {
+    return upTo(plan.machine().workMillis());
+  }
+
+  long fsyncMillis() {
+    return upTo(plan.machine().fsyncMillis());
+  }
+
+  long rpcMillis() {
+    return upTo(plan.machine().rpcMillis());
+  }
+
+  // --- what is there ---
+
+  /** State machines as a node makes them, but that what one has hashed another need not. */
+  StateMachines machines() {
+    return new StateMachines() {
+      @Override
+      public Accumulator accumulator() {
+        return accumulator;
+      }
+
+      @Override
+      public AckDigest ackDigest(RsmId source) {
+        return ackDigests.get(sideOf(source));
+      }
+
+      @Override
+      public AttestationDigest attestationDigest(
+          RsmId destination, BridgeAddress inbox, Optional<BridgeAddress> sourceOutbox) {
+        return attestationDigests.get(sideOf(destination));
+      }
+    };
+  }
+
+  /** What acks are signed over that go to a side. */
+  AckDigest ackDigest(int side) {
+    return ackDigests.get(side);
+  }
+
+  /** What attestations are signed over for a side's Inbox. */
+  AttestationDigest attestationDigest(int side) {
+    return attestationDigests.get(side);
+  }
+
+  VirtualChain chain(int side) {
+    return chains.get(side);
+  }
+
+  SimNode node(int number) {
+    return nodes.get(number);
+  }
+
+  private int sideOf(RsmId rsm) {
+    for (int side = 0; side < plan.sides().size(); side++) {
+      if (plan.sides().get(side).table().rsm().equals(rsm)) {
+        return side;
+      }
+    }
+    throw new IllegalArgumentException("no side has the chain " + rsm);
+  }
+
+  int nodeOf(ReplicaId id) {
+    int side = sideOf(id.rsm());
+    return plan.nodeOf(side, plan.sides().get(side).table().indexOf(id).orElseThrow());
+  }
+
+  ReplicaId idOf(int node) {
+    StakeTable table = plan.sides().get(plan.sideOf(node)).table();
+    return table.replica(plan.indexOf(node));
+  }
+}

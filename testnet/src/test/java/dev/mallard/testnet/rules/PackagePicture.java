@@ -1,0 +1,80 @@
+package dev.mallard.testnet.rules;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The Mermaid flowchart of a page that has the comment {@code %% packages}. A node's id is its
+ * package below {@code dev.mallard}, with underscores for dots; it stands for the sub-packages too,
+ * unless they are drawn.
+ */
+record PackagePicture(Set<String> packages, List<Arrow> arrows) {
+  private static final String ROOT = "dev.mallard.";
+
+  record Arrow(String from, String to) {}
+
+  static PackagePicture in(String page) {
+    int start = page.indexOf("%% packages");
+    Set<String> packages = new TreeSet<>();
+    List<Arrow> arrows = new ArrayList<>();
+    for (String line : page.substring(start, page.indexOf("```", start)).lines().toList()) {
+      if (line.isBlank() || line.strip().matches("%%.*|subgraph .*|end")) {
+        continue;
+      }
+      List<String> before = List.of();
+      for (String group : line.split("-->", -1)) {
+        List<String> names = Arrays.stream(group.split("&")).map(PackagePicture::name).toList();
+        packages.addAll(names);
+        before.forEach(from -> names.forEach(to -> arrows.add(new Arrow(from, to))));
+        before = names;
+      }
+    }
+    return new PackagePicture(packages, arrows);
+  }
+
+  /** A label that is not the id's package stays in the name, which then matches no package. */
+  private static String name(String node) {
+    String text = node.strip().replace('_', '.');
+    return text.replaceFirst("^(.+)\\[\\1]$", "$1");
+  }
+
+  /** Where the picture and the code differ. */
+  List<String> errors(JavaClasses code) {
+    Set<String> errors = new TreeSet<>();
+    Set<String> found = new HashSet<>();
+    Set<Arrow> dependencies = new HashSet<>();
+    for (JavaClass type : code) {
+      String top = type.getPackageName().substring(ROOT.length()).replaceFirst("\\..*", "");
+      Optional<String> from = nodeOf(type);
+      if (from.isEmpty()) {
+        errors.add(top + " is missing");
+        continue;
+      }
+      found.add(from.get());
+      type.getDirectDependenciesFromSelf().stream()
+          .flatMap(dependency -> nodeOf(dependency.getTargetClass()).stream())
+          .forEach(to -> dependencies.add(new Arrow(from.get(), to)));
+    }
+    packages.stream()
+        .filter(name -> !found.contains(name))
+        .forEach(name -> errors.add("no package " + name));
+    arrows.stream()
+        .filter(arrow -> !dependencies.contains(arrow))
+        .forEach(arrow -> errors.add(arrow.from() + " does not depend on " + arrow.to()));
+    return List.copyOf(errors);
+  }
+
+  private Optional<String> nodeOf(JavaClass type) {
+    return packages.stream()
+        .filter(name -> (type.getPackageName() + ".").startsWith(ROOT + name + "."))
+        .max(Comparator.comparingInt(String::length));
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mallard.testnet.sim.plan;
+
+import org.jspecify.annotations.NullMarked;

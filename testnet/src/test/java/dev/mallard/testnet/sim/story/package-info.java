@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.testnet.sim.story;
-
-import org.jspecify.annotations.NullMarked;
