@@ -1,5 +1,7 @@
 package dev.mallard.testnet.app;
 
+import picocli.CommandLine;
+import java.util.Objects;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.localnet.EtcdChain;
 import dev.mallard.testnet.localnet.LocalNetwork;
@@ -108,7 +110,8 @@ final class TestnetCommand implements Runnable {
           int seconds,
       @Mixin JsonOption json)
       throws IOException, InterruptedException {
-    Range.check(spec.subcommands().get("status"), "--seconds", seconds, 0, SAMPLE_SECONDS_MAX);
+    CommandLine status = Objects.requireNonNull(spec.subcommands().get("status"));
+    Range.check(status, "--seconds", seconds, 0, SAMPLE_SECONDS_MAX);
     return NetworkTable.print(folder.folder(), Duration.ofSeconds(seconds), json);
   }
 

@@ -23,11 +23,8 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ArchitectureTest {
   private static final String[] GENERATED = {
-    "dev.mallard.contracts..", "dev.mallard.chain.generated.."
+    "dev.mallard.contracts..", "dev.mallard.chain.generated..", "dev.mallard.rest.."
   };
-
-  /** Sub-packages that still depend on their parent. */
-  private static final String[] OPEN_CYCLES = {"dev.mallard.c3b.*"};
 
   private JavaClasses all = new ClassFileImporter().importClasses();
 
@@ -196,7 +193,8 @@ final class ArchitectureTest {
   @Test
   void thePictureShowsEveryTopLevelPackageAndOnlyWhatExists() throws IOException {
     String page = Files.readString(SpecMapTest.ROOT.resolve("docs/ARCHITECTURE.md"));
-    assertEquals(List.of(), PackagePicture.in(page).errors(all));
+    JavaClasses withoutGeneratedClient = all.that(not(resideInAnyPackage("dev.mallard.rest..")));
+    assertEquals(List.of(), PackagePicture.in(page).errors(withoutGeneratedClient));
   }
 
   @Test
@@ -218,7 +216,6 @@ final class ArchitectureTest {
         .should()
         .beFreeOfCycles()
         .ignoreDependency(resideInAnyPackage(GENERATED), resideInAnyPackage(GENERATED))
-        .ignoreDependency(resideInAnyPackage(OPEN_CYCLES), resideInAnyPackage("dev.mallard.c3b"))
         .check(all);
   }
 }

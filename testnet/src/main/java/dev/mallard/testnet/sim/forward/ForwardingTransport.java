@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.forward;
 
-import dev.mallard.c3b.PeerFault;
+import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
