@@ -1,7 +1,5 @@
 package dev.mallard.testnet.app;
 
-import picocli.CommandLine;
-import java.util.Objects;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.localnet.EtcdChain;
 import dev.mallard.testnet.localnet.LocalNetwork;
@@ -16,7 +14,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,7 +1,6 @@
 package dev.mallard.testnet.bench;
 
 import dev.mallard.c3b.ack.SignedAck;
-import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.net.PeerTransport;

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.bench.scale;
 
-import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.chain.ChainConnector;
