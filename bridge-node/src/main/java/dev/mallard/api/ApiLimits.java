@@ -1,6 +1,6 @@
 package dev.mallard.api;
 
-import dev.mallard.store.MessageQuery;
+import dev.mallard.store.index.MessageQuery;
 import java.util.Locale;
 
 /**

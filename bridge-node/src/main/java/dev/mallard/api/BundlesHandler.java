@@ -6,7 +6,7 @@ import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.StoreException;
+import dev.mallard.store.kv.StoreException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.mallard.api;
 
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.MessageQuery;
-import dev.mallard.store.MessageStage;
-import dev.mallard.store.StoreException;
+import dev.mallard.store.index.MessageQuery;
+import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.kv.StoreException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.mallard.api;
 
-import dev.mallard.store.StoreException;
+import dev.mallard.store.kv.StoreException;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.mallard.api;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.MessageRecord;
+import dev.mallard.store.index.MessageRecord;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -3,7 +3,7 @@ package dev.mallard.api;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.setup.MessageDetails;
-import dev.mallard.store.MessageRecord;
+import dev.mallard.store.index.MessageRecord;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
 import java.util.Optional;

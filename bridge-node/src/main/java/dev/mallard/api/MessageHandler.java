@@ -1,7 +1,7 @@
 package dev.mallard.api;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.store.MessageRecord;
+import dev.mallard.store.index.MessageRecord;
 import java.util.Optional;
 import java.util.Set;
 

@@ -5,9 +5,9 @@ import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.stake.RsmId;
-import dev.mallard.store.MessageFate;
-import dev.mallard.store.MessageRecord;
-import dev.mallard.store.MessageStage;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -22,7 +22,7 @@ final class MessageJson {
   private MessageJson() {}
 
   static JsonObject of(MessageRecord message, String waitsOn) {
-    MessageFate fate = message.fate();
+    MessageOutcome fate = message.fate();
     JsonObject json =
         new JsonObject()
             .put("id", message.id())
@@ -57,7 +57,7 @@ final class MessageJson {
     return json;
   }
 
-  private static Optional<JsonObject> error(MessageFate fate) {
+  private static Optional<JsonObject> error(MessageOutcome fate) {
     if (fate.delay().filter(d -> d.state() == TransferDelay.State.CANCELLED).isPresent()) {
       return Optional.of(
           error("Cancelled", "the tokens were held back, found to be forged, and not paid"));
@@ -105,7 +105,7 @@ final class MessageJson {
         .put("id", Long.toString(delay.id()));
   }
 
-  private static JsonArray stages(MessageFate fate) {
+  private static JsonArray stages(MessageOutcome fate) {
     JsonArray rows = new JsonArray();
     for (MessageStage stage : MessageStage.values()) {
       Long millis = fate.times().get(stage);

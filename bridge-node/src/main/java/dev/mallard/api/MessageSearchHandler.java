@@ -1,8 +1,8 @@
 package dev.mallard.api;
 
 import dev.mallard.config.Eip55;
-import dev.mallard.store.MessageParty;
-import dev.mallard.store.MessageQuery;
+import dev.mallard.store.index.MessageParty;
+import dev.mallard.store.index.MessageQuery;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;

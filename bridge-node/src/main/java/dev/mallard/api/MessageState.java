@@ -1,9 +1,9 @@
 package dev.mallard.api;
 
 import dev.mallard.chain.Outcome;
-import dev.mallard.store.MessageFate;
-import dev.mallard.store.MessageRecord;
-import dev.mallard.store.MessageStage;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Locale;
@@ -58,7 +58,7 @@ enum MessageState {
   }
 
   static MessageState of(MessageRecord message) {
-    MessageFate fate = message.fate();
+    MessageOutcome fate = message.fate();
     if (fate.isExecuted() && fate.delay().isPresent()) {
       switch (fate.delay().get().state()) {
         case LIMIT, PAUSE -> {
@@ -90,7 +90,7 @@ enum MessageState {
    * destination that the receipt came. But not for ever: the other chain's nodes forget, too.
    */
   static boolean isFinal(MessageRecord message) {
-    MessageFate fate = message.fate();
+    MessageOutcome fate = message.fate();
     if (message.mayRunAgain()
         || message.waitsAt().isPresent()
         || fate.untakenAnswer().isPresent()) {
@@ -106,7 +106,7 @@ enum MessageState {
         && isOlder(fate, mayWait ? HEARSAY_MILLIS_MAX : DETAILS_MILLIS_MAX);
   }
 
-  private static boolean isOlder(MessageFate fate, long millis) {
+  private static boolean isOlder(MessageOutcome fate, long millis) {
     long newest = fate.times().values().stream().mapToLong(Long::longValue).max().orElse(0);
     return System.currentTimeMillis() - newest > millis;
   }

@@ -2,9 +2,9 @@ package dev.mallard.api;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.MessageIndex;
-import dev.mallard.store.MessageRecord;
-import dev.mallard.store.StoreException;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.kv.StoreException;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.mallard.api;
 
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.MessageIndex;
-import dev.mallard.store.MessageQuery;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageQuery;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;

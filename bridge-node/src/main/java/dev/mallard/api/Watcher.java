@@ -2,7 +2,7 @@ package dev.mallard.api;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.MessageRecord;
+import dev.mallard.store.index.MessageRecord;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;

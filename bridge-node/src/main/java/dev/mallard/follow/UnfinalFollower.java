@@ -5,7 +5,7 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.UnfinalEntries;
-import dev.mallard.store.MessageIndex;
+import dev.mallard.store.index.MessageIndex;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

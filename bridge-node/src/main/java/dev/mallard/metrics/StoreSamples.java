@@ -1,6 +1,6 @@
 package dev.mallard.metrics;
 
-import dev.mallard.store.StoreMetrics;
+import dev.mallard.store.kv.StoreMetrics;
 import java.util.function.Supplier;
 
 /** Samples of the store. */

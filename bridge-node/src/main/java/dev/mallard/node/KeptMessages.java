@@ -2,8 +2,8 @@ package dev.mallard.node;
 
 import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.MessageIndex;
-import dev.mallard.store.StoreException;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.kv.StoreException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 

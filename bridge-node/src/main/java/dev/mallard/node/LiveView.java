@@ -14,11 +14,11 @@ import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
-import dev.mallard.store.MessageFate;
-import dev.mallard.store.MessageIndex;
-import dev.mallard.store.MessageRecord;
-import dev.mallard.store.MessageStage;
-import dev.mallard.store.StoreException;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.kv.StoreException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -234,7 +234,7 @@ final class LiveView implements NodeView {
   }
 
   private static String waitsOn(MessageRecord message, ChainLink link) {
-    MessageFate fate = message.fate();
+    MessageOutcome fate = message.fate();
     if (message.waitsAt().isPresent()) {
       return fate.delay().map(LiveView::waitsOn).orElse("");
     }

@@ -3,7 +3,7 @@ package dev.mallard.node;
 import dev.mallard.net.NetLimits;
 import dev.mallard.replica.SharedBytes;
 import dev.mallard.replica.StreamMemory;
-import dev.mallard.store.StoreLimits;
+import dev.mallard.store.kv.StoreLimits;
 
 /**
  * The heap that messages may take in a node, however many peers and streams it has ([G-4]). Each

@@ -5,7 +5,7 @@ import dev.mallard.certify.SignatureScheme;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.net.PeerTransport;
-import dev.mallard.store.RecordStore;
+import dev.mallard.store.kv.RecordStore;
 import io.netty.channel.Channel;
 import java.io.IOException;
 

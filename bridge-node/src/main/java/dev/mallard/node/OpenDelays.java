@@ -4,8 +4,8 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.limit.BoundedMap;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.MessageIndex;
-import dev.mallard.store.StoreException;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.kv.StoreException;
 import java.util.List;
 import java.util.Map;
 

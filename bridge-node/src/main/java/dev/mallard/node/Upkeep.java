@@ -14,7 +14,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.store.BridgeStore;
-import dev.mallard.store.FinalizedState;
+import dev.mallard.store.journal.FinalizedState;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.HashSet;

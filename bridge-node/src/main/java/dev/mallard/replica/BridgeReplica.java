@@ -8,9 +8,9 @@ import dev.mallard.certify.SignerCheck;
 import dev.mallard.deliver.DeliveryPlan;
 import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.RecoveredDestination;
-import dev.mallard.store.RecoveredSource;
-import dev.mallard.store.StoreException;
+import dev.mallard.store.journal.RecoveredDestination;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.kv.StoreException;
 
 /**
  * One replica of one RSM in its pair of streams: at the source of the outgoing one, at the

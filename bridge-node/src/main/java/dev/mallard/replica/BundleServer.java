@@ -5,7 +5,7 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.limit.LogThrottle;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.StoreException;
+import dev.mallard.store.kv.StoreException;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

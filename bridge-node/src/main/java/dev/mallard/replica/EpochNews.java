@@ -7,7 +7,7 @@ import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.StoreWrite;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -9,11 +9,11 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
-import dev.mallard.store.MessageFate;
-import dev.mallard.store.MessageIndex;
-import dev.mallard.store.MessageRecord;
-import dev.mallard.store.MessageStage;
-import dev.mallard.store.StoreException;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.kv.StoreException;
 import dev.mallard.wire.PeerMessage;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -112,7 +112,7 @@ public final class FactExchange {
 
   private boolean isMoreToKnow(MessageRecord message) {
     RsmId other = topology.remoteTable().rsm();
-    MessageFate fate = message.fate();
+    MessageOutcome fate = message.fate();
     boolean isChanging = message.waitsAt().equals(Optional.of(other));
     return message.stream().destination().equals(other)
         ? (fate.has(MessageStage.QUACKED) || fate.has(MessageStage.RECEIPT))

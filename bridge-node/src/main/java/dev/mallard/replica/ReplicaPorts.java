@@ -4,8 +4,8 @@ import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignerRecovery;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.net.PeerTransport;
-import dev.mallard.store.Journal;
-import dev.mallard.store.MessageIndex;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.journal.Journal;
 
 /**
  * What a replica needs of the world.

@@ -16,7 +16,7 @@ import dev.mallard.deliver.DeliveryTurns;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.store.RecoveredDestination;
+import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.wire.WireFormat;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.mallard.replica;
 
-import dev.mallard.store.Journal;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.Journal;
+import dev.mallard.store.journal.StoreWrite;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

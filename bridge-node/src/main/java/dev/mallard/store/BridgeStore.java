@@ -7,6 +7,27 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.IndexColumns;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.RocksMessageIndex;
+import dev.mallard.store.journal.CommitQueue;
+import dev.mallard.store.journal.ContradictionException;
+import dev.mallard.store.journal.FinalizedState;
+import dev.mallard.store.journal.GroupCommit;
+import dev.mallard.store.journal.Journal;
+import dev.mallard.store.journal.JournalColumns;
+import dev.mallard.store.journal.PayloadEraser;
+import dev.mallard.store.journal.RecoveredDestination;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.journal.StoreIdentity;
+import dev.mallard.store.journal.StoreRecovery;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.RecordStore;
+import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.store.kv.StoreMetrics;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +45,27 @@ import org.slf4j.LoggerFactory;
  * replica's, or damaged, is refused and left as it is.
  */
 public final class BridgeStore implements Journal, AutoCloseable {
+  /** All column families of the database. */
+  public static final List<Family> FAMILIES =
+      List.of(
+          Family.DEFAULT,
+          JournalColumns.META,
+          JournalColumns.CURSOR,
+          JournalColumns.OUTBOUND,
+          JournalColumns.CERTIFICATE,
+          JournalColumns.ATTESTED,
+          JournalColumns.HIGH_WATER,
+          JournalColumns.FRONTIER,
+          JournalColumns.INBOUND,
+          JournalColumns.EXECUTED,
+          JournalColumns.EVIDENCE,
+          JournalColumns.STAKES,
+          IndexColumns.MESSAGE,
+          IndexColumns.STAGE,
+          IndexColumns.ARRIVAL,
+          IndexColumns.TRANSACTION,
+          IndexColumns.SENDER);
+
   private static final Logger LOG = LoggerFactory.getLogger(BridgeStore.class);
 
   private final StoreDatabase database;

@@ -13,6 +13,20 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.IndexColumns;
+import dev.mallard.store.index.JournalOneMessage;
+import dev.mallard.store.journal.JournalColumns;
+import dev.mallard.store.journal.StakesCodec;
+import dev.mallard.store.journal.StoreIdentity;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.Column;
+import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.RecordBatch;
+import dev.mallard.store.kv.RecordReader;
+import dev.mallard.store.kv.RecordWriter;
+import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreKeys;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -28,23 +42,7 @@ import java.util.Optional;
 final class JournalOne {
   static final int VERSION = 1;
   static final List<Family> FAMILIES =
-      List.of(
-          Family.DEFAULT,
-          Family.META,
-          Family.CURSOR,
-          Family.OUTBOUND,
-          Family.CERTIFICATE,
-          Family.ATTESTED,
-          Family.HIGH_WATER,
-          Family.FRONTIER,
-          Family.INBOUND,
-          Family.EXECUTED,
-          Family.EVIDENCE,
-          Family.STAKES,
-          Family.MESSAGE,
-          Family.MESSAGE_ARRIVAL,
-          Family.MESSAGE_TRANSACTION,
-          Family.MESSAGE_SENDER);
+      BridgeStore.FAMILIES.stream().filter(family -> family != IndexColumns.STAGE).toList();
 
   private static final byte NEXT_VERSION = 2;
   private static final int RECORD_BYTES_MAX = 1 << 20;
@@ -62,42 +60,24 @@ final class JournalOne {
     this.inboxes = Map.copyOf(inboxes);
   }
 
-  void convert(Family family, StoreMigration.Sink sink) throws StoreException {
-    original.scanAll(
-        family,
-        row -> {
-          convert(family, row.key(), row.value(), sink);
-          return true;
-        });
-  }
-
-  private void convert(Family family, byte[] key, byte[] record, StoreMigration.Sink sink)
-      throws StoreException {
-    RecordReader in = new RecordReader(record, original.naming(family, key));
-    switch (family) {
-      case DEFAULT, MESSAGE_ARRIVAL, MESSAGE_SENDER -> sink.put(family, key, record);
-      case META ->
-          sink.put(
-              family,
-              key,
-              Arrays.equals(key, StoreFolder.IDENTITY_KEY) ? renumbered(record, in) : record);
-      case CURSOR, OUTBOUND, CERTIFICATE, ATTESTED, HIGH_WATER, INBOUND, EXECUTED ->
-          sink.put(family, key, renumbered(record, in));
-      case FRONTIER -> {
-        StoreWrite.QuackFrontier frontier =
-            in.whole(VERSION, r -> frontier(StoreKeys.streamOf(key), r));
-        sink.put(family, key, bytes(StoreCodec.encode(out, frontier)));
-      }
-      case EVIDENCE -> {
-        StoreWrite.Evidence evidence = in.whole(VERSION, r -> evidence(StoreKeys.streamOf(key), r));
-        sink.put(
-            family,
-            StoreKeys.replica(evidence.stream(), evidence.replica().key()),
-            bytes(StoreCodec.encode(out, evidence)));
-      }
-      case STAKES -> convertStakes(ByteBuffer.wrap(key), in, sink);
-      case MESSAGE -> in.whole(VERSION, r -> JournalOneMessage.read(key, r)).write(out, sink);
-      case MESSAGE_TRANSACTION, MESSAGE_STAGE -> {} // derived from the messages
+  /** Adds a row's successors to a batch; none for transactions, which messages list again. */
+  void convert(Family family, byte[] key, byte[] record, RecordBatch batch) throws StoreException {
+    RecordReader in = original.reader(family, key, record);
+    if (family == JournalColumns.FRONTIER) {
+      JournalColumns.FRONTIER.put(
+          batch, out, in.whole(VERSION, r -> frontier(StoreKeys.streamOf(key), r)));
+    } else if (family == JournalColumns.EVIDENCE) {
+      JournalColumns.EVIDENCE.put(
+          batch, out, in.whole(VERSION, r -> evidence(StoreKeys.streamOf(key), r)));
+    } else if (family == JournalColumns.STAKES) {
+      convertStakes(ByteBuffer.wrap(key), in, batch);
+    } else if (family == IndexColumns.MESSAGE) {
+      in.whole(VERSION, r -> JournalOneMessage.read(key, r)).write(out, batch);
+    } else if (family instanceof Column<?>
+        || (family == JournalColumns.META && Arrays.equals(key, StoreFolder.IDENTITY_KEY))) {
+      batch.put(family, key, renumbered(record, in));
+    } else if (family != IndexColumns.TRANSACTION) {
+      batch.put(family, key, record);
     }
   }
 
@@ -116,7 +96,7 @@ final class JournalOne {
     for (int left = in.u16(); left > 0; left--) {
       int position = in.u16();
       SignedAck ack =
-          new SignedAck(stream, new Epoch(in.u64()), in.u64(), StoreCodec.signature(in));
+          new SignedAck(stream, new Epoch(in.u64()), in.u64(), JournalColumns.signature(in));
       BridgeAddress signer =
           scheme
               .recover(digests.of(stream, ack.epoch(), ack.cumulative()), ack.signature())
@@ -130,8 +110,8 @@ final class JournalOne {
 
   /** Under a wrong signing domain the two signatures recover to different keys. */
   private StoreWrite.Evidence evidence(StreamId stream, RecordReader in) throws StoreException {
-    SignedAttestation one = StoreCodec.signedAttestation(stream, in);
-    SignedAttestation other = StoreCodec.signedAttestation(stream, in);
+    SignedAttestation one = JournalColumns.signedAttestation(stream, in);
+    SignedAttestation other = JournalColumns.signedAttestation(stream, in);
     Optional<BridgeAddress> signer = signer(one);
     if (signer.isEmpty() || !signer.equals(signer(other))) {
       throw new StoreException(
@@ -155,24 +135,16 @@ final class JournalOne {
   }
 
   /** A chain had a single epoch, which certified its streams from the first bundle. */
-  private void convertStakes(ByteBuffer key, RecordReader in, StoreMigration.Sink sink)
+  private void convertStakes(ByteBuffer key, RecordReader in, RecordBatch batch)
       throws StoreException {
     StakeTable table =
         in.whole(
             VERSION, r -> StakesCodec.table(new RsmId(key.getLong()), new Epoch(key.getLong()), r));
     for (StreamId stream : owner.streams()) {
       if (stream.source().equals(table.rsm())) {
-        sink.put(
-            Family.STAKES,
-            StoreKeys.numbered(stream, table.epoch().number()),
-            bytes(StakesCodec.encode(out, new EpochStart(table, 1))));
+        JournalColumns.STAKES.put(
+            batch, out, new StoreWrite.Stakes(stream, new EpochStart(table, 1)));
       }
     }
-  }
-
-  private static byte[] bytes(ByteBuffer record) {
-    byte[] bytes = new byte[record.remaining()];
-    record.get(bytes);
-    return bytes;
   }
 }

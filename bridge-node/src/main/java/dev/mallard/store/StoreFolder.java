@@ -3,6 +3,16 @@ package dev.mallard.store;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.journal.JournalColumns;
+import dev.mallard.store.journal.StoreIdentity;
+import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.RecordBatch;
+import dev.mallard.store.kv.RecordWriter;
+import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreFailures;
+import dev.mallard.store.kv.StoreKeys;
+import dev.mallard.store.kv.StoreLimits;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +32,6 @@ import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteBatch;
 
 /**
  * A store's folder: {@code db} is RocksDB, {@code native} holds RocksDB's library while the node
@@ -45,6 +54,7 @@ final class StoreFolder {
   /** What a fresh file system has in its root. */
   private static final String LOST_AND_FOUND = "lost+found";
 
+  private static final String RUN_ITS_VERSION = "Run the version that wrote it";
   private static final int NAMES_SHOWN_MAX = 5;
   private static final byte[] FORMAT_KEY = "format".getBytes(StandardCharsets.UTF_8);
   static final byte[] IDENTITY_KEY = "identity".getBytes(StandardCharsets.UTF_8);
@@ -88,7 +98,8 @@ final class StoreFolder {
       checkReadOnly();
     }
     StoreDatabase database =
-        StoreDatabase.open(folder, folder.resolve(DATABASE), limits, /* create= */ false);
+        StoreDatabase.open(
+            folder, folder.resolve(DATABASE), limits, BridgeStore.FAMILIES, /* create= */ false);
     try {
       checkIdentity(database);
       FolderPrivacy.restrict(folder); // only now: a refused folder is left as it is
@@ -112,13 +123,9 @@ final class StoreFolder {
               .limit(NAMES_SHOWN_MAX)
               .toList();
       if (!strangers.isEmpty()) {
-        throw new StoreException(
-            String.format(
-                    Locale.ROOT,
-                    "store %s holds files that are not a store's (%s). Choose an absent or empty folder, or move them away; nothing was",
-                    folder,
-                    String.join(", ", strangers))
-                + " changed");
+        throw refused(
+            "holds files that are not a store's (" + String.join(", ", strangers) + ")",
+            "Choose an absent or empty folder, or move them away");
       }
     }
     if (!Files.isWritable(folder)) {
@@ -138,14 +145,13 @@ final class StoreFolder {
   private void create() throws IOException {
     Path unfinished = folder.resolve(UNFINISHED);
     deleteUnfinished(unfinished);
-    try (StoreDatabase fresh = StoreDatabase.open(folder, unfinished, limits, /* create= */ true);
-        WriteBatch batch = new WriteBatch()) {
-      RecordWriter out = new RecordWriter(IDENTITY_BYTES_MAX);
-      batch.put(fresh.handle(Family.META), FORMAT_KEY, out.begin(FORMAT).endArray());
-      batch.put(fresh.handle(Family.META), IDENTITY_KEY, encode(out, identity));
+    try (StoreDatabase fresh =
+            StoreDatabase.open(
+                folder, unfinished, limits, BridgeStore.FAMILIES, /* create= */ true);
+        RecordBatch batch = fresh.newBatch()) {
+      batch.put(JournalColumns.META, FORMAT_KEY, new byte[] {FORMAT});
+      batch.put(JournalColumns.META, IDENTITY_KEY, encode(identity));
       fresh.write(batch, /* sync= */ true);
-    } catch (RocksDBException e) {
-      throw StoreFailures.of(folder, "create it", e);
     }
     renameDurably(folder, UNFINISHED, DATABASE);
   }
@@ -189,14 +195,10 @@ final class StoreFolder {
               folder.resolve(DATABASE),
               StoreFailures.REMEDY_DAMAGED));
     }
-    if (!found.contains(Family.META.title())) {
-      throw new StoreException(
-          String.format(
-                  Locale.ROOT,
-                  "store %s is a RocksDB database of something else (column families %s). Point the node to its own folder; nothing was",
-                  folder,
-                  found)
-              + " changed");
+    if (!found.contains(JournalColumns.META.title())) {
+      throw refused(
+          "is a RocksDB database of something else (column families " + found + ")",
+          "Point the node to its own folder");
     }
     return found;
   }
@@ -206,20 +208,16 @@ final class StoreFolder {
   }
 
   private void checkFamilies(Set<String> found) throws StoreException {
-    Set<String> expected = titles(List.of(Family.values()));
+    Set<String> expected = titles(BridgeStore.FAMILIES);
     List<String> unknown = found.stream().filter(title -> !expected.contains(title)).toList();
     if (!unknown.isEmpty()) {
       throw StoreFailures.newer("store " + folder, "it has the column families " + unknown);
     }
     if (!found.equals(expected)) {
-      throw new StoreException(
-          String.format(
-                  Locale.ROOT,
-                  "store %s was written by another version of this program: it has the column families %s, this version knows %s. Run the",
-                  folder,
-                  found,
-                  expected)
-              + " version that wrote it; nothing was changed");
+      String difference =
+          "it has the column families " + found + ", this version knows " + expected;
+      throw refused(
+          "was written by another version of this program: " + difference, RUN_ITS_VERSION);
     }
   }
 
@@ -229,42 +227,42 @@ final class StoreFolder {
     try {
       meta =
           StoreDatabase.openReadOnly(
-              folder, folder.resolve(DATABASE), limits, List.of(Family.DEFAULT, Family.META));
+              folder,
+              folder.resolve(DATABASE),
+              limits,
+              List.of(Family.DEFAULT, JournalColumns.META));
     } catch (StoreException unreadable) {
       // Without the lock, a running node's compaction looks like damage. The locking open tells
       // which.
       return;
     }
     try (meta) {
-      checkOwner(meta, StoreCodec.VERSION);
+      checkOwner(meta, JournalColumns.VERSION);
     }
   }
 
   private void checkIdentity(StoreDatabase database) throws StoreException {
-    if (!checkOwner(database, StoreCodec.VERSION).equals(identity)) {
-      writeIdentity(database);
+    if (!checkOwner(database, JournalColumns.VERSION).equals(identity)) {
+      database.putDurably(JournalColumns.META, IDENTITY_KEY, encode(identity));
     }
   }
 
   /** Returns the stored identity, if the store has this journal version and is this replica's. */
   private StoreIdentity checkOwner(StoreDatabase database, int journal) throws StoreException {
     byte[] format =
-        database.get(Family.META, FORMAT_KEY).orElseThrow(() -> missing("format version"));
+        database.get(JournalColumns.META, FORMAT_KEY).orElseThrow(() -> missing("format version"));
     int found = format.length == 1 ? format[0] & 0xff : -1;
     if (found > FORMAT) {
       throw StoreFailures.newer(
           "store " + folder, "format version " + found + ", this program reads " + FORMAT);
     }
     if (found != FORMAT) {
-      throw new StoreException(
-          String.format(
-              Locale.ROOT,
-              "store %s has format version %s, this program reads %d. Run the version that wrote it; nothing was changed",
-              folder,
-              found < 0 ? "unknown" : found,
-              FORMAT));
+      String version = found < 0 ? "unknown" : Integer.toString(found);
+      throw refused(
+          "has format version " + version + ", this program reads " + FORMAT, RUN_ITS_VERSION);
     }
-    byte[] record = database.get(Family.META, IDENTITY_KEY).orElseThrow(() -> missing("identity"));
+    byte[] record =
+        database.get(JournalColumns.META, IDENTITY_KEY).orElseThrow(() -> missing("identity"));
     StoreIdentity owner = decode(record, database, journal);
     if (!owner.rsm().equals(identity.rsm())) {
       throw foreign("RSM " + owner.rsm(), "RSM " + identity.rsm());
@@ -276,13 +274,13 @@ final class StoreFolder {
   }
 
   private StoreException foreign(String owner, String here) {
+    return refused(
+        "belongs to " + owner + ", but this node is " + here, "Point each node to its own folder");
+  }
+
+  private StoreException refused(String finding, String remedy) {
     return new StoreException(
-        String.format(
-            Locale.ROOT,
-            "store %s belongs to %s, but this node is %s. Point each node to its own folder; nothing was changed",
-            folder,
-            owner,
-            here));
+        "store " + folder + " " + finding + ". " + remedy + "; nothing was changed");
   }
 
   private StoreException missing(String what) {
@@ -290,18 +288,9 @@ final class StoreFolder {
         "store " + folder + " has lost its " + what + ". " + StoreFailures.REMEDY_DAMAGED);
   }
 
-  private void writeIdentity(StoreDatabase database) throws StoreException {
-    try (WriteBatch batch = new WriteBatch()) {
-      byte[] record = encode(new RecordWriter(IDENTITY_BYTES_MAX), identity);
-      batch.put(database.handle(Family.META), IDENTITY_KEY, record);
-      database.write(batch, /* sync= */ true);
-    } catch (RocksDBException e) {
-      throw StoreFailures.of(folder, "record its new streams", e);
-    }
-  }
-
-  private static byte[] encode(RecordWriter out, StoreIdentity identity) {
-    out.begin(StoreCodec.VERSION)
+  private static byte[] encode(StoreIdentity identity) {
+    RecordWriter out = new RecordWriter(IDENTITY_BYTES_MAX);
+    out.begin(JournalColumns.VERSION)
         .u64(identity.rsm().value())
         .raw(identity.key().toBytes())
         .u16(identity.streams().size());
@@ -311,13 +300,13 @@ final class StoreFolder {
 
   private static StoreIdentity decode(byte[] record, StoreDatabase database, int journal)
       throws StoreException {
-    return new RecordReader(record, database.naming(Family.META, IDENTITY_KEY))
+    return database
+        .reader(JournalColumns.META, IDENTITY_KEY, record)
         .whole(
             journal,
             r -> {
               RsmId rsm = new RsmId(r.u64());
-              BridgeAddress key =
-                  BridgeAddress.of(r.raw(BridgeAddress.ADDRESS_BYTES).toArrayUnsafe());
+              BridgeAddress key = r.address();
               List<StreamId> streams = new ArrayList<>();
               for (int left = r.u16(); left > 0; left--) {
                 streams.add(StoreKeys.streamOf(r.raw(StoreKeys.STREAM_BYTES).toArrayUnsafe()));

@@ -1,5 +1,12 @@
 package dev.mallard.store;
 
+import dev.mallard.store.journal.JournalColumns;
+import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.RecordBatch;
+import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreFailures;
+import dev.mallard.store.kv.StoreLimits;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -7,8 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
-import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,11 +44,6 @@ final class StoreMigration {
     JournalOne check(StoreDatabase original) throws StoreException;
   }
 
-  /** Takes converted records. */
-  interface Sink {
-    void put(Family family, byte[] key, byte[] record) throws StoreException;
-  }
-
   StoreMigration(Path folder, StoreLimits limits, Consumer<String> onStep) {
     this.folder = folder;
     this.limits = limits;
@@ -72,7 +72,7 @@ final class StoreMigration {
       }
       try (StoreDatabase original =
           StoreDatabase.openReadOnly(folder, database, limits, JournalOne.FAMILIES)) {
-        copy(source.check(original));
+        copy(original, source.check(original));
       }
       onStep.accept("copied");
       StoreFolder.renameDurably(folder, StoreFolder.DATABASE, ORIGINAL);
@@ -85,40 +85,36 @@ final class StoreMigration {
     }
   }
 
-  private void copy(JournalOne original) throws IOException {
+  private void copy(StoreDatabase original, JournalOne converter) throws IOException {
     LOG.info(
         "store {}: migrating from journal {} to {}",
         folder,
         JournalOne.VERSION,
-        StoreCodec.VERSION);
+        JournalColumns.VERSION);
     StoreFolder.deleteUnfinished(folder.resolve(COPY));
     try (StoreDatabase copy =
-            StoreDatabase.open(folder, folder.resolve(COPY), limits, /* create= */ true);
-        WriteBatch batch = new WriteBatch()) {
+            StoreDatabase.open(
+                folder, folder.resolve(COPY), limits, BridgeStore.FAMILIES, /* create= */ true);
+        RecordBatch batch = copy.newBatch()) {
       // The identity is near the front of the list, so it is written last: a partial copy never
       // opens.
       for (Family family : JournalOne.FAMILIES.reversed()) {
-        original.convert(family, sink(copy, batch));
+        original.scanAll(
+            family,
+            row -> {
+              converter.convert(family, row.key(), row.value(), batch);
+              if (batch.sizeBytes() >= BATCH_BYTES_MAX) {
+                write(copy, batch);
+              }
+              return true;
+            });
         write(copy, batch);
         onStep.accept(family.title());
       }
     }
   }
 
-  private Sink sink(StoreDatabase copy, WriteBatch batch) {
-    return (family, key, record) -> {
-      try {
-        batch.put(copy.handle(family), key, record);
-      } catch (RocksDBException e) {
-        throw StoreFailures.of(folder, "migrate it", e);
-      }
-      if (batch.getDataSize() >= BATCH_BYTES_MAX) {
-        write(copy, batch);
-      }
-    };
-  }
-
-  private static void write(StoreDatabase copy, WriteBatch batch) throws StoreException {
+  private static void write(StoreDatabase copy, RecordBatch batch) throws StoreException {
     copy.write(batch, /* sync= */ true);
     batch.clear();
   }

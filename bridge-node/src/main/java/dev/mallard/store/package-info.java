@@ -1,6 +1,6 @@
 /**
- * What must survive: RocksDB, one column family a kind of record, group commit, recovery ([G-3],
- * docs/ARCHITECTURE.md).
+ * A node's data folder: one RocksDB database with the journal and the message index, and its
+ * migrations ([G-3], docs/ARCHITECTURE.md).
  */
 @NullMarked
 package dev.mallard.store;

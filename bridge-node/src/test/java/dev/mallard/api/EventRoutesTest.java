@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.store.MessageStage;
+import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -8,12 +8,12 @@ import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.MessageFate;
-import dev.mallard.store.MessageIndex;
-import dev.mallard.store.MessageQuery;
-import dev.mallard.store.MessageRecord;
-import dev.mallard.store.MessageStage;
-import dev.mallard.store.StoreException;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.store.index.MessageQuery;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.kv.StoreException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -121,7 +121,7 @@ final class FakeMessageIndex implements MessageIndex {
             100,
             Optional.of(TRANSFER),
             Optional.of(TRANSACTION),
-            new MessageFate(
+            new MessageOutcome(
                 Optional.empty(),
                 Optional.empty(),
                 outcome,

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.config.NodeConfig;
-import dev.mallard.store.MessageStage;
+import dev.mallard.store.index.MessageStage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

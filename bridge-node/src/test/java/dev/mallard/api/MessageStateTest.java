@@ -7,9 +7,9 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.MessageFate;
-import dev.mallard.store.MessageRecord;
-import dev.mallard.store.MessageStage;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ final class MessageStateTest {
             0,
             Optional.empty(),
             Optional.empty(),
-            new MessageFate(
+            new MessageOutcome(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(Outcome.EXECUTED),

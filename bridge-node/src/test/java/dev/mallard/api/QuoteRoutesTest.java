@@ -8,7 +8,7 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.setup.QuoteRequest;
-import dev.mallard.store.MessageStage;
+import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -13,10 +13,10 @@ import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.MessageFate;
-import dev.mallard.store.MessageRecord;
-import dev.mallard.store.MessageStage;
-import dev.mallard.store.StoreException;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.kv.StoreException;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -132,7 +132,7 @@ class FactExchangeTest {
         0,
         Optional.empty(),
         stream.equals(OUT) || outcome.isPresent() ? Optional.of(Blocks.hash(3)) : Optional.empty(),
-        new MessageFate(
+        new MessageOutcome(
             outcome.map(known -> Blocks.hash(4)),
             Optional.empty(),
             outcome,

@@ -34,14 +34,14 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
-import dev.mallard.store.ContradictionException;
-import dev.mallard.store.FinalizedState;
-import dev.mallard.store.MessageFate;
-import dev.mallard.store.MessageStage;
-import dev.mallard.store.StoreException;
-import dev.mallard.store.StoreIdentity;
-import dev.mallard.store.StoreLimits;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.index.MessageOutcome;
+import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.journal.ContradictionException;
+import dev.mallard.store.journal.FinalizedState;
+import dev.mallard.store.journal.StoreIdentity;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.wire.PeerMessage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -354,7 +354,7 @@ class RewindsTest {
             .orElseThrow()
             .fate()
             .has(MessageStage.EXECUTED));
-    MessageFate third = sourceStore.messages().find(STREAM, 3).orElseThrow().fate();
+    MessageOutcome third = sourceStore.messages().find(STREAM, 3).orElseThrow().fate();
     assertTrue(third.has(MessageStage.CERTIFIED));
     assertFalse(third.has(MessageStage.EXECUTED));
   }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.mallard.bundle.Blocks;
-import dev.mallard.store.ContradictionException;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.ContradictionException;
+import dev.mallard.store.journal.StoreWrite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.stake.Epoch;
@@ -18,6 +19,13 @@ import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.Validator;
+import dev.mallard.store.journal.ContradictionException;
+import dev.mallard.store.journal.RecoveredDestination;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.store.kv.StoreMetrics;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -244,7 +252,7 @@ class BridgeStoreTest {
     await(store.commit(List.of(new StoreWrite.QuackFrontier(OUT, 1, StoreFixtures.acks(1)))));
     reopen();
     assertEquals(certified.certificate(), store.readOutbound(OUT, 1).orElseThrow().proof());
-    long far = JournalBatch.BEHIND_MAX + 1;
+    long far = C3bParameters.HELD_AHEAD_MAX + 1;
     await(store.commit(List.of(new StoreWrite.QuackFrontier(OUT, far, StoreFixtures.acks(far)))));
     assertTrue(store.readOutbound(OUT, 1).isPresent(), "acks of unbuilt bundles may be false");
     await(store.commit(StoreFixtures.built(far)));
@@ -413,7 +421,7 @@ class BridgeStoreTest {
   @Tag("G-4")
   void whatWasSignedFarBehindTheQuackFrontierIsForgottenAndNotSignedAgain() throws Exception {
     await(store.commit(StoreFixtures.built(1)));
-    long far = JournalBatch.BEHIND_MAX + 10;
+    long far = C3bParameters.HELD_AHEAD_MAX + 10;
     await(store.commit(StoreFixtures.built(far)));
     await(store.commit(List.of(new StoreWrite.QuackFrontier(OUT, far, StoreFixtures.acks(far)))));
     assertInstanceOf(

@@ -15,6 +15,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.Hash32;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.journal.JournalColumns;
+import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreLimits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,7 +55,7 @@ class ReleasedStoreTest {
     StoreSample.main(new String[] {fresh.toString(), folder.resolve("messages.txt").toString()});
     try (StoreDatabase released = bare(unpack(JOURNAL_2, folder.resolve("released")));
         StoreDatabase current = bare(fresh)) {
-      for (Family family : Family.values()) {
+      for (Family family : BridgeStore.FAMILIES) {
         List<String> expected = records(released, family);
         assertEquals(family == Family.DEFAULT, expected.isEmpty(), family.title());
         assertEquals(
@@ -66,7 +72,8 @@ class ReleasedStoreTest {
       Path store = unpack(JOURNAL_2, folder.resolve(key));
       open(store).close();
       try (StoreDatabase database = bare(store)) {
-        database.putDurably(Family.META, key.getBytes(StandardCharsets.UTF_8), new byte[] {3});
+        database.putDurably(
+            JournalColumns.META, key.getBytes(StandardCharsets.UTF_8), new byte[] {3});
       }
       Map<String, Hash32> before = files(store.resolve("db"));
       String message = assertThrows(StoreException.class, () -> open(store)).getMessage();
@@ -77,7 +84,11 @@ class ReleasedStoreTest {
 
   private static StoreDatabase bare(Path store) throws StoreException {
     return StoreDatabase.open(
-        store, store.resolve("db"), StoreLimits.defaults(), /* create= */ false);
+        store,
+        store.resolve("db"),
+        StoreLimits.defaults(),
+        BridgeStore.FAMILIES,
+        /* create= */ false);
   }
 
   private static List<String> records(StoreDatabase database, Family family) throws StoreException {

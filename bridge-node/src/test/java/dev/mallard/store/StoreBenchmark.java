@@ -2,6 +2,8 @@ package dev.mallard.store;
 
 import static dev.mallard.store.StoreFixtures.IN;
 
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.StoreLimits;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,6 +4,10 @@ import static dev.mallard.store.StoreFixtures.IN;
 import static dev.mallard.store.StoreFixtures.OUT;
 
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.StoreLimits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

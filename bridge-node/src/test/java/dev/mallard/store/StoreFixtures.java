@@ -15,6 +15,11 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.journal.StoreIdentity;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.Column;
+import dev.mallard.store.kv.RecordWriter;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -30,26 +35,26 @@ import org.apache.tuweni.bytes.Bytes;
  * Values that follow from a bundle's number alone, so that what is read back can be compared with
  * what was written.
  */
-final class StoreFixtures {
-  static final StreamId OUT = StreamId.parse("1-2");
-  static final StreamId IN = OUT.reverse();
-  static final int ENTRIES = 3;
+public final class StoreFixtures {
+  public static final StreamId OUT = StreamId.parse("1-2");
+  public static final StreamId IN = OUT.reverse();
+  public static final int ENTRIES = 3;
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private StoreFixtures() {}
 
-  static StoreIdentity identity() {
+  public static StoreIdentity identity() {
     return new StoreIdentity(new RsmId(1), address(7), List.of(OUT, IN));
   }
 
-  static BridgeAddress address(int seed) {
+  public static BridgeAddress address(int seed) {
     byte[] bytes = new byte[BridgeAddress.ADDRESS_BYTES];
     bytes[0] = (byte) seed;
     return BridgeAddress.of(bytes);
   }
 
-  static Hash32 hash(long seed) {
+  public static Hash32 hash(long seed) {
     byte[] bytes = new byte[Hash32.HASH_BYTES];
     for (int i = 0; i < bytes.length; i++) {
       bytes[i] = (byte) (seed >>> (8 * (i % 8)));
@@ -58,7 +63,7 @@ final class StoreFixtures {
     return Hash32.of(bytes);
   }
 
-  static BundleHeader header(StreamId stream, long sequence) {
+  public static BundleHeader header(StreamId stream, long sequence) {
     return new BundleHeader(
         stream,
         sequence,
@@ -71,11 +76,11 @@ final class StoreFixtures {
         hash(sequence));
   }
 
-  static EncodedEntries body(long sequence) {
+  public static EncodedEntries body(long sequence) {
     return body(sequence, 200);
   }
 
-  static EncodedEntries body(long sequence, int size) {
+  public static EncodedEntries body(long sequence, int size) {
     byte[] bytes = new byte[size];
     for (int i = 0; i < size; i++) {
       bytes[i] = (byte) ((sequence * 31) + (i * (sequence | 1)));
@@ -83,19 +88,19 @@ final class StoreFixtures {
     return new EncodedEntries(Bytes.wrap(bytes));
   }
 
-  static Attestation attestation(StreamId stream, long sequence) {
+  public static Attestation attestation(StreamId stream, long sequence) {
     return new Attestation(
         stream, Epoch.FIRST, sequence, sequence * ENTRIES, hash(sequence), hash(~sequence));
   }
 
-  static Signature signature(long seed) {
+  public static Signature signature(long seed) {
     byte[] bytes = new byte[Signature.BYTES];
     bytes[0] = (byte) seed;
     bytes[63] = (byte) (seed >>> 8);
     return new Signature(Bytes.wrap(bytes));
   }
 
-  static Certificate certificate(StreamId stream, long sequence) {
+  public static Certificate certificate(StreamId stream, long sequence) {
     BitSet signers = new BitSet();
     signers.set(0);
     signers.set(2);
@@ -106,23 +111,23 @@ final class StoreFixtures {
         List.of(signature(sequence), signature(sequence + 1), signature(sequence + 2)));
   }
 
-  static CertifiedBundle inbound(long sequence) {
+  public static CertifiedBundle inbound(long sequence) {
     return new CertifiedBundle(header(IN, sequence), body(sequence), certificate(IN, sequence));
   }
 
-  static OutboxCursor cursor(long sequence) {
+  public static OutboxCursor cursor(long sequence) {
     return new OutboxCursor(
         new BlockRef(sequence + 100, hash(sequence + 100)), sequence * ENTRIES, hash(sequence));
   }
 
   /** With a made-up key. */
-  static ReplicaId replica(RsmId rsm, int number) {
+  public static ReplicaId replica(RsmId rsm, int number) {
     byte[] key = new byte[BridgeAddress.ADDRESS_BYTES];
     key[0] = (byte) (255 - number);
     return new ReplicaId(rsm, BridgeAddress.of(key));
   }
 
-  static Map<ReplicaId, SignedAck> acks(long cumulative) {
+  public static Map<ReplicaId, SignedAck> acks(long cumulative) {
     return Map.of(
         replica(OUT.destination(), 0),
         new SignedAck(OUT, Epoch.FIRST, cumulative, signature(cumulative)),
@@ -130,20 +135,28 @@ final class StoreFixtures {
         new SignedAck(OUT, Epoch.FIRST, cumulative + 1, signature(cumulative + 1)));
   }
 
+  /** A value's record. */
+  public static <V> byte[] bytes(Column<V> column, V value) {
+    ByteBuffer record = column.encode(new RecordWriter(1 << 20, ByteBuffer::allocate), value);
+    byte[] bytes = new byte[record.remaining()];
+    record.get(bytes);
+    return bytes;
+  }
+
   /** What a source replica commits when it has built a bundle. */
-  static List<StoreWrite> built(long sequence) {
+  public static List<StoreWrite> built(long sequence) {
     return List.of(
         new StoreWrite.Cursor(OUT, cursor(sequence), sequence),
         new StoreWrite.Outbound(header(OUT, sequence), body(sequence)),
         new StoreWrite.HighWater(attestation(OUT, sequence)));
   }
 
-  static void await(CompletableFuture<Void> future) throws Exception {
+  public static void await(CompletableFuture<Void> future) throws Exception {
     future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** The reason a commit failed; fails itself when it did not. */
-  static Throwable failureOf(CompletableFuture<Void> future)
+  public static Throwable failureOf(CompletableFuture<Void> future)
       throws InterruptedException, TimeoutException {
     try {
       future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -153,11 +166,11 @@ final class StoreFixtures {
     throw new AssertionError("the commit succeeded");
   }
 
-  interface Condition {
+  public interface Condition {
     boolean holds() throws Exception;
   }
 
-  static void eventually(String what, Condition condition) throws Exception {
+  public static void eventually(String what, Condition condition) throws Exception {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (!condition.holds()) {
       if (System.nanoTime() > deadline) {

@@ -9,6 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.store.journal.StoreIdentity;
+import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -235,7 +239,7 @@ class StoreFolderTest {
 
   private List<ColumnFamilyDescriptor> families() {
     List<ColumnFamilyDescriptor> families = new ArrayList<>();
-    for (Family family : Family.values()) {
+    for (Family family : BridgeStore.FAMILIES) {
       families.add(new ColumnFamilyDescriptor(family.titleBytes()));
     }
     return families;

@@ -5,6 +5,11 @@ import static dev.mallard.store.StoreFixtures.OUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.store.journal.RecoveredDestination;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

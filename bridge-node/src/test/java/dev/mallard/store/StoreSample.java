@@ -30,6 +30,13 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageQuery;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreLimits;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +51,7 @@ import org.apache.tuweni.bytes.Bytes;
 /**
  * The contents of the store fixtures. Run on a release's classes, it writes that release's fixture.
  */
-final class StoreSample {
+public final class StoreSample {
   static final BridgeAddress INBOX = address(11);
 
   private StoreSample() {}
@@ -96,14 +103,14 @@ final class StoreSample {
   }
 
   /** Only one, because the order of several in a record is unspecified. */
-  static Map<ReplicaId, SignedAck> acks() {
+  public static Map<ReplicaId, SignedAck> acks() {
     Hash32 digest = new AckDigest(OUT.source()).of(OUT, Epoch.FIRST, 2);
     return Map.of(
         new ReplicaId(OUT.destination(), key(3).address()),
         new SignedAck(OUT, Epoch.FIRST, 2, key(3).sign(digest)));
   }
 
-  static StoreWrite.Evidence evidence() {
+  public static StoreWrite.Evidence evidence() {
     return new StoreWrite.Evidence(
         OUT,
         new ReplicaId(OUT.source(), key(1).address()),
@@ -121,7 +128,7 @@ final class StoreSample {
         attestation, key(1).sign(new AttestationDigest(OUT.destination(), INBOX).of(attestation)));
   }
 
-  static StakeTable table() {
+  public static StakeTable table() {
     return new StakeTable(
         OUT.source(),
         Epoch.FIRST,

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.bench;
 
 import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.store.Journal;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.Journal;
+import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.forward.ForwardingJournal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

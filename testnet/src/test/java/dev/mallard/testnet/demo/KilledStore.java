@@ -6,12 +6,12 @@ import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
-import dev.mallard.store.RecoveredDestination;
-import dev.mallard.store.RecoveredSource;
-import dev.mallard.store.StoreDatabase;
-import dev.mallard.store.StoreIdentity;
-import dev.mallard.store.StoreLimits;
-import dev.mallard.store.StoreRecovery;
+import dev.mallard.store.journal.RecoveredDestination;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.journal.StoreIdentity;
+import dev.mallard.store.journal.StoreRecovery;
+import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,8 @@ record KilledStore(
     long highWater = source.highWater().map(Attestation::sequence).orElse(0L);
     assertEquals(source.lastSequence(), highWater, "cursor and high-water mark are one commit");
     Map<Long, Attestation> attested = new HashMap<>();
-    try (StoreDatabase records = StoreDatabase.open(copy, database, limits, false)) {
+    try (StoreDatabase records =
+        StoreDatabase.open(copy, database, limits, BridgeStore.FAMILIES, false)) {
       StoreRecovery recovery = new StoreRecovery(records);
       for (long sequence = 1; sequence <= highWater; sequence++) {
         long number = sequence;

@@ -8,7 +8,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.StoreIdentity;
+import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;

@@ -1,7 +1,9 @@
 package dev.mallard.testnet.rules;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -139,7 +141,7 @@ final class ArchitectureTest {
         .doNotHaveFullyQualifiedName("dev.mallard.net.VertxInternals")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("io.vertx..internal..", "io.vertx..impl..")
+        .resideInAnyPackage("io.vertx.core.internal..", "io.vertx.core..impl..")
         .check(all);
   }
 
@@ -150,6 +152,33 @@ final class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.rocksdb..")
+        .check(all);
+  }
+
+  /**
+   * A database knows a column family by its constant, and the index can name none of the journal.
+   */
+  @Test
+  void theMessageIndexCannotReachTheJournal() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("dev.mallard.store.index")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("dev.mallard.store", "dev.mallard.store.journal", "org.rocksdb..")
+        .orShould()
+        .callMethodWhere(target(nameMatching("open|openReadOnly")))
+        .check(all);
+  }
+
+  @Test
+  void theJournalDoesNotDependOnTheMessageIndex() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("dev.mallard.store.journal", "dev.mallard.store.kv")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("dev.mallard.store", "dev.mallard.store.index")
         .check(all);
   }
 

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.sim;
 
 import dev.mallard.replica.ReplicaPorts;
-import dev.mallard.store.Journal;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.Journal;
+import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.forward.ForwardingJournal;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;

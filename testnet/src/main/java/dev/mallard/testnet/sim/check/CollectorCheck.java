@@ -4,7 +4,7 @@ import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.certify.CollectorOrder;
 import dev.mallard.certify.Collectors;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.plan.Act;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Clause;

@@ -3,7 +3,7 @@ package dev.mallard.testnet.sim.check;
 import dev.mallard.certify.EquivocationEvidence;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.replica.BridgeReplica;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.sim.check;
 
 import dev.mallard.c3b.receive.FetchPlan;
-import dev.mallard.store.RecoveredDestination;
-import dev.mallard.store.RecoveredSource;
+import dev.mallard.store.journal.RecoveredDestination;
+import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;

@@ -5,7 +5,7 @@ import dev.mallard.certify.CollectorOrder;
 import dev.mallard.certify.Collectors;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.plan.Act;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.Pair;

@@ -2,9 +2,9 @@ package dev.mallard.testnet.sim.check;
 
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.certify.QuackCertificate;
-import dev.mallard.store.RecoveredDestination;
-import dev.mallard.store.RecoveredSource;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.RecoveredDestination;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.trace.Trace;
 import dev.mallard.testnet.sim.world.Pair;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.check;
 
 import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.StoreWrite;
 import java.util.ArrayDeque;
 
 /**

@@ -1,19 +1,18 @@
 package dev.mallard.testnet.sim.disk;
 
-import dev.mallard.store.Family;
+import dev.mallard.store.kv.Family;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What is on a disk: records by family, in the unsigned byte order of their keys. */
 final class DiskRecords {
-  private final Map<Family, SortedMap<byte[], byte[]>> families = new EnumMap<>(Family.class);
+  private final Map<Family, SortedMap<byte[], byte[]>> families = new HashMap<>();
   private @Nullable List<Change> undone;
 
   /** One change of a batch. */
@@ -22,14 +21,8 @@ final class DiskRecords {
     void applyTo(DiskRecords records);
   }
 
-  DiskRecords() {
-    for (Family family : Family.values()) {
-      families.put(family, new TreeMap<>(Arrays::compareUnsigned));
-    }
-  }
-
   SortedMap<byte[], byte[]> of(Family family) {
-    return Objects.requireNonNull(families.get(family));
+    return families.computeIfAbsent(family, _ -> new TreeMap<>(Arrays::compareUnsigned));
   }
 
   void apply(List<Change> changes) {

@@ -3,7 +3,7 @@ package dev.mallard.testnet.sim.mutants;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.replica.ReplicaPorts;
-import dev.mallard.store.StoreException;
+import dev.mallard.store.kv.StoreException;
 import dev.mallard.testnet.sim.forward.ForwardingTransport;
 import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimReplica;

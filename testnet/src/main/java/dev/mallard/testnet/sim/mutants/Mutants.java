@@ -1,8 +1,8 @@
 package dev.mallard.testnet.sim.mutants;
 
 import dev.mallard.stake.Hash32;
-import dev.mallard.store.RecoveredSource;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.wire.PeerMessage;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.replica.ReplicaValues;
 import dev.mallard.replica.StateMachines;
-import dev.mallard.store.RecoveredDestination;
+import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimNode;
 import dev.mallard.testnet.sim.world.SimReplica;

@@ -14,7 +14,7 @@ import dev.mallard.replica.Topology;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTables;
-import dev.mallard.store.RecoveredDestination;
+import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.testnet.sim.world.Mutant;
 import java.util.List;
 import java.util.Optional;

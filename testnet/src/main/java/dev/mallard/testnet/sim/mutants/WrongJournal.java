@@ -1,10 +1,10 @@
 package dev.mallard.testnet.sim.mutants;
 
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.Journal;
-import dev.mallard.store.RecoveredSource;
-import dev.mallard.store.StoreException;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.Journal;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.StoreException;
 import dev.mallard.testnet.sim.forward.ForwardingJournal;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.plan;
 
-import dev.mallard.store.StoreLimits;
+import dev.mallard.store.kv.StoreLimits;
 
 /**
  * How slow machines are: each piece of work takes up to so long. Zero means at once.

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.plan;
 
-import dev.mallard.store.StoreLimits;
+import dev.mallard.store.kv.StoreLimits;
 
 /** How much may wait in a virtual node: less than in a real one, so that runs get there. */
 public final class QueueLimits {

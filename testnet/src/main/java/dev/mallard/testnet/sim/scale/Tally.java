@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.scale;
 
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.trace.Trace;
 import dev.mallard.testnet.sim.world.Checker;
 import dev.mallard.testnet.sim.world.Pair;

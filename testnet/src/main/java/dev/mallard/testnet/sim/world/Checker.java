@@ -1,9 +1,9 @@
 package dev.mallard.testnet.sim.world;
 
 import dev.mallard.chain.Delivery;
-import dev.mallard.store.RecoveredDestination;
-import dev.mallard.store.RecoveredSource;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.RecoveredDestination;
+import dev.mallard.store.journal.RecoveredSource;
+import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.spec.Violation;
 import dev.mallard.wire.PeerMessage;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.store.Journal;
-import dev.mallard.store.StoreWrite;
+import dev.mallard.store.journal.Journal;
+import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.forward.ForwardingJournal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

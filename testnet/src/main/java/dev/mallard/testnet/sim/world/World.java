@@ -10,7 +10,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
-import dev.mallard.store.MessageIndex;
+import dev.mallard.store.index.MessageIndex;
 import dev.mallard.testnet.sim.chain.RememberedAccumulator;
 import dev.mallard.testnet.sim.chain.VirtualChain;
 import dev.mallard.testnet.sim.forward.SilentIndex;

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.store.Family;
-import dev.mallard.store.RecordBatch;
-import dev.mallard.store.RecordStore;
-import dev.mallard.store.StoreDatabase;
-import dev.mallard.store.StoreException;
-import dev.mallard.store.StoreLimits;
+import dev.mallard.store.BridgeStore;
+import dev.mallard.store.journal.JournalColumns;
+import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.RecordBatch;
+import dev.mallard.store.kv.RecordStore;
+import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreLimits;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +32,7 @@ final class VirtualDiskTest {
   private static final int READS = 20;
   private static final int VALUE_BYTES_MAX = 40;
   private static final List<Family> FAMILIES =
-      List.of(Family.INBOUND, Family.CURSOR, Family.ATTESTED);
+      List.of(JournalColumns.INBOUND, JournalColumns.CURSOR, JournalColumns.ATTESTED);
 
   /** Few bytes, so that keys meet; both sides of the sign bit. */
   private static final byte[] KEY_BYTES = {0, 1, 0x7f, (byte) 0x80, (byte) 0xff};
@@ -44,7 +46,8 @@ final class VirtualDiskTest {
     Random random = new Random(seed);
     NativeLibraryLoader.getInstance().loadLibrary(folder.toString());
     try (StoreDatabase rocks =
-        StoreDatabase.open(folder, folder.resolve("db"), StoreLimits.defaults(), true)) {
+        StoreDatabase.open(
+            folder, folder.resolve("db"), StoreLimits.defaults(), BridgeStore.FAMILIES, true)) {
       int rows = 0;
       for (int round = 0; round < ROUNDS; round++) {
         long changes = random.nextLong();
@@ -225,25 +228,26 @@ final class VirtualDiskTest {
   private void write(int key, int value, boolean sync) throws StoreException {
     try (RecordBatch batch = disk.newBatch()) {
       ByteBuffer record = disk.newBuffer(1).put((byte) value).flip();
-      batch.put(Family.META, new byte[] {(byte) key}, record);
+      batch.put(JournalColumns.META, new byte[] {(byte) key}, record);
       disk.write(batch, sync);
     }
   }
 
   private void dropAll(boolean sync) throws StoreException {
     try (RecordBatch batch = disk.newBatch()) {
-      batch.deleteRange(Family.META, new byte[] {0}, new byte[] {100});
+      batch.deleteRange(JournalColumns.META, new byte[] {0}, new byte[] {100});
       disk.write(batch, sync);
     }
   }
 
   private Optional<byte[]> get(int key) throws StoreException {
-    return disk.get(Family.META, new byte[] {(byte) key});
+    return disk.get(JournalColumns.META, new byte[] {(byte) key});
   }
 
   private List<Integer> keys() throws StoreException {
     List<Integer> keys = new ArrayList<>();
-    disk.scan(Family.META, new byte[] {0}, new byte[] {100}, row -> keys.add((int) row.key()[0]));
+    disk.scan(
+        JournalColumns.META, new byte[] {0}, new byte[] {100}, row -> keys.add((int) row.key()[0]));
     return keys;
   }
 }

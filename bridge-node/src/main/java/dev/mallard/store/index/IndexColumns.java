@@ -1,0 +1,169 @@
+package dev.mallard.store.index;
+
+import dev.mallard.chain.TokenTransfer;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.kv.Column;
+import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.Family.Size;
+import dev.mallard.store.kv.RecordBatch;
+import dev.mallard.store.kv.RecordReader;
+import dev.mallard.store.kv.RecordWriter;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreKeys;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Every record of the message index: its family, key and bytes. */
+public final class IndexColumns {
+  /** Longer accounts are cut in the index: it is for display. */
+  static final int ACCOUNT_BYTES_MAX = 128;
+
+  /** Longer senders share a key prefix; records are compared in full. */
+  private static final int SENDER_BYTES_MAX = 64;
+
+  private static final int MESSAGE_VERSION = 5;
+  private static final int STAGE_VERSION = 3;
+  private static final int HAS_TRANSACTION = 1;
+  private static final int HAS_TRANSFER = 2;
+
+  /** What messages say; by stream and index. */
+  public static final Column<Told> MESSAGE =
+      new Column<>(
+          "message",
+          Size.LARGE,
+          MESSAGE_VERSION,
+          told -> StoreKeys.numbered(told.message().stream(), told.message().index()),
+          IndexColumns::putTold,
+          (key, in) -> told(StoreKeys.streamOf(key), StoreKeys.numberAtEnd(key), in));
+
+  /** Which stages they have reached; by stream, kind and first message. */
+  public static final Column<Staged> STAGE =
+      new Column<>(
+          "message_stage",
+          Size.SMALL,
+          STAGE_VERSION,
+          staged -> staged.of().key(staged.range().first()),
+          (out, staged) -> putRange(out, staged.range()),
+          IndexColumns::staged);
+
+  /** Message keys by {@link #arrival}: the order of listings and of pruning. */
+  public static final Family ARRIVAL = new Family("message_arrival", Size.SMALL);
+
+  /** The last message of a range, by {@link #transaction}. */
+  public static final Family TRANSACTION = new Family("message_transaction", Size.SMALL);
+
+  /** Message keys by {@link #sender}; token transfers also by the accounts that they concern. */
+  public static final Family SENDER = new Family("message_sender", Size.SMALL);
+
+  /**
+   * A message as it was told, without what became of it.
+   *
+   * @param arrival its place in the order of arrival
+   */
+  record Told(long arrival, MessageRecord message) {}
+
+  record Staged(StageTable.StreamKind of, StageRange range) {}
+
+  private IndexColumns() {}
+
+  static byte[] stage(StreamId stream, int kind, long first) {
+    return ByteBuffer.allocate(StoreKeys.SEQUENCE_BYTES + 1)
+        .put(StoreKeys.stream(stream))
+        .put((byte) kind)
+        .putLong(first)
+        .array();
+  }
+
+  static byte[] arrival(long arrival) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(arrival).array();
+  }
+
+  static byte[] transaction(Hash32 transaction, StreamId stream, long first) {
+    return ByteBuffer.allocate(Hash32.HASH_BYTES + StoreKeys.SEQUENCE_BYTES)
+        .put(transaction.toBytes())
+        .put(StoreKeys.numbered(stream, first))
+        .array();
+  }
+
+  static byte[] sender(Bytes sender, long arrival) {
+    int length = Math.min(sender.size(), SENDER_BYTES_MAX);
+    ByteBuffer key = ByteBuffer.allocate(1 + length + Long.BYTES).put((byte) length);
+    sender.slice(0, length).appendTo(key);
+    return key.putLong(arrival).array();
+  }
+
+  /** Lists the messages from {@code first} to {@code last} under a transaction. */
+  static void list(RecordBatch batch, Hash32 transaction, StreamId stream, long first, long last)
+      throws StoreException {
+    batch.put(TRANSACTION, transaction(transaction, stream, first), arrival(last));
+  }
+
+  private static void putRange(RecordWriter out, StageRange range) {
+    out.u64(range.last()).u64(range.wallMillis()).u8(range.transaction().isPresent() ? 1 : 0);
+    range.transaction().ifPresent(out::hash);
+    out.blob(range.outcomes()).blob(range.note());
+  }
+
+  private static Staged staged(byte[] key, RecordReader in) throws StoreException {
+    int kind = key[StoreKeys.STREAM_BYTES] & 0xff;
+    long first = StoreKeys.numberAtEnd(key);
+    StageRange range =
+        new StageRange(first, in.u64(), in.u64(), hashIfAny(in), in.blob(), in.blob());
+    return new Staged(
+        new StageTable.StreamKind(StoreKeys.streamOf(key), kind), range.checked(kind));
+  }
+
+  static Optional<Hash32> hashIfAny(RecordReader in) throws StoreException {
+    return in.u8() == 1 ? Optional.of(in.hash()) : Optional.empty();
+  }
+
+  private static void putTold(RecordWriter out, Told told) {
+    MessageRecord message = told.message();
+    out.u64(told.arrival())
+        .u64(message.sequence())
+        .u64(message.epoch())
+        .blob(message.sender())
+        .blob(message.recipient())
+        .u32(message.flags())
+        .u64(message.deadlineSeconds())
+        .u32(message.payloadBytes())
+        .u8(
+            (message.sourceTransaction().isPresent() ? HAS_TRANSACTION : 0)
+                | (message.transfer().isPresent() ? HAS_TRANSFER : 0));
+    message.sourceTransaction().ifPresent(out::hash);
+    message.transfer().ifPresent(transfer -> out.blob(transfer.head()));
+  }
+
+  private static Told told(StreamId stream, long index, RecordReader r) throws StoreException {
+    long arrival = r.u64();
+    long sequence = r.u64();
+    long epoch = r.u64();
+    Bytes sender = r.blob();
+    Bytes recipient = r.blob();
+    int flags = r.u32();
+    long deadlineSeconds = r.u64();
+    int payloadBytes = r.u32();
+    int has = r.u8();
+    Optional<Hash32> transaction =
+        (has & HAS_TRANSACTION) == 0 ? Optional.empty() : Optional.of(r.hash());
+    Optional<TokenTransfer> transfer =
+        (has & HAS_TRANSFER) == 0 ? Optional.empty() : Optional.of(new TokenTransfer(r.blob()));
+    return new Told(
+        arrival,
+        new MessageRecord(
+            stream,
+            index,
+            sequence,
+            epoch,
+            sender,
+            recipient,
+            flags,
+            deadlineSeconds,
+            payloadBytes,
+            transfer,
+            transaction,
+            MessageOutcome.UNKNOWN));
+  }
+}

@@ -1,0 +1,153 @@
+package dev.mallard.store.index;
+
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.RecordBatch;
+import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreKeys;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Fills a batch with the deletion of messages and of their rows in the listings ([G-4]). Reads in
+ * key order, and deletes neighbouring rows as one range. Index thread only.
+ */
+final class MessageEviction {
+  /** Fewer neighbours are deleted one by one: many range tombstones slow reads down. */
+  private static final int RANGE_ROWS_MIN = 64;
+
+  private final StoreDatabase database;
+  private final RecordBatch batch;
+
+  MessageEviction(StoreDatabase database, RecordBatch batch) {
+    this.database = database;
+    this.batch = batch;
+  }
+
+  /**
+   * Deletes the messages that arrived from {@code from} to before {@code end}; all earlier ones are
+   * gone already.
+   *
+   * @return their streams
+   */
+  Set<StreamId> evictArrivals(long from, long end) throws StoreException {
+    Map<StreamId, List<Long>> indexes = new HashMap<>();
+    database.scan(
+        IndexColumns.ARRIVAL,
+        IndexColumns.arrival(from),
+        IndexColumns.arrival(end),
+        row -> {
+          byte[] key = row.value();
+          return indexes
+              .computeIfAbsent(StoreKeys.streamOf(key), any -> new ArrayList<>())
+              .add(StoreKeys.numberAtEnd(key));
+        });
+    List<IndexColumns.Told> messages = new ArrayList<>();
+    for (Map.Entry<StreamId, List<Long>> stream : indexes.entrySet()) {
+      messages.addAll(deleteRecords(stream.getKey(), stream.getValue().stream().sorted().toList()));
+    }
+    deleteRows(IndexColumns.ARRIVAL, Bytes.EMPTY, from, end);
+    unlist(messages, end);
+    return indexes.keySet();
+  }
+
+  /** Deletes a stream's messages beyond a count. */
+  void evictAfter(StreamId stream, long count) throws StoreException {
+    List<IndexColumns.Told> messages = read(stream, count + 1, StoreKeys.streamEnd(stream));
+    for (IndexColumns.Told told : messages) {
+      batch.delete(IndexColumns.MESSAGE, StoreKeys.numbered(stream, told.message().index()));
+    }
+    unlist(messages, 0);
+  }
+
+  /** Returns what the records said. */
+  private List<IndexColumns.Told> deleteRecords(StreamId stream, List<Long> sorted)
+      throws StoreException {
+    List<IndexColumns.Told> messages = new ArrayList<>();
+    int from = 0;
+    for (int to = 1; to <= sorted.size(); to++) {
+      long end = sorted.get(to - 1) + 1;
+      if (to == sorted.size() || sorted.get(to) > end) {
+        messages.addAll(read(stream, sorted.get(from), StoreKeys.numbered(stream, end)));
+        deleteRows(
+            IndexColumns.MESSAGE, Bytes.wrap(StoreKeys.stream(stream)), sorted.get(from), end);
+        from = to;
+      }
+    }
+    return messages;
+  }
+
+  private List<IndexColumns.Told> read(StreamId stream, long first, byte[] end)
+      throws StoreException {
+    return IndexColumns.MESSAGE.list(database, StoreKeys.numbered(stream, first), end);
+  }
+
+  /**
+   * @param end no message that arrived before it stays, so ranges up to it may be deleted
+   */
+  private void unlist(List<IndexColumns.Told> messages, long end) throws StoreException {
+    Map<Bytes, List<Long>> arrivals = new HashMap<>();
+    for (IndexColumns.Told told : messages) {
+      MessageRecord message = told.message();
+      boolean isLater = told.arrival() >= end;
+      if (isLater) {
+        batch.delete(IndexColumns.ARRIVAL, IndexColumns.arrival(told.arrival()));
+      }
+      for (Bytes account : accounts(message)) {
+        if (isLater) {
+          batch.delete(IndexColumns.SENDER, IndexColumns.sender(account, told.arrival()));
+        } else {
+          arrivals.computeIfAbsent(account, any -> new ArrayList<>()).add(told.arrival());
+        }
+      }
+      if (message.sourceTransaction().isPresent()) {
+        batch.delete(
+            IndexColumns.TRANSACTION,
+            IndexColumns.transaction(
+                message.sourceTransaction().get(), message.stream(), message.index()));
+      }
+    }
+    for (Map.Entry<Bytes, List<Long>> listed : arrivals.entrySet()) {
+      Bytes account = listed.getKey();
+      if (listed.getValue().size() >= RANGE_ROWS_MIN) {
+        batch.deleteRange(
+            IndexColumns.SENDER,
+            IndexColumns.sender(account, Collections.min(listed.getValue())),
+            IndexColumns.sender(account, end));
+      } else {
+        for (long arrival : listed.getValue()) {
+          batch.delete(IndexColumns.SENDER, IndexColumns.sender(account, arrival));
+        }
+      }
+    }
+  }
+
+  /** Under which {@link IndexColumns#SENDER} lists a message. */
+  static List<Bytes> accounts(MessageRecord message) {
+    List<Bytes> accounts = new ArrayList<>(List.of(message.sender()));
+    if (message.transfer().isPresent()) {
+      for (BridgeAddress account : message.transfer().get().accounts()) {
+        accounts.add(Bytes.wrap(account.toBytes()));
+      }
+    }
+    return accounts;
+  }
+
+  /** Those whose keys are a prefix and a number from {@code from} to before {@code end}. */
+  private void deleteRows(Family family, Bytes prefix, long from, long end) throws StoreException {
+    if (end - from >= RANGE_ROWS_MIN) {
+      batch.deleteRange(family, StoreKeys.numbered(prefix, from), StoreKeys.numbered(prefix, end));
+      return;
+    }
+    for (long number = from; number < end; number++) {
+      batch.delete(family, StoreKeys.numbered(prefix, number));
+    }
+  }
+}

@@ -1,0 +1,370 @@
+package dev.mallard.store.index;
+
+import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreKeys;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The reading side of the message index. A page walks the narrowest listing that fits (transaction,
+ * sender, stream, all) downwards, checks the other conditions on each record, and stops at a named
+ * number of records looked at ([G-4]): such a page may be short or empty and still name a next one.
+ */
+final class MessageSearch {
+  private final StoreDatabase database;
+  private final int scanMax;
+  private final PartyFingerprints fingerprints = new PartyFingerprints();
+
+  MessageSearch(StoreDatabase database, int scanMax) {
+    this.database = database;
+    this.scanMax = scanMax;
+  }
+
+  /**
+   * What a page walks.
+   *
+   * @param prefix of the listing's keys; a number follows it
+   * @param tag begins the page's token, so that one of another listing is refused
+   */
+  private record Listing(Family family, Bytes prefix, char tag) {
+    byte[] key(long number) {
+      return StoreKeys.numbered(prefix, number);
+    }
+  }
+
+  /** A page that grows. */
+  private final class Walk {
+    private final MessageQuery query;
+    private final StageTable stages = new StageTable(database);
+    private final List<MessageRecord> found = new ArrayList<>();
+    private int scanned;
+    private long last;
+    private boolean isEnded = true;
+
+    Walk(MessageQuery query, long before, List<MessageRecord> newest) {
+      this.query = query;
+      this.last = before;
+      this.found.addAll(newest);
+    }
+
+    /** Looks at the next message of the listing, if the page has room for it. */
+    boolean visit(long number, Optional<IndexColumns.Told> told) throws StoreException {
+      if (found.size() == query.limit() || scanned == scanMax) {
+        isEnded = false;
+        return false;
+      }
+      scanned++;
+      last = number;
+      if (told.isPresent() && query.fits(told.get().message())) {
+        MessageRecord message = withStages(told.get().message(), stages);
+        if (query.passes(message)) {
+          found.add(message);
+        }
+      }
+      return true;
+    }
+
+    MessageIndex.Page page(Listing listing) {
+      return new MessageIndex.Page(
+          found,
+          isEnded ? Optional.empty() : Optional.of(listing.tag() + Long.toUnsignedString(last)));
+    }
+  }
+
+  Optional<MessageRecord> find(StreamId stream, long index) throws StoreException {
+    Optional<IndexColumns.Told> told = told(StoreKeys.numbered(stream, index));
+    return told.isEmpty()
+        ? Optional.empty()
+        : Optional.of(withStages(told.get().message(), new StageTable(database)));
+  }
+
+  /**
+   * A page.
+   *
+   * @param unfinal what fits and is in no final block yet, newest first: stands before the rest
+   */
+  MessageIndex.Page search(MessageQuery query, List<MessageRecord> unfinal) throws StoreException {
+    if (query.limit() < 1 || query.limit() > MessageQuery.LIMIT_MAX) {
+      throw new IllegalArgumentException(
+          "limit is " + query.limit() + ", must be 1 to " + MessageQuery.LIMIT_MAX);
+    }
+    Listing listing = listing(query);
+    long before = query.before().map(token -> number(listing, token)).orElse(-1L);
+    Walk walk =
+        new Walk(query, before, query.before().isEmpty() ? unknown(query, unfinal) : List.of());
+    if (query.transaction().isPresent()) {
+      walkTransaction(query.transaction().get(), before, walk);
+    } else if (query.party().isPresent() && listing.family() == IndexColumns.ARRIVAL) {
+      walkCandidates(query.party().get().account(), before, walk);
+    } else {
+      database.scanDown(
+          listing.family(),
+          listing.key(before),
+          listing.key(0),
+          row -> {
+            long number = StoreKeys.numberAtEnd(row.key());
+            return listing.family() == IndexColumns.MESSAGE
+                ? walk.visit(number, Optional.of(IndexColumns.MESSAGE.decode(database, row)))
+                : walk.visit(number, told(row.value()));
+          });
+    }
+    return walk.page(listing);
+  }
+
+  /** Those that are not kept yet, as many as a page has rows. */
+  private List<MessageRecord> unknown(MessageQuery query, List<MessageRecord> unfinal)
+      throws StoreException {
+    List<MessageRecord> unknown = new ArrayList<>();
+    for (MessageRecord message : unfinal) {
+      if (unknown.size() < query.limit()
+          && told(StoreKeys.numbered(message.stream(), message.index())).isEmpty()) {
+        unknown.add(message);
+      }
+    }
+    return unknown;
+  }
+
+  private static Listing listing(MessageQuery query) {
+    if (query.transaction().isPresent()) {
+      return new Listing(IndexColumns.TRANSACTION, Bytes.EMPTY, 't');
+    }
+    if (query.sender().isPresent()) {
+      return bySender(IndexColumns.sender(query.sender().get(), 0), 's');
+    }
+    if (query.account().isPresent()) {
+      return bySender(IndexColumns.sender(Bytes.wrap(query.account().get().toBytes()), 0), 'c');
+    }
+    if (query.party().filter(party -> party.role() == MessageParty.Role.SENDER).isPresent()) {
+      return bySender(IndexColumns.sender(query.party().get().account(), 0), 'p');
+    }
+    if (query.stream().isPresent()) {
+      return new Listing(
+          IndexColumns.MESSAGE, Bytes.wrap(StoreKeys.stream(query.stream().get())), 'i');
+    }
+    return new Listing(IndexColumns.ARRIVAL, Bytes.EMPTY, 'a');
+  }
+
+  private static Listing bySender(byte[] first, char tag) {
+    return new Listing(IndexColumns.SENDER, Bytes.wrap(first, 0, first.length - Long.BYTES), tag);
+  }
+
+  private static long number(Listing listing, String token) {
+    try {
+      if (token.length() > 1 && token.charAt(0) == listing.tag()) {
+        return Long.parseUnsignedLong(token.substring(1));
+      }
+    } catch (NumberFormatException notOne) {
+      // falls through to the one message for all tokens that no page returned
+    }
+    throw new IllegalArgumentException("'before' is not what a page of this query returned");
+  }
+
+  /** All messages by arrival, except those known not to name an account. */
+  private void walkCandidates(Bytes account, long before, Walk walk) throws StoreException {
+    byte[] from = IndexColumns.arrival(0);
+    byte[] to = IndexColumns.arrival(before);
+    long newest = database.lastNumber(IndexColumns.ARRIVAL, from, to).orElse(0);
+    long oldest = database.firstNumber(IndexColumns.ARRIVAL, from, to).orElse(1);
+    long arrival = fingerprints.nextCandidate(account, newest, oldest);
+    while (arrival >= oldest) {
+      Optional<byte[]> key = database.get(IndexColumns.ARRIVAL, IndexColumns.arrival(arrival));
+      Optional<IndexColumns.Told> told = key.isEmpty() ? Optional.empty() : told(key.get());
+      fingerprints.note(arrival, told.map(IndexColumns.Told::message));
+      if (!walk.visit(arrival, told)) {
+        return;
+      }
+      arrival = fingerprints.nextCandidate(account, arrival - 1, oldest);
+    }
+  }
+
+  /** All messages of a transaction, which a block's gas bounds, by arrival. */
+  private void walkTransaction(Hash32 transaction, long before, Walk walk) throws StoreException {
+    List<IndexColumns.Told> rows = new ArrayList<>();
+    Bytes prefix = Bytes.wrap(transaction.toBytes());
+    byte[] end =
+        Bytes.concatenate(prefix, Bytes.repeat((byte) 0xff, StoreKeys.SEQUENCE_BYTES + 1))
+            .toArrayUnsafe();
+    database.scan(
+        IndexColumns.TRANSACTION,
+        prefix.toArrayUnsafe(),
+        end,
+        range -> {
+          byte[] first = Bytes.wrap(range.key()).slice(prefix.size()).toArray();
+          long last = StoreKeys.numberAtEnd(range.value());
+          database.scan(
+              IndexColumns.MESSAGE,
+              first,
+              StoreKeys.numbered(StoreKeys.streamOf(first), last + 1),
+              row -> {
+                rows.add(IndexColumns.MESSAGE.decode(database, row));
+                return rows.size() < scanMax;
+              });
+          return rows.size() < scanMax;
+        });
+    rows.sort(Comparator.comparingLong(IndexColumns.Told::arrival).reversed());
+    for (IndexColumns.Told row : rows) {
+      if (Long.compareUnsigned(row.arrival(), before) < 0
+          && !walk.visit(row.arrival(), Optional.of(row))) {
+        return;
+      }
+    }
+  }
+
+  private Optional<IndexColumns.Told> told(byte[] key) throws StoreException {
+    return IndexColumns.MESSAGE.get(database, key);
+  }
+
+  /**
+   * The receipt is certified, so its outcome counts. But it knows only the first try of a message
+   * that is kept.
+   */
+  private static MessageRecord withStages(MessageRecord told, StageTable stages)
+      throws StoreException {
+    StreamId stream = told.stream();
+    long index = told.index();
+    Optional<StageRange> sent = stages.stage(stream, MessageStage.SENT, index);
+    Optional<StageRange> seen = stages.stage(stream, MessageStage.EXECUTED, index);
+    Optional<StageRange> retried = retried(told, stages);
+    Optional<StageRange> executed =
+        seen.isEmpty() || retried.isPresent()
+            ? retried
+            : stages.of(stream, StageTable.FINAL, index).or(() -> seen);
+    Optional<StageRange> receipt = stages.stage(stream, MessageStage.RECEIPT, index);
+    Optional<StageRange> first = isKept(told) ? executed : receipt;
+    Optional<Outcome> outcome =
+        first
+            .flatMap(range -> range.outcome(index))
+            .or(() -> receipt.flatMap(range -> range.outcome(index)))
+            .or(() -> executed.flatMap(range -> range.outcome(index)));
+    // Only what failed comes back: else the source has nothing to say of its tokens.
+    Optional<StageRange> payer = outcome.equals(Optional.of(Outcome.EXECUTED)) ? executed : receipt;
+    Optional<TransferDelay> delay =
+        told.transfer().isEmpty()
+            ? Optional.empty()
+            : stages.of(stream, StageTable.DELAY, index).or(() -> payer).flatMap(StageRange::delay);
+    return told.with(
+        told.sourceTransaction().or(() -> sent.flatMap(StageRange::transaction)),
+        new MessageOutcome(
+            executed.flatMap(StageRange::transaction),
+            receipt.flatMap(StageRange::transaction),
+            outcome,
+            stages.reason(stream, index),
+            delay,
+            receipt.isEmpty() ? Optional.empty() : untaken(stream, index, stages),
+            stages.times(stream, index)));
+  }
+
+  private static Optional<MessageId> untaken(StreamId stream, long index, StageTable stages)
+      throws StoreException {
+    return stages
+        .of(stream, StageTable.UNTAKEN, index)
+        .filter(answer -> answer.note().getLong(0) != 0)
+        .map(answer -> new MessageId(stream.reverse(), answer.note().getLong(0)));
+  }
+
+  private static Optional<StageRange> retried(MessageRecord told, StageTable stages)
+      throws StoreException {
+    return isKept(told)
+        ? stages.of(told.stream(), StageTable.RETRIED, told.index())
+        : Optional.empty();
+  }
+
+  private static boolean isKept(MessageRecord told) {
+    return told.has(OutboxEntry.KEEP);
+  }
+
+  /** As {@link MessageIndex#mayRunAgain}. */
+  boolean mayRunAgain(StreamId stream, long index) throws StoreException {
+    Optional<IndexColumns.Told> told = told(StoreKeys.numbered(stream, index));
+    return told.isPresent() && isKept(told.get().message());
+  }
+
+  /** As {@link MessageIndex#facts}. */
+  List<EntryFact> facts(StreamId stream, long index) throws StoreException {
+    StageTable stages = new StageTable(database);
+    Optional<TransferDelay> delay =
+        stages.of(stream, StageTable.FINAL_DELAY, index).flatMap(StageRange::delay);
+    Optional<StageRange> retried =
+        stages.of(stream, StageTable.RETRIED, index).filter(again -> !again.note().isEmpty());
+    Optional<StageRange> executed =
+        retried.isPresent() ? retried : stages.of(stream, StageTable.FINAL, index);
+    if (executed.isPresent()) {
+      StageRange block = executed.get();
+      Optional<Bytes> reason =
+          retried.isPresent() ? Optional.empty() : stages.reason(stream, index);
+      return fact(block, block.transaction(), block.outcome(index), reason, delay).toList();
+    }
+    Optional<StageRange> sent = stages.stage(stream, MessageStage.SENT, index);
+    Optional<Hash32> transaction =
+        told(StoreKeys.numbered(stream, index)).flatMap(told -> told.message().sourceTransaction());
+    if (sent.isEmpty() || transaction.isEmpty()) {
+      return List.of();
+    }
+    Optional<StageRange> receipt = stages.of(stream, StageTable.FINAL_RECEIPT, index);
+    return Stream.concat(
+            fact(sent.get(), transaction, Optional.empty(), Optional.empty(), Optional.empty()),
+            receipt.stream()
+                .flatMap(block ->
+                    fact(block, block.transaction(), Optional.empty(), Optional.empty(), delay)))
+        .toList();
+  }
+
+  private static Stream<EntryFact> fact(
+      StageRange block,
+      Optional<Hash32> transaction,
+      Optional<Outcome> outcome,
+      Optional<Bytes> reason,
+      Optional<TransferDelay> delay) {
+    long seconds = TimeUnit.MILLISECONDS.toSeconds(block.wallMillis());
+    return transaction.stream()
+        .map(tx -> new EntryFact(tx, seconds, outcome, reason.orElse(Bytes.EMPTY), delay));
+  }
+
+  /** Transfers of a stream whose tokens wait, by message; of the newest that ever did. */
+  Map<Long, TransferDelay> delayed(StreamId stream, boolean isFinal) throws StoreException {
+    return newest(
+        new StageTable.StreamKind(stream, isFinal ? StageTable.FINAL_DELAY : StageTable.DELAY),
+        range -> range.delay().filter(TransferDelay::isOpen));
+  }
+
+  /** As {@link MessageIndex#untaken}, of the newest that ever were. */
+  Map<Long, Long> untaken(StreamId stream) throws StoreException {
+    return newest(
+        new StageTable.StreamKind(stream, StageTable.UNTAKEN),
+        range -> Optional.of(range.note().getLong(0)).filter(entry -> entry != 0));
+  }
+
+  private <T> Map<Long, T> newest(
+      StageTable.StreamKind kind, Function<StageRange, Optional<T>> value) throws StoreException {
+    StageTable stages = new StageTable(database);
+    Map<Long, T> found = new TreeMap<>();
+    int[] seen = {0};
+    database.scanDown(
+        IndexColumns.STAGE,
+        kind.key(-1),
+        kind.key(0),
+        row -> {
+          StageRange range = stages.decode(row);
+          value.apply(range).ifPresent(one -> found.put(range.first(), one));
+          return ++seen[0] < scanMax;
+        });
+    return found;
+  }
+}

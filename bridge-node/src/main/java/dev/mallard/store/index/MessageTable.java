@@ -1,0 +1,305 @@
+package dev.mallard.store.index;
+
+import dev.mallard.chain.EntryFact;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.kv.RecordBatch;
+import dev.mallard.store.kv.RecordWriter;
+import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreKeys;
+import dev.mallard.store.kv.StoreMetrics;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The writing side of the message index. A message is written once; which stages it reaches is
+ * written for all messages of a bundle together ({@link StageTable}). Prunes the oldest messages
+ * ([G-4]). Index thread only.
+ */
+final class MessageTable implements AutoCloseable {
+  /** Changes of one batch, roughly. */
+  private static final int BATCH_CHANGES_MAX = 8_192;
+
+  /** Messages pruned at once. */
+  private static final int PRUNED_MAX = 2_048;
+
+  /** Pruning begins at this fraction beyond the limit: its cost is mostly fixed. */
+  private static final int SLACK_DIVISOR = 1_024;
+
+  private static final int RECORD_BYTES_MAX = 64 << 10;
+
+  private final StoreDatabase database;
+  private final StoreMetrics metrics;
+  private final int messagesMax;
+  private final RecordWriter out = new RecordWriter(RECORD_BYTES_MAX);
+  private final RecordBatch batch;
+  private final MessageEviction eviction;
+
+  private final Map<StreamId, ToldRanges> told = new HashMap<>();
+
+  private final Map<StageTable.StreamKind, ToldRanges> reached = new HashMap<>();
+
+  private List<MessageIndex.Change> changes = new ArrayList<>();
+  private long arrivalOldest;
+  private long arrivalNext;
+
+  MessageTable(StoreDatabase database, StoreMetrics metrics, int messagesMax)
+      throws StoreException {
+    this.database = database;
+    this.metrics = metrics;
+    this.batch = database.newBatch();
+    this.eviction = new MessageEviction(database, batch);
+    this.messagesMax = messagesMax;
+    byte[] from = IndexColumns.arrival(0);
+    byte[] to = IndexColumns.arrival(-1);
+    this.arrivalNext = database.lastNumber(IndexColumns.ARRIVAL, from, to).orElse(0) + 1;
+    this.arrivalOldest = database.firstNumber(IndexColumns.ARRIVAL, from, to).orElse(arrivalNext);
+  }
+
+  void apply(MessageUpdate update) throws StoreException {
+    switch (update) {
+      case MessageUpdate.Entries entries -> tell(entries.messages());
+      case MessageUpdate.Stage stage ->
+          reach(stage.stream(), stage.stage().code(), StageRange.of(stage));
+      case MessageUpdate.Outcomes outcomes -> {
+        StageRange range = StageRange.of(outcomes);
+        reach(outcomes.stream(), outcomes.kind(), range);
+        IndexColumns.list(
+            batch, outcomes.transaction(), outcomes.stream(), range.first(), range.last());
+      }
+      case MessageUpdate.Rewound rewound -> rewind(rewound);
+      case MessageUpdate.Fact fact -> learn(fact);
+      case MessageUpdate.Note note -> note(note.stream(), note.kind(), note.single());
+    }
+    if (batch.count() >= BATCH_CHANGES_MAX) {
+      writeBatch();
+    }
+  }
+
+  /** Writes what changed, unsynced, and prunes. */
+  void flush() throws StoreException {
+    writeBatch();
+    while (arrivalNext - arrivalOldest - messagesMax > messagesMax / SLACK_DIVISOR) {
+      prune();
+    }
+  }
+
+  /** What has changed since this was asked last. */
+  List<MessageIndex.Change> takeChanges() {
+    List<MessageIndex.Change> taken = changes;
+    changes = new ArrayList<>();
+    return taken;
+  }
+
+  /** Those of one bundle, in order: if the last one is there, all are. */
+  private void tell(List<MessageRecord> messages) throws StoreException {
+    if (messages.isEmpty() || isTold(messages)) {
+      return;
+    }
+    MessageRecord newest = messages.getLast();
+    changes.add(
+        new MessageIndex.Change(newest.stream(), messages.getFirst().index(), newest.index()));
+    for (MessageRecord message : messages) {
+      StreamId stream = message.stream();
+      long index = message.index();
+      byte[] key = StoreKeys.numbered(stream, index);
+      long arrival = arrivalNext++;
+      IndexColumns.MESSAGE.put(batch, out, new IndexColumns.Told(arrival, message));
+      batch.put(IndexColumns.ARRIVAL, IndexColumns.arrival(arrival), key);
+      for (Bytes account : MessageEviction.accounts(message)) {
+        batch.put(IndexColumns.SENDER, IndexColumns.sender(account, arrival), key);
+      }
+      if (message.sourceTransaction().isPresent()) {
+        IndexColumns.list(batch, message.sourceTransaction().get(), stream, index, index);
+      }
+    }
+  }
+
+  private boolean isTold(List<MessageRecord> messages) throws StoreException {
+    StreamId stream = messages.getLast().stream();
+    long last = messages.getLast().index();
+    ToldRanges recent = told.get(stream);
+    if (recent == null) {
+      byte[] from = StoreKeys.numbered(stream, 0);
+      recent =
+          new ToldRanges(
+              database
+                  .lastNumber(IndexColumns.MESSAGE, from, StoreKeys.streamEnd(stream))
+                  .orElse(0));
+      told.put(stream, recent);
+    }
+    boolean isNew = recent.knows(last) && !recent.contains(last);
+    recent.add(messages.getFirst().index(), last);
+    if (isNew) {
+      return false;
+    }
+    writeBatch();
+    return database.get(IndexColumns.MESSAGE, StoreKeys.numbered(stream, last)).isPresent();
+  }
+
+  /** What was told first stays. */
+  private void reach(StreamId stream, int kind, StageRange range) throws StoreException {
+    StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
+    ToldRanges recent = recent(of, range);
+    List<StageRange> untold;
+    if (recent.knows(range.first())) {
+      untold = recent.untold(range);
+    } else {
+      writeBatch();
+      untold = new StageTable(database).unknown(of, range);
+    }
+    for (StageRange part : untold) {
+      put(of, part);
+    }
+    recent.add(range.first(), range.last());
+  }
+
+  /** What records of a kind speak of, before a change to a range. */
+  private ToldRanges recent(StageTable.StreamKind of, StageRange range) throws StoreException {
+    changes.add(new MessageIndex.Change(of.stream(), range.first(), range.last()));
+    ToldRanges recent = reached.get(of);
+    if (recent == null) {
+      recent = new ToldRanges(new StageTable(database).highest(of));
+      reached.put(of, recent);
+    }
+    return recent;
+  }
+
+  /** What this chain says of a single message; the last word counts. */
+  private void note(StreamId stream, int kind, StageRange single) throws StoreException {
+    StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
+    recent(of, single).add(single.first(), single.last());
+    put(of, single);
+    if (single.transaction().isPresent()) {
+      IndexColumns.list(batch, single.transaction().get(), stream, single.first(), single.last());
+    }
+  }
+
+  /** The other chain's last word counts, but for what this one says of a failure itself. */
+  private void learn(MessageUpdate.Fact told) throws StoreException {
+    EntryFact fact = told.fact();
+    StreamId stream = told.stream();
+    long index = told.index();
+    writeBatch();
+    Optional<Hash32> before =
+        new StageTable(database)
+            .stage(stream, told.stage(), index)
+            .flatMap(StageRange::transaction)
+            .filter(transaction -> !transaction.equals(fact.transaction()));
+    if (before.isPresent()) {
+      unlist(before.get(), stream, index);
+    }
+    note(stream, told.stage().code(), StageRange.of(told));
+
+    if (!fact.reason().isEmpty()) {
+      reach(stream, StageTable.REASON, StageRange.note(index, fact.reason()));
+    }
+  }
+
+  private void rewind(MessageUpdate.Rewound rewound) throws StoreException {
+    StreamId stream = rewound.stream();
+    writeBatch();
+    for (int kind = 1; kind <= StageTable.KINDS; kind++) {
+      boolean isOwnWork =
+          kind == MessageStage.SENT.code()
+              || kind == MessageStage.FINALIZED.code()
+              || kind == MessageStage.CERTIFIED.code();
+      if (rewound.isIncoming() || !isOwnWork) {
+        forgetAfter(new StageTable.StreamKind(stream, kind), rewound.count());
+      }
+    }
+    if (rewound.isIncoming()) {
+      eviction.evictAfter(stream, rewound.count());
+      told.remove(stream);
+    }
+    writeBatch();
+  }
+
+  private void forgetAfter(StageTable.StreamKind of, long count) throws StoreException {
+    StageTable stages = new StageTable(database);
+    List<StageRange> ranges = new ArrayList<>(stages.of(of, count).stream().toList());
+    ranges.addAll(stages.between(of, count + 1, Long.MAX_VALUE));
+    for (StageRange range : ranges) {
+      if (range.first() > count) {
+        forget(of, range);
+      } else {
+        put(of, range.part(range.first(), count));
+      }
+    }
+    reached.remove(of);
+  }
+
+  // --- pruning ---
+
+  private void prune() throws StoreException {
+    long end = Math.min(arrivalNext - messagesMax, arrivalOldest + PRUNED_MAX);
+    Set<StreamId> streams = eviction.evictArrivals(arrivalOldest, end);
+    writeBatch();
+    for (StreamId stream : streams) {
+      forgetStages(stream);
+    }
+    writeBatch();
+    arrivalOldest = end;
+  }
+
+  /** Of all messages before the first that is kept. */
+  private void forgetStages(StreamId stream) throws StoreException {
+    long kept =
+        database
+            .firstNumber(
+                IndexColumns.MESSAGE, StoreKeys.numbered(stream, 0), StoreKeys.streamEnd(stream))
+            .orElse(Long.MAX_VALUE);
+    StageTable stages = new StageTable(database);
+    for (int kind = 1; kind <= StageTable.KINDS; kind++) {
+      StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
+      List<StageRange> old = new ArrayList<>();
+      database.scan(
+          IndexColumns.STAGE,
+          of.key(0),
+          of.key(kept),
+          row -> {
+            StageRange range = stages.decode(row);
+            return range.last() < kept && old.add(range);
+          });
+      for (StageRange range : old) {
+        forget(of, range);
+      }
+    }
+  }
+
+  private void unlist(Hash32 transaction, StreamId stream, long first) throws StoreException {
+    batch.delete(IndexColumns.TRANSACTION, IndexColumns.transaction(transaction, stream, first));
+  }
+
+  // --- the database ---
+
+  private void writeBatch() throws StoreException {
+    if (batch.count() > 0) {
+      database.write(batch, /* sync= */ false);
+      metrics.onIndexBatch();
+    }
+    batch.clear();
+  }
+
+  private void put(StageTable.StreamKind of, StageRange range) throws StoreException {
+    IndexColumns.STAGE.put(batch, out, new IndexColumns.Staged(of, range));
+  }
+
+  private void forget(StageTable.StreamKind of, StageRange range) throws StoreException {
+    batch.delete(IndexColumns.STAGE, of.key(range.first()));
+    if (range.transaction().isPresent()) {
+      unlist(range.transaction().get(), of.stream(), range.first());
+    }
+  }
+
+  @Override
+  public void close() {
+    batch.close();
+  }
+}

@@ -1,0 +1,299 @@
+package dev.mallard.store.index;
+
+import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.chain.UnfinalEntries;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.kv.DrainingThread;
+import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.store.kv.StoreMetrics;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.apache.tuweni.bytes.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The message index in the journal's database, on a thread of its own. Updates wait in a bounded
+ * queue and are written in unsynced batches; when the queue is full, or the disk sick, updates are
+ * counted and lost: no guarantee depends on them ([G-4]). Stages and outcomes of messages whose
+ * entries were never told, or are pruned, change nothing.
+ */
+public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
+  private final StoreDatabase database;
+  private final StoreMetrics metrics;
+  private final int queueMessagesMax;
+  private final MessageTable table;
+  private final MessageSearch search;
+  private final DrainingThread<List<MessageUpdate>> thread;
+  private final ArrayDeque<MessageUpdate> queue = new ArrayDeque<>();
+  private final Map<RsmId, Bytes> tokenBridges;
+  private final AtomicReference<@Nullable StoreException> failure = new AtomicReference<>();
+  private int queuedMessages;
+  private volatile Consumer<MessageRecord> readListener = message -> {};
+  private volatile Consumer<List<Change>> changeListener = changes -> {};
+
+  /** Of blocks that may still vanish, newest first. */
+  private final UnfinalMessages unfinal = new UnfinalMessages();
+
+  /** {@code tokenBridges} by their chains: what they send brings tokens. */
+  public RocksMessageIndex(
+      StoreDatabase database,
+      StoreLimits limits,
+      StoreMetrics metrics,
+      Map<RsmId, BridgeAddress> tokenBridges)
+      throws StoreException {
+    this.tokenBridges = new HashMap<>();
+    tokenBridges.forEach(
+        (chain, bridge) -> this.tokenBridges.put(chain, Bytes.wrap(bridge.toBytes())));
+    this.database = database;
+    this.metrics = metrics;
+    this.queueMessagesMax = limits.indexQueueMessagesMax();
+    this.table = new MessageTable(database, metrics, limits.messagesMax());
+    this.search = new MessageSearch(database, limits.searchScanMax());
+    this.thread =
+        new DrainingThread<>("mallard-index", queue::isEmpty, this::takeUpdates, this::write);
+  }
+
+  /** Starts the thread. */
+  public void start() {
+    thread.start();
+  }
+
+  @Override
+  public void onEntries(
+      StreamId stream,
+      long sequence,
+      long epoch,
+      List<OutboxEntry> entries,
+      List<Hash32> transactions) {
+    enqueue(
+        MessageUpdate.of(stream, sequence, epoch, entries, transactions, tokenBridgeOf(stream)));
+  }
+
+  private Bytes tokenBridgeOf(StreamId stream) {
+    return tokenBridges.getOrDefault(stream.source(), Bytes.EMPTY);
+  }
+
+  @Override
+  public void onStage(
+      StreamId stream, long firstIndex, long lastIndex, MessageStage stage, long wallMillis) {
+    if (lastIndex >= firstIndex) {
+      enqueue(new MessageUpdate.Stage(stream, firstIndex, lastIndex, stage, wallMillis));
+    }
+  }
+
+  @Override
+  public void onOutcomes(
+      StreamId stream,
+      long firstIndex,
+      List<Outcome> outcomes,
+      MessageStage stage,
+      Hash32 transaction,
+      long wallMillis) {
+    enqueue(
+        new MessageUpdate.Outcomes(
+            stream, firstIndex, List.copyOf(outcomes), stage.code(), transaction, wallMillis));
+  }
+
+  @Override
+  public void onFailure(StreamId stream, long index, Bytes reason) {
+    int kept = Math.min(reason.size(), EntryFact.REASON_BYTES_MAX);
+    note(stream, StageTable.REASON, StageRange.note(index, reason.slice(0, kept)));
+  }
+
+  @Override
+  public void onFinal(
+      StreamId stream,
+      long firstIndex,
+      List<Outcome> outcomes,
+      MessageStage stage,
+      Hash32 transaction,
+      long chainMillis) {
+    int kind = stage == MessageStage.RECEIPT ? StageTable.FINAL_RECEIPT : StageTable.FINAL;
+    enqueue(
+        new MessageUpdate.Outcomes(
+            stream, firstIndex, List.copyOf(outcomes), kind, transaction, chainMillis));
+  }
+
+  @Override
+  public void onRetried(
+      StreamId stream, long index, Hash32 transaction, long chainMillis, boolean isFinal) {
+    note(stream, StageTable.RETRIED, StageRange.retried(index, transaction, chainMillis, isFinal));
+  }
+
+  @Override
+  public boolean mayRunAgain(StreamId stream, long index) throws StoreException {
+    return search.mayRunAgain(stream, index);
+  }
+
+  @Override
+  public void onFact(StreamId stream, long index, MessageStage stage, EntryFact fact) {
+    enqueue(new MessageUpdate.Fact(stream, index, stage, fact));
+  }
+
+  @Override
+  public void onDelay(StreamId stream, long index, TransferDelay delay, boolean isFinal) {
+    int kind = isFinal ? StageTable.FINAL_DELAY : StageTable.DELAY;
+    note(stream, kind, StageRange.note(index, StageRange.note(delay)));
+  }
+
+  @Override
+  public void onAnswer(StreamId stream, long index, long entry) {
+    note(stream, StageTable.UNTAKEN, StageRange.note(index, Bytes.ofUnsignedLong(entry)));
+  }
+
+  @Override
+  public void onRewound(StreamId stream, long count, boolean isIncoming) {
+    enqueue(new MessageUpdate.Rewound(stream, count, isIncoming));
+  }
+
+  @Override
+  public void onUnfinal(List<UnfinalEntries> blocks) {
+    changeListener.accept(unfinal.replace(blocks, this::tokenBridgeOf));
+  }
+
+  @Override
+  public void tellReadsTo(Consumer<MessageRecord> hearer) {
+    readListener = hearer;
+  }
+
+  @Override
+  public List<EntryFact> facts(StreamId stream, long index) throws StoreException {
+    return search.facts(stream, index);
+  }
+
+  @Override
+  public Map<Long, TransferDelay> delayed(StreamId stream, boolean isFinal) throws StoreException {
+    return search.delayed(stream, isFinal);
+  }
+
+  @Override
+  public Map<Long, Long> untaken(StreamId stream) throws StoreException {
+    return search.untaken(stream);
+  }
+
+  @Override
+  public void tellChangesTo(Consumer<List<Change>> hearer) {
+    changeListener = hearer;
+  }
+
+  @Override
+  public Optional<MessageRecord> find(StreamId stream, long index) throws StoreException {
+    Optional<MessageRecord> kept = search.find(stream, index);
+    kept.ifPresent(readListener);
+    return kept.isPresent()
+        ? kept
+        : unfinal.newestFirst().stream()
+            .filter(message -> message.stream().equals(stream) && message.index() == index)
+            .findFirst();
+  }
+
+  @Override
+  public Page search(MessageQuery query) throws StoreException {
+    return search.search(query, unfinal.newestFirst().stream().filter(query::fitsUnfinal).toList());
+  }
+
+  /** Why updates are lost since, if they are. The journal goes on without its index. */
+  public Optional<StoreException> failure() {
+    return Optional.ofNullable(failure.get());
+  }
+
+  private List<MessageUpdate> takeUpdates() {
+    List<MessageUpdate> updates = new ArrayList<>(queue);
+    queue.clear();
+    queuedMessages = 0;
+    return updates;
+  }
+
+  private void note(StreamId stream, int kind, StageRange single) {
+    enqueue(new MessageUpdate.Note(stream, kind, single));
+  }
+
+  private void enqueue(MessageUpdate update) {
+    boolean isTaken =
+        thread.locked(() -> !thread.isClosing() && (isMergedIntoLast(update) || isQueued(update)));
+    if (!isTaken) {
+      metrics.onIndexLost(update.weight());
+    }
+  }
+
+  private boolean isQueued(MessageUpdate update) {
+    if (queuedMessages + update.weight() > queueMessagesMax) {
+      return false;
+    }
+    queue.add(update);
+    queuedMessages += update.weight();
+    return true;
+  }
+
+  /**
+   * Bundles reach a stage one after the other, often in one millisecond: such ranges become one.
+   */
+  private boolean isMergedIntoLast(MessageUpdate update) {
+    if (update instanceof MessageUpdate.Stage next
+        && queue.peekLast() instanceof MessageUpdate.Stage last) {
+      Optional<MessageUpdate.Stage> merged = last.merged(next);
+      if (merged.isPresent()) {
+        queue.removeLast();
+        queue.add(merged.get());
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** What fits no record is left out: how long it is, others may have chosen. */
+  private void apply(MessageUpdate update) throws StoreException {
+    try {
+      table.apply(update);
+    } catch (IllegalArgumentException tooLong) {
+      metrics.onIndexLost(update.weight());
+    }
+  }
+
+  private void write(List<MessageUpdate> updates) {
+    try {
+      if (failure.get() == null && database.failure().isEmpty()) {
+        for (MessageUpdate update : updates) {
+          apply(update);
+        }
+        table.flush();
+        changeListener.accept(table.takeChanges());
+        return;
+      }
+    } catch (StoreException e) {
+      failure.set(e);
+    } catch (RuntimeException | Error bug) {
+      failure.set(
+          new StoreException(
+              String.format(
+                  Locale.ROOT,
+                  "store %s: the message index stopped: %s. Traffic goes on; report it and restart the node",
+                  database.folder(),
+                  bug),
+              bug));
+    }
+    metrics.onIndexLost(updates.stream().mapToInt(MessageUpdate::weight).sum());
+  }
+
+  /** Writes what waits, then ends the thread. */
+  @Override
+  public void close() {
+    thread.close();
+    table.close();
+  }
+}

@@ -1,0 +1,59 @@
+package dev.mallard.store.index;
+
+import dev.mallard.chain.UnfinalEntries;
+import dev.mallard.stake.StreamId;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The messages of blocks that are not final, in memory. A block is offered again with each new one
+ * until it is final, and is hashed once. One thread replaces; any may read.
+ */
+final class UnfinalMessages {
+  private IdentityHashMap<UnfinalEntries, List<MessageRecord>> known = new IdentityHashMap<>();
+  private volatile List<MessageRecord> newestFirst = List.of();
+
+  List<MessageRecord> newestFirst() {
+    return newestFirst;
+  }
+
+  /** Returns the messages that appeared, vanished or changed. */
+  List<MessageIndex.Change> replace(
+      List<UnfinalEntries> blocks, Function<StreamId, Bytes> tokenBridges) {
+    IdentityHashMap<UnfinalEntries, List<MessageRecord>> now = new IdentityHashMap<>();
+    List<MessageRecord> all = new ArrayList<>();
+    Set<MessageRecord> added = new LinkedHashSet<>();
+    for (UnfinalEntries sent : blocks) {
+      List<MessageRecord> messages = known.remove(sent);
+      if (messages == null) {
+        messages = messagesOf(sent, tokenBridges.apply(sent.stream()));
+        added.addAll(messages);
+      }
+      now.put(sent, messages);
+      all.addAll(messages);
+    }
+    List<MessageRecord> gone =
+        known.values().stream().flatMap(List::stream).filter(old -> !added.remove(old)).toList();
+    known = now;
+    newestFirst = List.copyOf(all.reversed());
+    return Stream.concat(gone.stream(), added.stream())
+        .map(message -> new MessageIndex.Change(message.stream(), message.index(), message.index()))
+        .toList();
+  }
+
+  private static List<MessageRecord> messagesOf(UnfinalEntries sent, Bytes tokenBridge) {
+    MessageOutcome fate = MessageOutcome.reached(Map.of(MessageStage.SENT, sent.millis()));
+    return MessageUpdate.of(sent.stream(), 0, 0, sent.entries(), sent.transactions(), tokenBridge)
+        .messages()
+        .stream()
+        .map(message -> message.with(message.sourceTransaction(), fate))
+        .toList();
+  }
+}

@@ -1,0 +1,348 @@
+package dev.mallard.store.journal;
+
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.kv.Column;
+import dev.mallard.store.kv.Family;
+import dev.mallard.store.kv.RecordBatch;
+import dev.mallard.store.kv.RecordStore;
+import dev.mallard.store.kv.RecordWriter;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreKeys;
+import dev.mallard.store.kv.StoreLimits;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Turns commits into one batch. Knows what each stream must never go back on, as of the commits
+ * already in the batch; a commit that contradicts it is refused whole ([CERT-1]). Journal thread
+ * only.
+ */
+final class JournalBatch implements AutoCloseable {
+  /**
+   * Records dropped one by one; a longer step becomes a range tombstone, which slows reads when
+   * there are many.
+   */
+  private static final long POINT_DELETES_MAX = 2_048;
+
+  /**
+   * Own bundles that are kept behind the quack frontier, with what was signed for them: so that a
+   * block that is read again after a crash may be attested again, word for word, and nothing else
+   * may; and for a destination that has lost them, which has executed all that came before.
+   */
+  private static final long BEHIND_MAX = C3bParameters.HELD_AHEAD_MAX;
+
+  private final RecordStore store;
+  private final StoreRecovery recovery;
+  private final Set<StreamId> streams;
+  private final long batchBytesKept;
+  private final RecordWriter out;
+  private RecordBatch batch;
+  private final Map<StreamId, StreamMarks> marks = new HashMap<>();
+  private final Map<StreamId, StreamMarks> marksInCommit = new HashMap<>();
+  private final Map<BundleKey, Attestation> attestedInBatch = new HashMap<>();
+
+  private final List<BundleKey> attestedInCommit = new ArrayList<>();
+
+  private record BundleKey(StreamId stream, long sequence) {}
+
+  JournalBatch(RecordStore store, StoreIdentity identity, StoreLimits limits) {
+    this.store = store;
+    this.recovery = new StoreRecovery(store);
+    this.streams = Set.copyOf(identity.streams());
+    this.batchBytesKept = limits.groupBytesMax();
+    this.out = new RecordWriter(limits.commitBytesMax(), store::newBuffer);
+    this.batch = store.newBatch();
+  }
+
+  /**
+   * Adds all of a commit, or nothing of it.
+   *
+   * @throws ContradictionException if it contradicts what is durable or ahead of it in the batch
+   * @throws IllegalArgumentException if the store cannot keep it
+   */
+  void add(List<StoreWrite> commit) throws StoreException {
+    marksInCommit.clear();
+    attestedInCommit.clear();
+    batch.setSavePoint();
+    boolean added = false;
+    try {
+      for (StoreWrite write : commit) {
+        checkStream(write.stream());
+        add(write);
+      }
+      added = true;
+    } finally {
+      settle(added);
+    }
+  }
+
+  /** Bytes the batch has now. */
+  long sizeBytes() {
+    return batch.sizeBytes();
+  }
+
+  /** Makes everything added durable ([G-3]) and begins anew. */
+  void write() throws StoreException {
+    if (batch.count() > 0) {
+      store.write(batch, /* sync= */ true);
+    }
+    clear();
+  }
+
+  /**
+   * A cleared batch keeps its memory, and so does the writer: what one huge commit took goes back.
+   */
+  private void clear() {
+    attestedInBatch.clear();
+    if (batch.sizeBytes() > batchBytesKept) {
+      batch.close();
+      batch = store.newBatch();
+      out.shrink();
+    } else {
+      batch.clear();
+    }
+  }
+
+  private void settle(boolean added) throws StoreException {
+    if (added) {
+      batch.popSavePoint();
+      marks.putAll(marksInCommit);
+    } else {
+      batch.rollbackToSavePoint();
+      attestedInCommit.forEach(attestedInBatch::remove);
+    }
+  }
+
+  private void checkStream(StreamId stream) {
+    if (!streams.contains(stream)) {
+      throw new IllegalArgumentException(
+          "stream " + stream + " is not one of this store's " + streams);
+    }
+  }
+
+  private void add(StoreWrite write) throws StoreException {
+    StreamId stream = write.stream();
+    switch (write) {
+      case StoreWrite.Cursor cursor -> put(JournalColumns.CURSOR, cursor);
+      case StoreWrite.Outbound own -> {
+        long sequence = own.header().sequence();
+        if (marks(stream).highWater().isEmpty() || sequence > dropped(marks(stream))) {
+          put(JournalColumns.OUTBOUND, own);
+        }
+      }
+      case StoreWrite.OutboundCertified own -> {
+        long sequence = own.certificate().attestation().sequence();
+        if (sequence > marks(stream).quacked()) {
+          put(JournalColumns.CERTIFICATE, own.certificate());
+        }
+      }
+      case StoreWrite.HighWater highWater -> addHighWater(highWater.attestation());
+      case StoreWrite.QuackFrontier frontier -> addFrontier(frontier);
+      case StoreWrite.Inbound inbound -> {
+        long sequence = inbound.bundle().sequence();
+        if (sequence > marks(stream).dropped()) {
+          put(JournalColumns.INBOUND, inbound.bundle());
+        }
+      }
+      case StoreWrite.InboundExecuted executed -> addExecuted(executed);
+      case StoreWrite.InboundDropped dropped -> addDropped(dropped);
+      case StoreWrite.InboundRewound rewound -> {
+        dropAfter(JournalColumns.INBOUND, stream, 0);
+        putExecuted(
+            stream, marks(stream).withExecuted(rewound.sequence(), rewound.count()).withDropped(0));
+      }
+      case StoreWrite.OutboundRewound rewound -> addRewound(rewound);
+      case StoreWrite.Evidence evidence -> put(JournalColumns.EVIDENCE, evidence);
+      case StoreWrite.Stakes stakes -> put(JournalColumns.STAKES, stakes);
+      case StoreWrite.StakesDropped dropped ->
+          batch.deleteRange(
+              JournalColumns.STAKES,
+              StoreKeys.numbered(stream, 0),
+              StoreKeys.numbered(stream, dropped.before().number()));
+    }
+  }
+
+  /**
+   * The last line of defence of [CERT-1]: upwards always, downwards only for what was signed
+   * before, word for word.
+   */
+  private void addHighWater(Attestation asked) throws StoreException {
+    StreamId stream = asked.stream();
+    StreamMarks now = marks(stream);
+    Optional<Attestation> highest = now.highWater();
+    if (highest.isPresent() && !isBeyond(asked, highest.get())) {
+      checkSignedBefore(asked, highest.get());
+      return;
+    }
+    // After a rewind the records reach beyond the mark.
+    Optional<Attestation> signed = recovery.attested(stream, asked.sequence());
+    if (signed.isPresent() && !signed.get().equals(asked)) {
+      checkSignedBefore(asked, signed.get());
+    }
+    put(JournalColumns.HIGH_WATER, asked);
+    put(JournalColumns.ATTESTED, asked);
+    BundleKey bundle = new BundleKey(stream, asked.sequence());
+    attestedInBatch.put(bundle, asked);
+    attestedInCommit.add(bundle);
+    moveOwn(stream, now, now.withHighWater(asked));
+  }
+
+  private static boolean isBeyond(Attestation asked, Attestation highest) {
+    return asked.count() > highest.count()
+        && asked.sequence() > highest.sequence()
+        && asked.epoch().compareTo(highest.epoch()) >= 0;
+  }
+
+  private void checkSignedBefore(Attestation asked, Attestation highest) throws StoreException {
+    if (asked.equals(highest)) {
+      return;
+    }
+    BundleKey key = new BundleKey(asked.stream(), asked.sequence());
+    Attestation inBatch = attestedInBatch.get(key);
+    Optional<Attestation> signed =
+        inBatch != null
+            ? Optional.of(inBatch)
+            : recovery.attested(asked.stream(), asked.sequence());
+    if (!signed.equals(Optional.of(asked))) {
+      throw new ContradictionException(
+          String.format(
+                  Locale.ROOT,
+                  "store %s refuses to let stream %s sign %s: %s, and the high-water mark is %s. Never sign twice; the chain or its RPC",
+                  store.name(),
+                  asked.stream(),
+                  asked,
+                  signed.map(s -> "signed before was " + s).orElse("it was not signed before"),
+                  highest)
+              + " changed a finalized block, or two nodes share this store");
+    }
+  }
+
+  private void addFrontier(StoreWrite.QuackFrontier frontier) throws StoreException {
+    StreamId stream = frontier.stream();
+    StreamMarks now = marks(stream);
+    if (frontier.quacked() < now.quacked()) {
+      return;
+    }
+    put(JournalColumns.FRONTIER, frontier);
+    moveOwn(stream, now, now.withQuacked(frontier.quacked()));
+  }
+
+  private void moveOwn(StreamId stream, StreamMarks before, StreamMarks after)
+      throws StoreException {
+    for (Family own :
+        List.of(JournalColumns.OUTBOUND, JournalColumns.CERTIFICATE, JournalColumns.ATTESTED)) {
+      drop(own, stream, dropped(before), dropped(after));
+    }
+    marksInCommit.put(stream, after);
+  }
+
+  /** What was signed stays recorded, and binds whatever is built again. */
+  private void addRewound(StoreWrite.OutboundRewound rewound) throws StoreException {
+    StreamId stream = rewound.stream();
+    StreamMarks now = marks(stream);
+    long quacked = Math.min(now.quacked(), rewound.quacked());
+    put(JournalColumns.FRONTIER, new StoreWrite.QuackFrontier(stream, quacked, Map.of()));
+    now = now.withQuacked(quacked);
+    if (rewound.isReadAgain()) {
+      batch.delete(JournalColumns.CURSOR, StoreKeys.stream(stream));
+      batch.delete(JournalColumns.HIGH_WATER, StoreKeys.stream(stream));
+      dropAfter(JournalColumns.OUTBOUND, stream, quacked);
+      dropAfter(JournalColumns.CERTIFICATE, stream, quacked);
+      now = now.withoutHighWater();
+    }
+    marksInCommit.put(stream, now);
+  }
+
+  private <V> void put(Column<V> column, V value) throws StoreException {
+    column.put(batch, out, value);
+  }
+
+  private void dropAfter(Family family, StreamId stream, long sequence) throws StoreException {
+    batch.deleteRange(
+        family, StoreKeys.numbered(stream, sequence + 1), StoreKeys.streamEnd(stream));
+  }
+
+  private void addExecuted(StoreWrite.InboundExecuted executed) throws StoreException {
+    StreamMarks now = marks(executed.stream());
+    boolean isAhead =
+        executed.sequence() > now.executedSequence() && executed.count() > now.executedCount();
+    boolean isBehind =
+        executed.sequence() <= now.executedSequence() && executed.count() <= now.executedCount();
+    if (isAhead) {
+      putExecuted(executed.stream(), now.withExecuted(executed.sequence(), executed.count()));
+    } else if (!isBehind) {
+      throw new ContradictionException(
+          String.format(
+              Locale.ROOT,
+              "store %s: stream %s executed bundle %d with %d entries, which contradicts bundle %d with %d",
+              store.name(),
+              executed.stream(),
+              executed.sequence(),
+              executed.count(),
+              now.executedSequence(),
+              now.executedCount()));
+    }
+  }
+
+  private void addDropped(StoreWrite.InboundDropped dropped) throws StoreException {
+    StreamMarks now = marks(dropped.stream());
+    if (dropped.sequence() > now.dropped()) {
+      drop(JournalColumns.INBOUND, dropped.stream(), now.dropped(), dropped.sequence());
+      putExecuted(dropped.stream(), now.withDropped(dropped.sequence()));
+    }
+  }
+
+  private void putExecuted(StreamId stream, StreamMarks now) throws StoreException {
+    put(
+        JournalColumns.EXECUTED,
+        new JournalColumns.Executed(
+            stream, now.executedSequence(), now.executedCount(), now.dropped()));
+    marksInCommit.put(stream, now);
+  }
+
+  /**
+   * Own bundles up to here are gone. Retention counts from the last bundle built if that is earlier
+   * than the frontier: after a forgery, acks cover bundles that do not exist yet ([EPOCH-9]).
+   */
+  private static long dropped(StreamMarks marks) {
+    long built = marks.highWater().map(Attestation::sequence).orElse(marks.quacked());
+    return Math.max(0, Math.min(marks.quacked(), built) - BEHIND_MAX);
+  }
+
+  /** Drops {@code after + 1 .. last} ([GC-1]). */
+  private void drop(Family family, StreamId stream, long after, long last) throws StoreException {
+    if (last - after > POINT_DELETES_MAX) {
+      batch.deleteRange(
+          family, StoreKeys.numbered(stream, after + 1), StoreKeys.numbered(stream, last + 1));
+      return;
+    }
+    for (long sequence = after + 1; sequence <= last; sequence++) {
+      batch.delete(family, StoreKeys.numbered(stream, sequence));
+    }
+  }
+
+  private StreamMarks marks(StreamId stream) throws StoreException {
+    StreamMarks changed = marksInCommit.get(stream);
+    if (changed != null) {
+      return changed;
+    }
+    StreamMarks known = marks.get(stream);
+    if (known == null) {
+      known = recovery.marks(stream);
+      marks.put(stream, known);
+    }
+    return known;
+  }
+
+  @Override
+  public void close() {
+    batch.close();
+  }
+}

@@ -1,0 +1,117 @@
+package dev.mallard.store.kv;
+
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.nio.ByteBuffer;
+import java.util.function.Supplier;
+import org.apache.tuweni.bytes.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a record; every length is checked, so that damage becomes a {@link StoreException}, never a
+ * wild allocation.
+ */
+public final class RecordReader {
+  private final byte[] record;
+  private final ByteBuffer buffer;
+  private final Supplier<String> what;
+
+  /**
+   * @param what names folder and record in errors
+   */
+  public RecordReader(byte[] record, Supplier<String> what) {
+    this.record = record;
+    this.buffer = ByteBuffer.wrap(record);
+    this.what = what;
+  }
+
+  /** The decoder's body: what it throws on impossible values becomes a {@link StoreException}. */
+  public interface Decoder<T> {
+    /** Reads fields. */
+    T decode(RecordReader reader) throws StoreException;
+  }
+
+  /** Checks the format version, decodes all of it, and wants nothing left. */
+  public <T> T whole(int version, Decoder<T> decoder) throws StoreException {
+    T value = head(version, decoder);
+    if (buffer.hasRemaining()) {
+      throw damaged(buffer.remaining() + " bytes too many", null);
+    }
+    return value;
+  }
+
+  /** Checks the format version and decodes the beginning. */
+  public <T> T head(int version, Decoder<T> decoder) throws StoreException {
+    int found = u8();
+    if (found > version) {
+      throw StoreFailures.newer(
+          what.get(), "record version " + found + ", this program reads " + version);
+    }
+    if (found != version) {
+      throw damaged("record version " + found + ", this program knows " + version, null);
+    }
+    try {
+      return decoder.decode(this);
+    } catch (IllegalArgumentException impossible) {
+      throw damaged(String.valueOf(impossible.getMessage()), impossible);
+    }
+  }
+
+  /** An unsigned byte. */
+  public int u8() throws StoreException {
+    return need(Byte.BYTES).get() & 0xff;
+  }
+
+  /** An unsigned 16-bit number. */
+  public int u16() throws StoreException {
+    return need(Short.BYTES).getShort() & 0xffff;
+  }
+
+  /** A 32-bit word. */
+  public int u32() throws StoreException {
+    return need(Integer.BYTES).getInt();
+  }
+
+  /** A 64-bit word. */
+  public long u64() throws StoreException {
+    return need(Long.BYTES).getLong();
+  }
+
+  /** 32 bytes. */
+  public Hash32 hash() throws StoreException {
+    int at = need(Hash32.HASH_BYTES).position();
+    buffer.position(at + Hash32.HASH_BYTES);
+    return Hash32.of(record, at);
+  }
+
+  /** 20 bytes. */
+  public BridgeAddress address() throws StoreException {
+    int at = need(BridgeAddress.ADDRESS_BYTES).position();
+    buffer.position(at + BridgeAddress.ADDRESS_BYTES);
+    return BridgeAddress.of(record, at);
+  }
+
+  /** Bytes of a known length; a view, not a copy. */
+  public Bytes raw(int length) throws StoreException {
+    int at = need(length).position();
+    buffer.position(at + length);
+    return length == 0 ? Bytes.EMPTY : Bytes.wrap(record, at, length);
+  }
+
+  /** Bytes behind their 32-bit length; a view, not a copy. */
+  public Bytes blob() throws StoreException {
+    return raw(u32());
+  }
+
+  private ByteBuffer need(int bytes) throws StoreException {
+    if (bytes < 0 || bytes > buffer.remaining()) {
+      throw damaged("it ends too early", null);
+    }
+    return buffer;
+  }
+
+  private StoreException damaged(String why, @Nullable Throwable cause) {
+    String message = what.get() + " is damaged: " + why + ". " + StoreFailures.REMEDY_DAMAGED;
+    return cause == null ? new StoreException(message) : new StoreException(message, cause);
+  }
+}

@@ -1,0 +1,331 @@
+package dev.mallard.store.kv;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+import org.rocksdb.WriteOptions;
+
+/**
+ * The open RocksDB. Any thread. Remembers the first failed write ([G-3]). Using a closed RocksDB
+ * would crash the process, so closing waits for readers.
+ */
+public final class StoreDatabase implements RecordStore, AutoCloseable {
+  private final Path folder;
+  private final RocksSettings settings;
+  private final RocksDB rocks;
+  private final Map<Family, ColumnFamilyHandle> handles;
+  private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+  private final AtomicReference<@Nullable StoreException> failure = new AtomicReference<>();
+  private boolean closed;
+
+  private StoreDatabase(
+      Path folder, RocksSettings settings, RocksDB rocks, Map<Family, ColumnFamilyHandle> handles) {
+    this.folder = folder;
+    this.settings = settings;
+    this.rocks = rocks;
+    this.handles = handles;
+  }
+
+  /** Something done with the open database. */
+  interface Access<T> {
+    T with(RocksDB rocks) throws RocksDBException, StoreException;
+  }
+
+  private record RocksRow(RocksIterator at) implements Row {
+    @Override
+    public byte[] key() {
+      return at.key();
+    }
+
+    @Override
+    public byte[] value() {
+      return at.value();
+    }
+
+    @Override
+    public int head(byte[] target) {
+      return at.value(target, 0, target.length);
+    }
+  }
+
+  /**
+   * Opens the bare records, whoever they belong to: the caller checks that.
+   *
+   * @param folder named in errors
+   * @param path RocksDB's own folder
+   */
+  public static StoreDatabase open(
+      Path folder, Path path, StoreLimits limits, List<Family> families, boolean create)
+      throws StoreException {
+    return open(folder, path, limits, families, create ? Mode.CREATE : Mode.WRITE);
+  }
+
+  /** Changes no file and takes no lock. {@code families} must include the default one. */
+  public static StoreDatabase openReadOnly(
+      Path folder, Path path, StoreLimits limits, List<Family> families) throws StoreException {
+    return open(folder, path, limits, families, Mode.READ);
+  }
+
+  private enum Mode {
+    CREATE,
+    WRITE,
+    READ
+  }
+
+  private static StoreDatabase open(
+      Path folder, Path path, StoreLimits limits, List<Family> families, Mode mode)
+      throws StoreException {
+    boolean create = mode == Mode.CREATE;
+    RocksSettings settings = new RocksSettings(limits);
+    List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
+    for (Family family : families) {
+      descriptors.add(new ColumnFamilyDescriptor(family.titleBytes(), settings.family(family)));
+    }
+    try {
+      DBOptions options = settings.database(create);
+      List<ColumnFamilyHandle> opened = new ArrayList<>();
+      RocksDB rocks =
+          mode == Mode.READ
+              ? RocksDB.openReadOnly(options, path.toString(), descriptors, opened)
+              : RocksDB.open(options, path.toString(), descriptors, opened);
+      Map<Family, ColumnFamilyHandle> handles = new LinkedHashMap<>();
+      Iterator<ColumnFamilyHandle> next = opened.iterator();
+      for (Family family : families) {
+        handles.put(family, next.next());
+      }
+      return new StoreDatabase(folder, settings, rocks, handles);
+    } catch (RocksDBException e) {
+      settings.close();
+      throw StoreFailures.of(folder, create ? "create it" : "open it", e);
+    }
+  }
+
+  /** The data folder, for errors. */
+  public Path folder() {
+    return folder;
+  }
+
+  ColumnFamilyHandle handle(Family family) {
+    ColumnFamilyHandle handle = handles.get(family);
+    if (handle == null) {
+      throw new IllegalStateException("no handle for " + family);
+    }
+    return handle;
+  }
+
+  @Override
+  public String name() {
+    return folder.toString();
+  }
+
+  @Override
+  public Optional<byte[]> get(Family family, byte[] key) throws StoreException {
+    return access("read " + family.title(), r -> Optional.ofNullable(r.get(handle(family), key)));
+  }
+
+  @Override
+  public void scan(Family family, byte[] from, byte[] to, RowVisitor visitor)
+      throws StoreException {
+    iterate(family, from, to, /* isDown= */ false, visitor);
+  }
+
+  /** Visits every row of a family, in key order. */
+  public void scanAll(Family family, RowVisitor visitor) throws StoreException {
+    byte[] end = new byte[RocksBatch.KEY_BYTES_MAX + 1];
+    Arrays.fill(end, (byte) 0xff);
+    scan(family, new byte[0], end, visitor);
+  }
+
+  /**
+   * Visits rows downwards from the last one below {@code below} to {@code lowest}, which is
+   * included.
+   */
+  public void scanDown(Family family, byte[] below, byte[] lowest, RowVisitor visitor)
+      throws StoreException {
+    iterate(family, lowest, below, /* isDown= */ true, visitor);
+  }
+
+  /** The number at the end of the lowest key from {@code from} to before {@code to}. */
+  public OptionalLong firstNumber(Family family, byte[] from, byte[] to) throws StoreException {
+    return number(family, from, to, /* isDown= */ false);
+  }
+
+  /** The same of the highest key. */
+  public OptionalLong lastNumber(Family family, byte[] from, byte[] to) throws StoreException {
+    return number(family, from, to, /* isDown= */ true);
+  }
+
+  private OptionalLong number(Family family, byte[] from, byte[] to, boolean isDown)
+      throws StoreException {
+    OptionalLong[] found = {OptionalLong.empty()};
+    iterate(
+        family,
+        from,
+        to,
+        isDown,
+        row -> {
+          found[0] = OptionalLong.of(StoreKeys.numberAtEnd(row.key()));
+          return false;
+        });
+    return found[0];
+  }
+
+  private void iterate(Family family, byte[] from, byte[] to, boolean isDown, RowVisitor visitor)
+      throws StoreException {
+    access(
+        "read " + family.title(),
+        r -> {
+          try (Slice lower = new Slice(from);
+              Slice upper = new Slice(to);
+              ReadOptions options = new ReadOptions().setIterateUpperBound(upper);
+              RocksIterator row =
+                  r.newIterator(
+                      handle(family), isDown ? options.setIterateLowerBound(lower) : options)) {
+            if (isDown) {
+              row.seekToLast();
+            } else {
+              row.seek(from);
+            }
+            Row visited = new RocksRow(row);
+            Runnable step = isDown ? row::prev : row::next;
+            while (row.isValid() && visitor.onRow(visited)) {
+              step.run();
+            }
+            row.status();
+          }
+          return true;
+        });
+  }
+
+  @Override
+  public RecordBatch newBatch() {
+    return new RocksBatch(this);
+  }
+
+  @Override
+  public ByteBuffer newBuffer(int bytes) {
+    return ByteBuffer.allocateDirect(bytes);
+  }
+
+  @Override
+  public void write(RecordBatch batch, boolean sync) throws StoreException {
+    if (!(batch instanceof RocksBatch filled)) {
+      throw new IllegalArgumentException("not a batch of this store: " + batch.getClass());
+    }
+
+    StoreException sick = failure.get();
+    if (sick != null) {
+      throw refusedAfter(sick);
+    }
+    try (WriteOptions options = new WriteOptions().setSync(sync)) {
+      access(
+          "write",
+          r -> {
+            r.write(options, filled.rocks());
+            return true;
+          });
+    } catch (StoreException e) {
+      fail(e);
+      throw e;
+    }
+  }
+
+  /** Writes one record and syncs, unless it is there already. */
+  public void putDurably(Family family, byte[] key, byte[] record) throws StoreException {
+    if (get(family, key).filter(stored -> Arrays.equals(stored, record)).isPresent()) {
+      return;
+    }
+    try (RecordBatch batch = newBatch()) {
+      // Under the lock, because the store may close meanwhile.
+      access(
+          "write " + family.title(),
+          r -> {
+            batch.put(family, key, record);
+            return true;
+          });
+      write(batch, /* sync= */ true);
+    }
+  }
+
+  /**
+   * Removes the deleted values of some families from all files. Flushing every family retires the
+   * write-ahead log; the compaction then rewrites the table files that a deletion overlaps. Blocks.
+   */
+  public void purge(List<Family> families, CompactRangeOptions compaction) throws StoreException {
+    access(
+        "erase deleted values",
+        r -> {
+          try (FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
+            r.flush(flush, List.copyOf(handles.values()));
+          }
+          for (Family family : families) {
+            r.compactRange(handle(family), null, null, compaction);
+          }
+          return true;
+        });
+  }
+
+  /** RocksDB's own account of what it wrote and synced, for people. */
+  public String statistics() throws StoreException {
+    return access("read its statistics", r -> r.getProperty("rocksdb.dbstats"));
+  }
+
+  @Override
+  public void fail(StoreException cause) {
+    failure.compareAndSet(null, cause);
+  }
+
+  @Override
+  public Optional<StoreException> failure() {
+    return Optional.ofNullable(failure.get());
+  }
+
+  private <T> T access(String doing, Access<T> access) throws StoreException {
+    lock.readLock().lock();
+    try {
+      if (closed) {
+        throw new StoreException("store " + folder + ": cannot " + doing + ": it has been closed");
+      }
+      return access.with(rocks);
+    } catch (RocksDBException e) {
+      throw StoreFailures.of(folder, doing, e);
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  @Override
+  public void close() {
+    lock.writeLock().lock();
+    try {
+      if (!closed) {
+        closed = true;
+        handles.values().forEach(ColumnFamilyHandle::close);
+        rocks.close();
+        settings.close();
+      }
+    } finally {
+      lock.writeLock().unlock();
+    }
+  }
+}

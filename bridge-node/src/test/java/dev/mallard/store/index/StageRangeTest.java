@@ -1,0 +1,48 @@
+package dev.mallard.store.index;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.store.StoreFixtures;
+import dev.mallard.store.kv.RecordReader;
+import dev.mallard.store.kv.StoreException;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Test;
+
+/** A damaged record of the message index is refused when it is read, not when it is used. */
+class StageRangeTest {
+  /** As long as a delay, of a state that does not exist. */
+  private static final Bytes NO_DELAY = Bytes.fromHexString("ff".repeat(17));
+
+  @Test
+  void outcomesMustMatchTheRangeAndExist() {
+    assertDamaged(StageTable.FINAL, range(3, Bytes.of(1, 2), Bytes.EMPTY), "2 outcomes");
+    assertDamaged(StageTable.FINAL, range(2, Bytes.of(1, 99), Bytes.EMPTY), "99");
+  }
+
+  @Test
+  void aDelayMustHaveAKnownStateButAReasonMayBeAnything() throws StoreException {
+    StageRange range = range(1, Bytes.EMPTY, NO_DELAY);
+    assertDamaged(StageTable.DELAY, range, "damaged");
+    assertEquals(range, reread(StageTable.REASON, range));
+  }
+
+  private static StageRange range(long last, Bytes outcomes, Bytes note) {
+    return new StageRange(1, last, 0, Optional.empty(), outcomes, note);
+  }
+
+  private static StageRange reread(int kind, StageRange range) throws StoreException {
+    StageTable.StreamKind of = new StageTable.StreamKind(StoreFixtures.OUT, kind);
+    byte[] record = StoreFixtures.bytes(IndexColumns.STAGE, new IndexColumns.Staged(of, range));
+    return IndexColumns.STAGE
+        .decode(of.key(range.first()), new RecordReader(record, () -> "the record"))
+        .range();
+  }
+
+  private static void assertDamaged(int kind, StageRange range, String why) {
+    String message = assertThrows(StoreException.class, () -> reread(kind, range)).getMessage();
+    assertTrue(message.contains("is damaged") && message.contains(why), message);
+  }
+}

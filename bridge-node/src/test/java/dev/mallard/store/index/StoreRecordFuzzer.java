@@ -1,0 +1,100 @@
+package dev.mallard.store.index;
+
+import static dev.mallard.store.StoreFixtures.IN;
+import static dev.mallard.store.StoreFixtures.OUT;
+import static dev.mallard.store.StoreFixtures.bytes;
+
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.EpochStart;
+import dev.mallard.stake.Hash32;
+import dev.mallard.store.StoreFixtures;
+import dev.mallard.store.StoreSample;
+import dev.mallard.store.journal.JournalColumns;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.RecordReader;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreKeys;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/** A damaged record is refused with a {@link StoreException}, and one that is read can be used. */
+public final class StoreRecordFuzzer {
+  private static final StageTable.StreamKind DELAYS =
+      new StageTable.StreamKind(OUT, StageTable.DELAY);
+  private static final List<RecordReader.Decoder<?>> DECODERS =
+      List.of(
+          in -> JournalColumns.CURSOR.decode(key(), in),
+          in -> JournalColumns.EXECUTED.decode(key(), in),
+          in -> JournalColumns.OUTBOUND.decode(key(), in),
+          in -> JournalColumns.INBOUND.decode(StoreKeys.numbered(IN, 1), in),
+          in -> JournalColumns.decodeHeader(StoreKeys.numbered(IN, 1), in),
+          in -> JournalColumns.ATTESTED.decode(key(), in),
+          in -> JournalColumns.CERTIFICATE.decode(key(), in),
+          in -> JournalColumns.FRONTIER.decode(key(), in),
+          in -> JournalColumns.EVIDENCE.decode(key(), in),
+          in -> JournalColumns.STAKES.decode(StoreKeys.numbered(OUT, Epoch.FIRST.number()), in),
+          in -> IndexColumns.MESSAGE.decode(key(), in).message().transfer().map(String::valueOf),
+          in -> used(IndexColumns.STAGE.decode(DELAYS.key(1), in).range()),
+          in -> in.whole(1, r -> JournalOneMessage.read(key(), r)));
+
+  private StoreRecordFuzzer() {}
+
+  /** One record of each kind. */
+  public static List<byte[]> seeds() {
+
+    Optional<Hash32> transaction = Optional.of(StoreFixtures.hash(1));
+    Bytes account = Bytes.wrap(StoreFixtures.address(1).toBytes());
+    MessageRecord message =
+        new MessageRecord(
+            OUT,
+            1,
+            1,
+            1,
+            account,
+            account,
+            1,
+            0,
+            9,
+            Optional.empty(),
+            transaction,
+            MessageOutcome.UNKNOWN);
+    StoreWrite.Outbound outbound =
+        new StoreWrite.Outbound(StoreFixtures.header(OUT, 1), StoreFixtures.body(1, 8));
+    return List.of(
+        bytes(JournalColumns.CURSOR, new StoreWrite.Cursor(OUT, StoreFixtures.cursor(1), 1)),
+        bytes(JournalColumns.OUTBOUND, outbound),
+        bytes(JournalColumns.INBOUND, StoreFixtures.inbound(1)),
+        bytes(JournalColumns.ATTESTED, StoreFixtures.attestation(OUT, 1)),
+        bytes(JournalColumns.CERTIFICATE, StoreFixtures.certificate(OUT, 1)),
+        bytes(JournalColumns.FRONTIER, new StoreWrite.QuackFrontier(OUT, 2, StoreSample.acks())),
+        bytes(JournalColumns.EVIDENCE, StoreSample.evidence()),
+        bytes(
+            JournalColumns.STAKES,
+            new StoreWrite.Stakes(OUT, new EpochStart(StoreSample.table(), 1))),
+        bytes(IndexColumns.MESSAGE, new IndexColumns.Told(1, message)),
+        bytes(
+            IndexColumns.STAGE,
+            new IndexColumns.Staged(
+                DELAYS, new StageRange(1, 2, 3, transaction, Bytes.of(1, 2), Bytes.EMPTY))));
+  }
+
+  /** Reads the input as a record of each kind. */
+  public static void fuzzerTestOneInput(byte[] input) {
+    for (RecordReader.Decoder<?> decoder : DECODERS) {
+      try {
+        var _ = decoder.decode(new RecordReader(input, () -> "the record"));
+      } catch (StoreException refused) {
+        // The only failure allowed.
+      }
+    }
+  }
+
+  private static List<?> used(StageRange range) {
+    return List.of(range.outcome(range.first()), range.outcome(range.last()), range.delay());
+  }
+
+  private static byte[] key() {
+    return StoreKeys.numbered(OUT, 1);
+  }
+}

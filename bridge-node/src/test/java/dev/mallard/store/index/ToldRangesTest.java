@@ -1,0 +1,60 @@
+package dev.mallard.store.index;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.BitSet;
+import java.util.Optional;
+import java.util.Random;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class ToldRangesTest {
+  private static StageRange range(long first, long last) {
+    return new StageRange(first, last, 1, Optional.empty(), Bytes.EMPTY, Bytes.EMPTY);
+  }
+
+  @Test
+  void whatIsUntoldIsWhatNoEarlierRangeCovered() {
+    Random random = new Random(1);
+    for (int round = 0; round < 100; round++) {
+      ToldRanges ranges = new ToldRanges(0);
+      BitSet told = new BitSet();
+      for (int step = 0; step < 30; step++) {
+        int first = 1 + random.nextInt(100);
+        int last = first + random.nextInt(12);
+        BitSet expected = new BitSet();
+        expected.set(first, last + 1);
+        expected.andNot(told);
+
+        BitSet untold = new BitSet();
+        for (StageRange part : ranges.untold(range(first, last))) {
+          assertTrue(part.first() <= part.last());
+          untold.set((int) part.first(), (int) part.last() + 1);
+        }
+        assertEquals(expected, untold);
+        assertEquals(told.get(last), ranges.contains(last));
+        ranges.add(first, last);
+        told.or(expected);
+      }
+    }
+  }
+
+  @Test
+  @Tag("G-4")
+  void whatIsStoredOrForgottenIsLeftToTheDatabase() {
+    ToldRanges ranges = new ToldRanges(10);
+    assertFalse(ranges.knows(10));
+
+    for (int i = 0; i < ToldRanges.RANGES_MAX; i++) {
+      ranges.add(20 + 3L * i, 21 + 3L * i);
+    }
+    assertTrue(ranges.knows(11));
+
+    ranges.add(9_000, 9_000);
+    assertFalse(ranges.knows(21));
+    assertTrue(ranges.knows(22));
+  }
+}
