@@ -6,6 +6,7 @@ import dev.mallard.chain.Delivery;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.kit.ChainUnderTest;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 
@@ -21,6 +22,10 @@ class EvmChainUnderTest implements ChainUnderTest {
     this.finality = finality;
     this.bridge = new TestBridge(node);
     this.proxy = MisbehavingRpc.before(node);
+  }
+
+  BridgeAddress inbox() {
+    return bridge.inbox();
   }
 
   @Override

@@ -86,11 +86,19 @@ final class RealContracts {
     this.inbox = deploy(Inbox.BINARY, List.of(address(outbox), address(deployer)));
     this.registry = deploy(StakeRegistry.BINARY, registryRules(epochSecondsMin, epochSecondsMax));
     call(outbox, "setWriters", List.of(address(inbox), address(registry)));
-    call(inbox, "addSource", List.of(new Uint64(source.value()), tableUpdate()));
+    connect(source, Bytes.wrap(tableUpdate().getValue()));
+  }
+
+  /** Registers a chain's validator set; messages to it are free. */
+  void connect(RsmId chain, Bytes validatorSet) {
+    call(
+        inbox,
+        "addSource",
+        List.of(new Uint64(chain.value()), new DynamicBytes(validatorSet.toArray())));
     call(
         outbox,
         "setPrice",
-        List.of(new Uint64(source.value()), new Uint56(BigInteger.ZERO), new Uint32(550_000)));
+        List.of(new Uint64(chain.value()), new Uint56(BigInteger.ZERO), new Uint32(550_000)));
   }
 
   /** Ten places. */

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What the bridge relies on with every chain. Extend it, and return your chain from {@link #open}.
+ * It submits no invalid certificate: a chain that verifies them needs {@link
+ * VerifyingConnectorKit}.
  */
 public abstract class ConnectorKit {
   private static final int MANY_BLOCKS = 32;
@@ -61,6 +63,14 @@ public abstract class ConnectorKit {
     if (chain != null) {
       chain.close();
     }
+  }
+
+  final ChainUnderTest chain() {
+    return chain;
+  }
+
+  final ChainConnector connector() {
+    return connector;
   }
 
   private StreamId incoming() {
@@ -142,10 +152,14 @@ public abstract class ConnectorKit {
     assertEquals(3, state.sequence());
     assertEquals(0, connector.inbox(incoming(), before.latest().ref()).count());
     InboxEvent.Delivered told =
-        (InboxEvent.Delivered)
+        assertInstanceOf(
+            InboxEvent.Delivered.class,
             connector
                 .inboxEvents(incoming(), mined.block().number(), mined.block().number())
-                .getFirst();
+                .stream()
+                .filter(event -> !(event instanceof InboxEvent.EntryFailed))
+                .findFirst()
+                .orElseThrow());
     assertEquals(1, told.firstIndex());
     assertEquals(3, told.outcomes().size());
     assertEquals(mined.block(), told.block().ref());

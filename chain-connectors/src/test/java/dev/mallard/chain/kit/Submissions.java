@@ -32,6 +32,11 @@ public final class Submissions {
 
   /** Waits until it is in a block. */
   public SubmissionStatus.Mined mined(Submission.Sent sent) throws Exception {
+    return assertInstanceOf(SubmissionStatus.Mined.class, settled(sent));
+  }
+
+  /** Waits until it is in a block, or dropped. */
+  SubmissionStatus settled(Submission.Sent sent) throws Exception {
     AtomicReference<SubmissionStatus> status =
         new AtomicReference<>(new SubmissionStatus.Pending(sent));
     Eventually.is(
@@ -43,7 +48,7 @@ public final class Submissions {
           }
           return !(status.get() instanceof SubmissionStatus.Pending);
         });
-    return assertInstanceOf(SubmissionStatus.Mined.class, status.get());
+    return status.get();
   }
 
   /** Submits what somebody has delivered already. */

@@ -13,10 +13,10 @@ import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.cometbft.AbciConnector;
-import dev.mallard.chain.kit.ChainUnderTest;
-import dev.mallard.chain.kit.ConnectorKit;
 import dev.mallard.chain.kit.Eventually;
 import dev.mallard.chain.kit.Submissions;
+import dev.mallard.chain.kit.VerifyingChain;
+import dev.mallard.chain.kit.VerifyingConnectorKit;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.Checkout;
 import dev.mallard.testnet.localnet.Errand;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The connector on the real program with one validator: the kit, and an RPC that lies. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
-final class AbciKitTest extends ConnectorKit {
+final class AbciKitTest extends VerifyingConnectorKit {
   private static final Pattern NODE = Pattern.compile("(?<=\"data\":\")[^\"]+");
 
   private AbciChain running;
@@ -58,7 +58,7 @@ final class AbciKitTest extends ConnectorKit {
   }
 
   @Override
-  protected ChainUnderTest open(Path folder) throws IOException {
+  protected VerifyingChain open(Path folder) throws IOException {
     link = new AbciUnderTest(running, new RsmId(otherId++));
     return link;
   }
