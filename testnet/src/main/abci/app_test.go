@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"math"
 	"math/rand/v2"
+	"os"
 	"slices"
 	"testing"
 	"time"
@@ -247,6 +248,44 @@ func TestASenderIsWhoSigned(t *testing.T) {
 	same(w, false, keyOf(stranger) == w.lastSent().Sender)
 	w.expect(errOtherChain, transaction{Chain: there, Until: 99}.signed(stranger))
 	w.expect(errLate, transaction{Chain: here, Until: 1}.signed(stranger))
+}
+
+func TestASendMayHaveAGasLimit(t *testing.T) {
+	w := newWorld(t)
+	send := func(gas uint64) []byte {
+		return w.tx(stranger, transaction{Send: &sending{To: there, Payloads: make([]blob, 1), GasLimit: gas}})
+	}
+	for _, gas := range []uint64{gasLimitMin, 0, gasLimitMax} {
+		w.expect(nil, send(gas))
+		same(w, gas, w.lastSent().GasLimit)
+	}
+	for _, gas := range []uint64{gasLimitMin - 1, gasLimitMax + 1, math.MaxUint64} {
+		w.expect(errGasLimit, send(gas))
+	}
+}
+
+// The file was recorded from the application as it was before sends had gas limits. Never regenerate it.
+func TestOldBlocksReplayIdentically(t *testing.T) {
+	w := &world{T: t, app: newApp(dbm.NewMemDB())}
+	must(w.app.InitChain(t.Context(),
+		&abci.RequestInitChain{Time: time.Unix(begin, 0), AppStateBytes: must(json.Marshal(genesis{here, ours.members}))}))
+	for line := range bytes.Lines(must(os.ReadFile("testdata/blocks-without-gas-limits.jsonl"))) {
+		var old struct {
+			Time    uint64
+			Txs     [][]byte
+			Codes   []uint32
+			AppHash hash
+		}
+		same(w, nil, json.Unmarshal(line, &old))
+		w.now = old.Time
+		result := w.finalize(old.Txs...)
+		for i, code := range old.Codes {
+			same(w, code, result.TxResults[i].Code)
+		}
+		same(w, old.AppHash, hash(result.AppHash))
+		must(w.app.Commit(t.Context(), nil))
+	}
+	same(w, 4, w.link().Messages)
 }
 
 func TestSendingWaitsForReceipts(t *testing.T) {

@@ -20,7 +20,7 @@ with --rpc URL:
   get KEY                    a value of the state
   table [--chain ID]         the present table, or the one that a chain connects with
 with --rpc URL --key FILE:
-  send TEXT... --chain ID [--recipient ADDRESS] [--deadline UNIX-SECONDS]
+  send TEXT... --chain ID [--recipient ADDRESS] [--deadline UNIX-SECONDS] [--gas-limit GAS]
   connect TABLE --chain ID   vote for the validators of another chain
   power MEMBER.json POWER    vote for a validator's power; 0 removes it`
 
@@ -39,6 +39,7 @@ func run() error {
 	url := flag.String("rpc", "http://127.0.0.1:26657", "")
 	keyFile := flag.String("key", "", "")
 	deadline := flag.Uint64("deadline", 0, "")
+	gasLimit := flag.Uint64("gas-limit", 0, "")
 	var recipient address
 	flag.TextVar(&recipient, "recipient", address{}, "")
 	flag.Usage = func() { fmt.Println(usage) }
@@ -62,7 +63,7 @@ func run() error {
 	case command == "table" && count == 0:
 		return show(c.tableFor(*chain))
 	case command == "send" && count > 0:
-		m := sending{To: *chain, Recipient: recipient, Deadline: *deadline}
+		m := sending{To: *chain, Recipient: recipient, Deadline: *deadline, GasLimit: *gasLimit}
 		for _, text := range flag.Args()[1:] {
 			m.Payloads = append(m.Payloads, blob(text))
 		}

@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/ethereum/go-ethereum/common"
@@ -13,13 +14,18 @@ const (
 	payloadBytesMax = 8192
 	// Messages without a receipt. Sending is free, and the next table must not wait behind a flood ([EPOCH-5]).
 	waitingMax = 1024
+	// As in Outbox.sol. A message that fits no block of its destination would stop the stream.
+	gasLimitMin, gasLimitMax = 10_000, 2_000_000
 
 	flagReceipt, flagRefund, flagAnswer, flagAsk, flagSystem = 0x01, 0x02, 0x04, 0x08, 0x80
 	// The first byte of a system entry, as in SystemPayload.sol.
 	kindOutcomes, kindAnswer, kindTable, kindConfirmation = 1, 2, 3, 4
 )
 
-var errFull = errors.New("too many messages wait for their receipts")
+var (
+	errFull     = errors.New("too many messages wait for their receipts")
+	errGasLimit = fmt.Errorf("a gas limit must be between %d and %d", gasLimitMin, gasLimitMax)
+)
 
 type entry struct {
 	Index     uint64  `json:"index"`
@@ -38,6 +44,8 @@ type sending struct {
 	Recipient address `json:"recipient"`
 	Deadline  uint64  `json:"deadline"`
 	Payloads  []blob  `json:"payloads"`
+	// For a recipient contract. Omitted when zero, so that transactions without it keep their one spelling.
+	GasLimit uint64 `json:"gasLimit,omitempty"`
 }
 
 // departure is an entry in the outbox.
@@ -52,12 +60,18 @@ func (s *state) send(l *link, from address, m sending) error {
 	if len(m.Payloads) == 0 || slices.ContainsFunc(m.Payloads, func(p blob) bool { return len(p) > payloadBytesMax }) {
 		return errMalformed
 	}
+	if m.GasLimit != 0 && (m.GasLimit < gasLimitMin || m.GasLimit > gasLimitMax) {
+		return errGasLimit
+	}
 	if l.Messages-l.Reported+uint64(len(m.Payloads)) > waitingMax {
 		return errFull
 	}
 	for _, payload := range m.Payloads {
 		l.Messages++
-		s.append(l, entry{Sender: from, Recipient: m.Recipient, Flags: flagReceipt, Deadline: m.Deadline, Payload: payload})
+		s.append(l, entry{
+			Sender: from, Recipient: m.Recipient, GasLimit: m.GasLimit,
+			Flags: flagReceipt, Deadline: m.Deadline, Payload: payload,
+		})
 	}
 	return nil
 }
