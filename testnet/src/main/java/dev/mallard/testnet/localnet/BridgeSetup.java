@@ -24,10 +24,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.web3j.abi.FunctionReturnDecoder;
 import org.web3j.abi.datatypes.Utf8String;
 import org.web3j.tx.gas.DefaultGasProvider;
 
@@ -224,8 +224,8 @@ final class BridgeSetup implements Deployment {
     TokenBridge contract =
         TokenBridge.load(bridge, chain.web3j(), chain.reader(), new DefaultGasProvider());
     BigInteger remote = BigInteger.valueOf(there.file().id().value());
-    String word = chain.call(bridge, contract.bridged(remote, token).encodeFunctionCall());
-    return String.format(Locale.ROOT, "0x%s", word.substring(word.length() - 40));
+    return FunctionReturnDecoder.decodeAddress(
+        chain.call(bridge, contract.bridged(remote, token).encodeFunctionCall()));
   }
 
   /** What an earlier connection of the same chain has done is left out. */
