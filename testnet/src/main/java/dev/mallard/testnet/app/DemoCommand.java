@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.testnet.demo.BridgeDesk;
+import dev.mallard.testnet.demo.CometDemo;
 import dev.mallard.testnet.demo.DemoScript;
 import dev.mallard.testnet.demo.DemoTraffic;
 import dev.mallard.testnet.demo.Order;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Spec;
           + " ways, kills a validator of each chain, halts one chain, cuts a node off from its peers,"
           + " lets validators join, leave and change, and checks what came of it.",
       "With --chains etcd,etcd or etcd,evm keys of real etcd clusters cross instead; that needs Go 1.26.",
+      "With --chains cometbft,evm messages and receipts cross between CometBFT without contracts and an EVM chain.",
       "Exits with 0 only if every check holds."
     },
     mixinStandardHelpOptions = true)
@@ -97,7 +99,10 @@ final class DemoCommand implements Callable<Integer> {
     long clusters = plan.chains().stream().filter(ChainFamily.ETCD::equals).count();
     require(app == null || clusters == 2, "--app goes with --chains etcd,etcd");
     NetworkRun.Scenario scenario;
-    if (clusters == 0) {
+    if (plan.chains().contains(ChainFamily.COMETBFT)) {
+      refuseTransferOptions("cometbft");
+      scenario = CometDemo::play;
+    } else if (clusters == 0) {
       scenario = transfers(plan);
     } else {
       checkEtcdOptions(plan);
@@ -114,12 +119,16 @@ final class DemoCommand implements Callable<Integer> {
     return run.finish(run.play(plan, scenario));
   }
 
-  private void checkEtcdOptions(NetworkPlan plan) {
+  private void refuseTransferOptions(String family) {
     for (String option : List.of("--transfers", "--halt", "--seed")) {
       require(
           !spec.commandLine().getParseResult().hasMatchedOption(option),
-          option + " is for chains that transfer tokens: leave it out with etcd");
+          option + " is for chains that transfer tokens: leave it out with " + family);
     }
+  }
+
+  private void checkEtcdOptions(NetworkPlan plan) {
+    refuseTransferOptions("etcd");
     require(
         plan.stakes().chains().stream().allMatch(members -> members.size() > 1),
         "--members 1 leaves the demo no member to kill: write 3 or 5");

@@ -24,7 +24,8 @@ final class StartOptions {
             + " each validator; built from Go sources on first use.",
         "eth: Ethereum's proof of stake with geth and Lodestar; built and installed on first use.",
         "avalanche: an Avalanche L1 of four validators with avalanchego and subnet-evm; built on first use.",
-        "etcd: a cluster without contracts, as etcd,etcd or etcd,evm; built on first use."
+        "etcd: a cluster without contracts, as etcd,etcd or etcd,evm; built on first use.",
+        "cometbft: CometBFT without contracts, as cometbft,evm; built on first use."
       })
   private String chains = ChainFamily.DEFAULT;
 
@@ -32,7 +33,7 @@ final class StartOptions {
       names = "--stakes",
       paramLabel = "A,B,.../C,D,...",
       description =
-          "Stakes of each chain's validators, one node process each; 1 to 19 a chain, 1 to 10 on bft"
+          "Stakes of each chain's validators, one node process each; 1 to 19 a chain, 1 to 10 on bft and cometbft"
               + " (default: 40,30,20,10/25,25,25,25, and 40,30,30 for further chains).")
   private @Nullable String stakes;
 

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.app.cli.JsonOption;
+import dev.mallard.testnet.localnet.CometChain;
 import dev.mallard.testnet.localnet.EtcdChain;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
@@ -72,6 +73,11 @@ final class TestnetCommand implements Runnable {
       DappText.lines(network.state()).forEach(out::println);
       out.println();
       out.println("Send something across:  ./mallard transfer --wait" + folder.flag());
+    } else if (network.state().ledgers().getFirst().isComet()) {
+      NetworkState.Side comet = network.state().ledgers().getFirst();
+      String to = "--chain=" + network.state().others(comet).getFirst().chainId();
+      List<String> send = CometChain.command(comet.chainNodeOf(0), "send hello", to);
+      out.println("Send (docs/COMETBFT.md): " + String.join(" ", send));
     } else {
       printLedgers(network.state().ledgers(), out);
     }

@@ -102,9 +102,7 @@ public final class BridgeDesk implements Teller, ChainTruth, AutoCloseable {
   }
 
   private static String rpcUrl(NetworkState.Side side) {
-    List<BigInteger> stakes =
-        side.nodes().stream().map(node -> new BigInteger(node.stake())).toList();
-    return side.chainNodeOf(Victims.spared(stakes)).rpcUrl();
+    return side.chainNodeOf(Victims.spared(side.stakes())).rpcUrl();
   }
 
   /** The account that sends, the same on all chains. */

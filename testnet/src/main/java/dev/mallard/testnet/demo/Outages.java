@@ -132,8 +132,7 @@ final class Outages {
 
   private Optional<Victim> choose(int side) {
     NetworkState.Side there = network.state().sides().get(side);
-    List<BigInteger> stakes =
-        there.nodes().stream().map(node -> new BigInteger(node.stake())).toList();
+    List<BigInteger> stakes = there.stakes();
     OptionalInt index = Victims.choose(stakes);
     if (index.isEmpty()) {
       view.onStep(

@@ -4,7 +4,6 @@ import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -28,9 +27,7 @@ public record Promptness(Latencies calm, Latencies harmed) {
     Latencies calm = measured(network);
     List<NetworkState.Side> sides = network.state().sides();
     for (int side = 0; side < sides.size(); side++) {
-      OptionalInt victim =
-          Victims.choose(
-              sides.get(side).nodes().stream().map(node -> new BigInteger(node.stake())).toList());
+      OptionalInt victim = Victims.choose(sides.get(side).stakes());
       if (victim.isPresent()) {
         network.killNode(side, victim.getAsInt());
       }

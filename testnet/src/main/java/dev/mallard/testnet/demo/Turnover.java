@@ -44,10 +44,6 @@ final class Turnover implements AutoCloseable {
     return network.state().sides().get(side);
   }
 
-  private static List<BigInteger> stakes(Side side) {
-    return side.nodes().stream().map(node -> new BigInteger(node.stake())).toList();
-  }
-
   private void tell(String what) {
     progress.onStep("chain " + side().chainId() + ": " + what);
   }
@@ -55,7 +51,7 @@ final class Turnover implements AutoCloseable {
   /** One validator joins with a node of its own, another leaves and is paid back. */
   void joinAndLeave() throws IOException, StartFailedException {
     Side before = side();
-    List<BigInteger> stakes = stakes(before);
+    List<BigInteger> stakes = before.stakes();
     BigInteger count = BigInteger.valueOf(stakes.size());
     BigInteger usual =
         stakes.stream().reduce(count, BigInteger::add).subtract(BigInteger.ONE).divide(count);
@@ -84,7 +80,7 @@ final class Turnover implements AutoCloseable {
   /** One validator changes its key, and half of the stake goes to others. */
   void rekeyAndHandOver() throws IOException, StartFailedException {
     Side before = side();
-    List<BigInteger> stakes = stakes(before);
+    List<BigInteger> stakes = before.stakes();
     Handover handover = Handover.of(stakes);
     Node old = before.nodes().get(handover.newKey());
     Node next = start(new BigInteger(old.stake()));

@@ -23,7 +23,10 @@ public enum ChainFamily {
   AVALANCHE(91_001, "Avalanche", "AVAX", "AVAX"),
 
   /** An etcd cluster: no contracts and no native token; a bridge node beside each member. */
-  ETCD(1, "etcd", "", "");
+  ETCD(1, "etcd", "", ""),
+
+  /** CometBFT with an application in place of contracts: a chain node for each validator. */
+  COMETBFT(61_001, "CometBFT", "", "");
 
   /** What a network has unless told otherwise. */
   public static final String DEFAULT = "evm";
@@ -40,9 +43,9 @@ public enum ChainFamily {
     this.nativeSymbol = nativeSymbol;
   }
 
-  /** Without them the bridge keeps its records in a ledger. */
+  /** Without them the bridge keeps its records in a ledger or an application. */
   public boolean hasContracts() {
-    return this != ETCD;
+    return this != ETCD && this != COMETBFT;
   }
 
   /** That of a chain of a local network, by its id. */
@@ -96,7 +99,7 @@ public enum ChainFamily {
   private static String choice() {
     return "write avalanche, etcd, eth, evm or bft for two of a kind, or a word for each of 2 to "
         + NetworkPlan.CHAINS_MAX
-        + " chains, as in bft,bft,evm";
+        + " chains, as in bft,bft,evm; or cometbft,evm";
   }
 
   /** Whether a chain of a local network is of this kind. */

@@ -28,22 +28,9 @@ final class ChainStarter {
 
   /** The chains, when all of them take transactions. */
   List<LocalChain> run() throws StartFailedException, IOException {
-    Optional<Path> program = Optional.empty();
-    if (plan.chains().contains(ChainFamily.BFT)) {
-      program =
-          Optional.of(GoProgram.ofCheckout(BftChain.PROGRAM).ready(progress, network::onStarted));
-    }
-    Optional<EthPrograms> ethereum = Optional.empty();
-    if (plan.chains().contains(ChainFamily.ETH)) {
-      ethereum = Optional.of(EthPrograms.ready(progress, network::onStarted));
-    }
-    Optional<AvalanchePrograms> avalanche = Optional.empty();
-    if (plan.chains().contains(ChainFamily.AVALANCHE)) {
-      avalanche = Optional.of(AvalanchePrograms.ready(progress, network::onStarted));
-    }
-    Optional<Path> etcd = Optional.empty();
-    if (plan.chains().contains(ChainFamily.ETCD)) {
-      etcd = Optional.of(EtcdChain.program(progress, network::onStarted));
+    List<Launcher> launchers = new ArrayList<>();
+    for (int side = 0; side < plan.chains().size(); side++) {
+      launchers.add(prepare(side));
     }
     progress.onStep(
         "starting chains "
@@ -52,24 +39,7 @@ final class ChainStarter {
                 .collect(Collectors.joining(", ")));
     List<LocalChain> chains = new ArrayList<>();
     for (int side = 0; side < plan.chains().size(); side++) {
-      LocalChain chain =
-          switch (plan.chains().get(side)) {
-            case EVM -> launchAnvil(plan.id(side));
-            case ETCD -> EtcdChain.launch(etcd.orElseThrow(), plan, side, network::onStarted);
-            case ETH ->
-                EthChain.launch(
-                    ethereum.orElseThrow(), plan.id(side), plan.folder(), network::onStarted);
-            case AVALANCHE ->
-                AvalancheChain.launch(
-                    avalanche.orElseThrow(), plan.id(side), plan.folder(), network::onStarted);
-            case BFT ->
-                BftChain.launch(
-                    program.orElseThrow(),
-                    plan.id(side),
-                    plan.stakes(side),
-                    plan.folder(),
-                    network::onStarted);
-          };
+      LocalChain chain = launchers.get(side).launch();
       chains.add(chain);
       network.saveSide(
           side,
@@ -79,6 +49,39 @@ final class ChainStarter {
       chain.awaitUp();
     }
     return chains;
+  }
+
+  private interface Launcher {
+    LocalChain launch() throws StartFailedException, IOException;
+  }
+
+  /** Builds a chain's programs, which may take minutes: no chain should run meanwhile. */
+  private Launcher prepare(int side) throws StartFailedException, IOException {
+    RsmId id = plan.id(side);
+    LocalChain.OnStarted started = network::onStarted;
+    return switch (plan.chains().get(side)) {
+      case EVM -> () -> launchAnvil(id);
+      case ETCD -> {
+        Path etcd = EtcdChain.program(progress, started);
+        yield () -> EtcdChain.launch(etcd, plan, side, started);
+      }
+      case COMETBFT -> {
+        Path program = GoProgram.ofCheckout(CometChain.PROGRAM).ready(progress, started);
+        yield () -> CometChain.launch(program, plan, side, started);
+      }
+      case ETH -> {
+        EthPrograms programs = EthPrograms.ready(progress, started);
+        yield () -> EthChain.launch(programs, id, plan.folder(), started);
+      }
+      case AVALANCHE -> {
+        AvalanchePrograms programs = AvalanchePrograms.ready(progress, started);
+        yield () -> AvalancheChain.launch(programs, id, plan.folder(), started);
+      }
+      case BFT -> {
+        Path program = GoProgram.ofCheckout(BftChain.PROGRAM).ready(progress, started);
+        yield () -> BftChain.launch(program, id, plan.stakes(side), plan.folder(), started);
+      }
+    };
   }
 
   private LocalChain launchAnvil(RsmId id) throws StartFailedException, IOException {

@@ -3,21 +3,35 @@ package dev.mallard.testnet.localnet;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.setup.LedgerFile;
+import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.NetworkState.Side;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import org.apache.tuweni.bytes.Bytes;
+import org.web3j.tx.gas.DefaultGasProvider;
+import org.web3j.utils.Numeric;
 
 /**
  * Connects the chains without contracts to the other chain of their network, with the operators'
- * commands. Their bridge nodes must run, because these begin the first epoch.
+ * commands. A ledger's bridge nodes must run, because these begin the first epoch.
  */
 record LedgerSetup(LocalNetwork network) {
   void connect() throws IOException {
     NetworkState state = network.state();
     for (Side ledger : state.ledgers()) {
+      if (ledger.isComet()) {
+        connectComet(ledger, state.others(ledger).getFirst());
+        return;
+      }
       try (LedgerDesk desk = ledger.openLedger(0)) {
         network.await("the first epoch of chain " + ledger.chainId(), desk::hasEpoch);
       }
@@ -31,6 +45,42 @@ record LedgerSetup(LocalNetwork network) {
         }
         Errand.mallard("ledger", "connect", ledger.rpcUrl(), file(other)).orThrow();
       }
+    }
+  }
+
+  /** The EVM chain's administrator registers the application, whose validators then vote. */
+  private void connectComet(Side comet, Side evm) throws IOException {
+    Bytes update = Bytes.fromHexString(CometChain.run(comet.chainNodeOf(0), "table"));
+    LedgerFile described =
+        new LedgerFile(
+            NamedTable.read(new RsmId(comet.chainId()), update).orElseThrow(),
+            comet.nodes().stream().map(NetworkState.Node::endpoint).toList());
+    Files.writeString(file(comet), described.toToml());
+    register(comet, evm);
+    CometChain.vote(comet, "connect", firstSet(evm, comet), "--chain=" + evm.chainId());
+    long voted = CometChain.height(comet.chainNodeOf(0)).orElse(0);
+    network.await(
+        "a header that proves the vote",
+        () ->
+            comet.chainNodes().stream()
+                .allMatch(node -> CometChain.height(node).orElse(0) > voted + 1));
+  }
+
+  /** The validator set that certifies the first entries from one chain to another. */
+  private static String firstSet(Side from, Side to) throws IOException {
+    NetworkState.Contracts contracts = from.contracts().orElseThrow();
+    try (ChainClient chain = ChainClient.open(from.chainId(), from.rpcUrl())) {
+      var gas = new DefaultGasProvider();
+      var epoch =
+          Outbox.load(contracts.outbox(), chain.web3j(), chain.reader(), gas)
+              .firstEpoch(BigInteger.valueOf(to.chainId()));
+      var update =
+          StakeRegistry.load(contracts.registry(), chain.web3j(), chain.reader(), gas)
+              .tableUpdate(
+                  Numeric.toBigInt(chain.call(contracts.outbox(), epoch.encodeFunctionCall())));
+      String encoded = chain.call(contracts.registry(), update.encodeFunctionCall());
+      return Numeric.toHexString(
+          (byte[]) update.decodeFunctionResponse(encoded).getFirst().getValue());
     }
   }
 

@@ -45,6 +45,12 @@ public record NetworkPlan(
         && (chains.size() > 2 || !List.of(ChainFamily.ETCD, ChainFamily.EVM).containsAll(chains))) {
       throw new IllegalArgumentException("--chains: with etcd write etcd,etcd or etcd,evm");
     }
+    if (chains.contains(ChainFamily.COMETBFT)) {
+      if (chains.size() > 2 || !chains.contains(ChainFamily.EVM)) {
+        throw new IllegalArgumentException("--chains: with cometbft write cometbft,evm");
+      }
+      CometChain.checkStakes(stakes.chains().get(chains.indexOf(ChainFamily.COMETBFT)));
+    }
     for (int side = 0; side < chains.size(); side++) {
       if (chains.get(side) == ChainFamily.BFT) {
         BftChain.checkStakes(stakes.chains().get(side));

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Starts networks, part by part; the first that fails is named and what was started is stopped. */
 public final class NetworkStarter {
@@ -75,9 +76,13 @@ public final class NetworkStarter {
     writeForUsers();
     writeNodeFolders();
     BridgeNodeStarter nodes = new BridgeNodeStarter(network, progress);
-    nodes.start(network.state().ledgers());
+    // A ledger's nodes begin its first epoch; all others need their chains connected.
+    Map<Boolean, List<Side>> isEarly =
+        network.state().sides().stream()
+            .collect(Collectors.partitioningBy(side -> !side.hasContracts() && !side.isComet()));
+    nodes.start(isEarly.getOrDefault(true, List.of()));
     new LedgerSetup(network).connect();
-    nodes.start(withContracts());
+    nodes.start(isEarly.getOrDefault(false, List.of()));
     nodes.awaitReady();
     network.saveReady();
   }
@@ -120,10 +125,15 @@ public final class NetworkStarter {
       List<Deployment.Member> members = new ArrayList<>();
       List<ValidatorKeys> keys = ValidatorKeys.generate(stakes.size(), random);
       for (int i = 0; i < stakes.size(); i++, next += 2) {
-        Node node =
-            files().plan(side, i, stakes.get(i), keys.get(i), ports.subList(next, next + 2));
+        ValidatorKeys own = keys.get(i);
+        List<Integer> ownPorts = ports.subList(next, next + 2);
+        if (side.isComet()) { // its genesis file has fixed both
+          own = ValidatorKeys.load(CometChain.home(side.chainNodeOf(i)));
+          ownPorts = CometChain.bridgePorts(side.chainNodeOf(i));
+        }
+        Node node = files().plan(side, i, stakes.get(i), own, ownPorts);
         side = side.withNode(i, node);
-        members.add(new Deployment.Member(keys.get(i), stakes.get(i), node.endpoint()));
+        members.add(new Deployment.Member(own, stakes.get(i), node.endpoint()));
       }
       validators.add(members);
       network.saveSide(number, side);
@@ -181,7 +191,7 @@ public final class NetworkStarter {
       for (Node node : side.nodes()) {
         ValidatorKeys keys = validators.get(sides.indexOf(side)).get(node.index()).keys();
         writes.add(() -> {
-          if (side.hasContracts()) {
+          if (side.hasContracts() || side.isComet()) {
             files().write(side, others, node, keys, node.index());
           } else {
             files().write(side, others, node, keys, plan.ledgers().protection());

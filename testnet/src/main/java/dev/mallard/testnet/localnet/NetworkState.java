@@ -7,6 +7,7 @@ import dev.mallard.provider.Ledgers;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -52,12 +53,22 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       return chainNodes.getFirst().rpcUrl();
     }
 
-    /** Whether its family has contracts; if not, its chain nodes' URLs name a ledger. */
+    /** Whether it is CometBFT without contracts. */
+    public boolean isComet() {
+      return ChainFamily.COMETBFT.has(chainId);
+    }
+
+    /** Of its validators at the start, in index order. */
+    public List<BigInteger> stakes() {
+      return nodes.stream().map(node -> new BigInteger(node.stake())).toList();
+    }
+
+    /** Whether its family has contracts. */
     public boolean hasContracts() {
       return ChainFamily.of(chainId).map(ChainFamily::hasContracts).orElse(true);
     }
 
-    /** The ledger of a chain without contracts, through one chain node; to be closed. */
+    /** The ledger of an etcd cluster, through one chain node; to be closed. */
     public LedgerDesk openLedger(int index) throws IOException {
       URI url = URI.create(chainNodes.get(index).rpcUrl());
       return new LedgerDesk(new RsmId(chainId), Ledgers.open(url), InstantSource.system());
@@ -65,6 +76,9 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
 
     /** The newest block of one of its chain nodes; empty if that does not answer. */
     OptionalLong height(ChainNode node) {
+      if (isComet()) {
+        return CometChain.height(node);
+      }
       return hasContracts() ? node.blockNumber() : node.ledgerHeight();
     }
 

@@ -14,7 +14,10 @@ public final class NetworkStop {
     processes.forEach(ChildProcess::close);
   }
 
-  /** Kills a network's etcd members first: a leader would wait 7 s for a successor. */
+  /**
+   * Kills a network's chains without contracts first: an etcd leader would wait 7 s for a
+   * successor.
+   */
   static void stop(NetworkState state, List<ChildProcess> processes) {
     state.ledgers().stream()
         .flatMap(side -> side.chainNodes().stream())

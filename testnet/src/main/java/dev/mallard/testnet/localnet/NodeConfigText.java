@@ -3,6 +3,7 @@ package dev.mallard.testnet.localnet;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -29,9 +30,8 @@ public final class NodeConfigText {
       List<Remote> remotes,
       List<Path> chainFiles,
       int peerPort,
-      int restPort) {
-    NetworkState.ChainNode beside = local.chainNodeOf(validator);
-    NetworkState.Contracts here = local.contracts().orElseThrow();
+      int restPort)
+      throws IOException {
     return String.format(
             Locale.ROOT,
             """
@@ -44,13 +44,7 @@ public final class NodeConfigText {
 
             [chain]
             id = %d
-            rpc-urls = ["%s"]
-            web-socket-url = "%s"
-            outbox = "%s"
-            inbox = "%s"
-            registry = "%s"
-            bridge = "%s"
-            deployment-block = %d
+            %s
             poll-millis = 1000
 
             [net]
@@ -63,13 +57,7 @@ public final class NodeConfigText {
             port = %d
             """,
             local.chainId(),
-            beside.rpcUrl(),
-            beside.webSocketUrl(),
-            here.outbox(),
-            here.inbox(),
-            here.registry(),
-            here.bridge(),
-            here.deploymentBlock(),
+            source(local, local.chainNodeOf(validator)),
             peerPort,
             peerPort,
             restPort)
@@ -78,6 +66,37 @@ public final class NodeConfigText {
             ? "\n[delivery]\nwait-seconds-max = " + EthChain.WAIT_SECONDS_MAX + "\n"
             : "")
         + remotes.stream().map(NodeConfigText::of).collect(Collectors.joining());
+  }
+
+  /** The keys that say where the node reads its chain. */
+  private static String source(NetworkState.Side local, NetworkState.ChainNode beside)
+      throws IOException {
+    if (local.isComet()) {
+      return "abci-urls = [\""
+          + beside.rpcUrl()
+          + "\"]\ntrusted-block = \""
+          + CometChain.run(beside, "head")
+          + '"';
+    }
+    NetworkState.Contracts here = local.contracts().orElseThrow();
+    return String.format(
+        Locale.ROOT,
+        """
+        rpc-urls = ["%s"]
+        web-socket-url = "%s"
+        outbox = "%s"
+        inbox = "%s"
+        registry = "%s"
+        bridge = "%s"
+        deployment-block = %d\
+        """,
+        beside.rpcUrl(),
+        beside.webSocketUrl(),
+        here.outbox(),
+        here.inbox(),
+        here.registry(),
+        here.bridge(),
+        here.deploymentBlock());
   }
 
   /** Any web page may ask: a dapp's development server is one of another origin. */

@@ -35,7 +35,7 @@ record NodeFiles(NetworkFolder folder, SecureRandom random) {
   }
 
   /**
-   * Writes the folder of a node beside a chain with contracts.
+   * Writes the folder of a node beside a chain that is no ledger.
    *
    * @param contact index of the one node of each other chain that it is told of
    */
@@ -48,7 +48,8 @@ record NodeFiles(NetworkFolder folder, SecureRandom random) {
       remotes.add(new NodeConfigText.Remote(other, told.endpoint()));
     }
     List<Path> chainFiles =
-        others.stream().allMatch(Side::hasContracts) // dapps need contracts at both ends
+        side.hasContracts()
+                && others.stream().allMatch(Side::hasContracts) // dapps need contracts at both ends
             ? Stream.concat(Stream.of(side), others.stream())
                 .map(each -> folder.chainFile(each.chainId()))
                 .toList()
@@ -60,7 +61,7 @@ record NodeFiles(NetworkFolder folder, SecureRandom random) {
         StandardCharsets.UTF_8);
   }
 
-  /** The same beside a chain without contracts, by {@code mallard ledger init}. */
+  /** The same beside a ledger, by {@code mallard ledger init}. */
   void write(Side side, List<Side> others, Node node, ValidatorKeys keys, Protection protection)
       throws IOException {
     Stream<String> own =

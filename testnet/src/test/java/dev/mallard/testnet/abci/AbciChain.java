@@ -12,6 +12,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.ChildProcess;
+import dev.mallard.testnet.localnet.CometChain;
 import dev.mallard.testnet.localnet.Errand;
 import dev.mallard.testnet.localnet.FreePorts;
 import dev.mallard.testnet.localnet.GoProgram;
@@ -36,8 +37,6 @@ import tools.jackson.databind.json.JsonMapper;
  * docs/COMETBFT.md.
  */
 final class AbciChain implements AutoCloseable {
-  static final GoProgram.Recipe PROGRAM =
-      new GoProgram.Recipe("abci", "the ABCI chain", "up to 4 minutes");
   static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int PORTS_PER_NODE = 10;
 
@@ -52,7 +51,9 @@ final class AbciChain implements AutoCloseable {
     this.id = new RsmId(id);
     this.folder = parent.resolve("chain-" + id);
     this.program =
-        GoProgram.ofCheckout(PROGRAM).ready(System.out::println, process -> {}).toString();
+        GoProgram.ofCheckout(CometChain.PROGRAM)
+            .ready(System.out::println, process -> {})
+            .toString();
     this.basePort = FreePorts.range(PORTS_PER_NODE * powers.split(",", -1).length);
     run(
         0,

@@ -19,6 +19,7 @@ import dev.mallard.chain.kit.VerifyingChain;
 import dev.mallard.chain.kit.VerifyingConnectorKit;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.Checkout;
+import dev.mallard.testnet.localnet.CometChain;
 import dev.mallard.testnet.localnet.Errand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +67,7 @@ final class AbciKitTest extends VerifyingConnectorKit {
   @Test
   void theRulesHoldInTheirOwnTests() {
     String sources =
-        Checkout.find("testnet/src/main/" + AbciChain.PROGRAM.folder()).orElseThrow().toString();
+        Checkout.find("testnet/src/main/" + CometChain.PROGRAM.folder()).orElseThrow().toString();
     Errand tests = Errand.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
     assertTrue(tests.isDone(), tests::output);
   }

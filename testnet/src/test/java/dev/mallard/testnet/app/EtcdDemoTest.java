@@ -15,11 +15,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The demos with etcd, as people run them. */
+/** The demos with chains without contracts, as people run them. */
 @Tag("system")
 final class EtcdDemoTest {
   @ParameterizedTest
-  @ValueSource(strings = {"etcd,etcd", "etcd,etcd --app reconcile", "etcd,evm"})
+  @ValueSource(
+      strings = {
+        "etcd,etcd",
+        "etcd,etcd --app reconcile",
+        "etcd,evm",
+        "cometbft,evm --stakes 3,1/1"
+      })
   void everyCheckHoldsAndNothingIsLeft(String chains, @TempDir Path temp) {
     StringWriter said = new StringWriter();
     PrintWriter out = new PrintWriter(said);

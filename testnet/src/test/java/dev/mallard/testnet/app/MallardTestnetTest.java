@@ -80,6 +80,10 @@ final class MallardTestnetTest {
           demo --chains etcd --members 1           | no member to kill
           demo --chains etcd,evm --seed 2          | --seed is for chains that transfer tokens
           demo --chains etcd,evm --app mirror      | --app goes with
+          demo --chains cometbft                   | with cometbft write cometbft,evm
+          demo --chains cometbft,bft               | with cometbft write cometbft,evm
+          demo --chains cometbft,evm --halt 2      | leave it out with cometbft
+          demo --chains evm,cometbft --stakes 1/999999999999 | a stake of at most
           bench etcd --members 4                   | --members 4 is not 1, 3 or 5
           bench etcd --keys 10,0                   | --keys 0 is not between
           bench etcd --part snapshot --seconds 2   | --seconds has no meaning
