@@ -1,5 +1,8 @@
 package dev.mallard.chain.evm;
 
+import static dev.mallard.chain.evm.BridgeAbi.unsigned;
+import static dev.mallard.chain.evm.BridgeAbi.id;
+import static dev.mallard.chain.evm.BridgeAbi.REGISTRY;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SubmissionStatus;
@@ -59,7 +62,7 @@ final class AccumulatorNotes {
             : pool.read("which accumulator is noted", endpoint -> lowest(endpoint, last));
     if (noted.isEmpty()) {
       hopes = List.of();
-      return Optional.of(EvidenceAbi.note(destination));
+      return Optional.of(REGISTRY.noteAcc(id(destination)).encodeFunctionCall());
     }
     OutboxLogs.Tally from = noted.get();
     if (from.count() <= count) {
@@ -68,7 +71,8 @@ final class AccumulatorNotes {
     long next = Math.max(count, from.count() - stepEntries);
     OutboxPast.Way way = past.back(from, next, block);
     hopes = List.of(next, from.count());
-    return Optional.of(EvidenceAbi.noteFormer(destination, way));
+    List<byte[]> hashes = way.entryHashes().stream().map(Hash32::toBytes).toList();
+return Optional.of(REGISTRY.noteFormerAcc(id(destination), unsigned(way.to().count()), way.to().acc().toBytes(), hashes).encodeFunctionCall());
   }
 
   private Optional<OutboxLogs.Tally> lowest(
@@ -77,7 +81,7 @@ final class AccumulatorNotes {
     List<RpcAnswer> answers =
         endpoint.ask(
             counts.stream()
-                .map(at -> RpcCall.view(registry, EvidenceAbi.accAt(destination, at), "latest"))
+                .map(at -> RpcCall.view(registry, REGISTRY.accAt(id(destination), unsigned(at)), "latest"))
                 .toList());
     for (int i = 0; i < counts.size(); i++) {
       Hash32 acc = new AbiReader(answers.get(i).object("what is noted").asData()).hash(0);

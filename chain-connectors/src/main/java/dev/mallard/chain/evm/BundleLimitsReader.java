@@ -1,5 +1,8 @@
 package dev.mallard.chain.evm;
 
+import java.math.BigInteger;
+import static dev.mallard.chain.evm.BridgeAbi.id;
+import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainUnavailableException;
@@ -11,7 +14,6 @@ import org.web3j.utils.Numeric;
 
 /** Reads the bundle limits that an Outbox has recorded for a stream ([OUT-3]). */
 public final class BundleLimitsReader {
-  private static final String LIMITS = "limits(uint64)";
 
   private BundleLimitsReader() {}
 
@@ -21,8 +23,8 @@ public final class BundleLimitsReader {
    * own failure can look like a revert.
    */
   public static boolean isVersion1(String outboxCode) {
-    return BridgeAbi.dispatches(outboxCode, "firstEpoch(uint64)")
-        && !BridgeAbi.dispatches(outboxCode, LIMITS);
+    return BridgeAbi.dispatches(outboxCode, OUTBOX.firstEpoch(BigInteger.ZERO))
+        && !BridgeAbi.dispatches(outboxCode, OUTBOX.limits(BigInteger.ZERO));
   }
 
   /** The limits at a finalized block; unavailable as long as they can still change. */
@@ -45,13 +47,8 @@ public final class BundleLimitsReader {
     if (isVersion1(Numeric.toHexString(endpoint.ask(code).object("the Outbox's code").asData()))) {
       return Optional.of(BundleLimits.V1);
     }
-    String data = BridgeAbi.selector(LIMITS) + Numeric.cleanHexPrefix(BridgeAbi.word(destination));
-    AbiReader fields =
-        new AbiReader(
-            endpoint
-                .ask(RpcCall.view(outbox, data, finalized))
-                .object("the bundle limits")
-                .asData());
+    RpcCall call = RpcCall.view(outbox, OUTBOX.limits(id(destination)), finalized);
+AbiReader fields = new AbiReader(endpoint.ask(call).object("the bundle limits").asData());
     long gas = limit(fields.number(0), BundleLimits.V1.gasMax());
     int entries = (int) limit(fields.number(1), BundleLimits.V1.entriesMax());
     int payloadBytes = (int) limit(fields.number(2), BundleLimits.V1.payloadBytesMax());

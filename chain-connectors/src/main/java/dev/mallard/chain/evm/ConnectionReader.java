@@ -1,5 +1,8 @@
 package dev.mallard.chain.evm;
 
+import static dev.mallard.chain.evm.BridgeAbi.id;
+import static dev.mallard.chain.evm.BridgeAbi.INBOX;
+import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 
@@ -35,7 +38,7 @@ final class ConnectionReader {
       return Optional.empty();
     }
     BundleLimits _ = BundleLimitsReader.read(pool, outbox, outgoing, finalized); // or it throws
-    RpcCall call = view(outbox, "outboxAt", outgoing.destination(), finalized);
+    RpcCall call = RpcCall.view(outbox, OUTBOX.outboxAt(id(outgoing.destination())), finalized);
     BridgeAddress remote =
         pool.read("the signing domain of stream " + outgoing, rpc -> words(rpc, call).address(0));
     return remote.equals(BridgeAddress.ZERO)
@@ -48,7 +51,7 @@ final class ConnectionReader {
     if (!version().has(REWIND)) {
       return InboxRecovery.NONE;
     }
-    RpcCall call = view(inbox, "recoveryOf", incoming.source(), at);
+    RpcCall call = RpcCall.view(inbox, INBOX.recoveryOf(id(incoming.source())), at);
     return pool.read(
         "the validator set replacements of stream " + incoming,
         endpoint -> {
@@ -81,10 +84,6 @@ final class ConnectionReader {
         outbox);
   }
 
-  private static RpcCall view(BridgeAddress contract, String function, RsmId other, BlockRef at) {
-    String argument = Numeric.cleanHexPrefix(BridgeAbi.word(other));
-    return RpcCall.view(contract, BridgeAbi.selector(function + "(uint64)") + argument, at);
-  }
 
   private static AbiReader words(RpcEndpoint endpoint, RpcCall call) throws EndpointFaultException {
     return new AbiReader(endpoint.ask(call).object("the contract's answer").asData());

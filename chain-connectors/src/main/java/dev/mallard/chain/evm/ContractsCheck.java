@@ -1,5 +1,7 @@
 package dev.mallard.chain.evm;
 
+import static dev.mallard.chain.evm.BridgeAbi.INBOX;
+import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Mistake;
 import dev.mallard.stake.BridgeAddress;
@@ -34,9 +36,9 @@ final class ContractsCheck {
     List<RpcAnswer> answers =
         endpoint.ask(
             List.of(
-                RpcCall.view(outbox, BridgeAbi.selector("inbox()"), "latest"),
-                RpcCall.view(inbox, BridgeAbi.selector("outbox()"), "latest"),
-                RpcCall.view(outbox, BridgeAbi.selector("outbox()"), "latest")));
+                RpcCall.view(outbox, OUTBOX.inbox(), "latest"),
+                RpcCall.view(inbox, INBOX.outbox(), "latest"),
+                RpcCall.view(outbox, INBOX.outbox(), "latest")));
     Optional<BridgeAddress> inboxOfOutbox = named(answers.getFirst());
     Optional<BridgeAddress> outboxOfInbox = named(answers.get(1));
     boolean isOutboxNamed = outboxOfInbox.equals(Optional.of(outbox));

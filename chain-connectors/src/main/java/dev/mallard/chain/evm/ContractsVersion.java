@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.List;
@@ -23,7 +24,6 @@ public record ContractsVersion(long major, long minor) {
   /** What this program deploys. */
   public static final ContractsVersion CURRENT = new ContractsVersion(2, 0);
 
-  private static final String VERSION = "VERSION()";
 
   /** Sends one request. */
   @FunctionalInterface
@@ -34,10 +34,10 @@ public record ContractsVersion(long major, long minor) {
   /** The code decides whether to call: an endpoint's own failure can look like a revert. */
   static ContractsVersion read(Rpc rpc, BridgeAddress outbox) throws EndpointFaultException {
     byte[] code = rpc.ask(RpcCall.code(outbox, "latest")).object("the Outbox's code").asData();
-    if (!BridgeAbi.dispatches(Numeric.toHexString(code), VERSION)) {
+    if (!BridgeAbi.dispatches(Numeric.toHexString(code), OUTBOX.VERSION())) {
       return UNVERSIONED;
     }
-    RpcCall call = RpcCall.view(outbox, BridgeAbi.selector(VERSION), "latest");
+    RpcCall call = RpcCall.view(outbox, OUTBOX.VERSION(), "latest");
     AbiReader fields = new AbiReader(rpc.ask(call).object("the contracts' version").asData());
     return new ContractsVersion(fields.number(0), fields.number(1));
   }
@@ -49,11 +49,11 @@ public record ContractsVersion(long major, long minor) {
    */
   public static ContractsVersion read(Web3j web3j, String outbox) throws IOException {
     EthGetCode code = web3j.ethGetCode(outbox, DefaultBlockParameterName.LATEST).send();
-    if (!BridgeAbi.dispatches(resultOf(code), VERSION)) {
+    if (!BridgeAbi.dispatches(resultOf(code), OUTBOX.VERSION())) {
       return UNVERSIONED;
     }
     Transaction call =
-        Transaction.createEthCallTransaction(null, outbox, BridgeAbi.selector(VERSION));
+        Transaction.createEthCallTransaction(null, outbox, OUTBOX.VERSION().encodeFunctionCall());
     String answer = resultOf(web3j.ethCall(call, DefaultBlockParameterName.LATEST).send());
     if (!answer.matches("0x(0{60}\\p{XDigit}{4}){2}")) {
       throw new IOException("the contract at " + outbox + " reports no valid version");

@@ -1,5 +1,8 @@
 package dev.mallard.chain.evm;
 
+import static dev.mallard.chain.evm.BridgeAbi.id;
+import static dev.mallard.chain.evm.BridgeAbi.INBOX;
+import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
@@ -211,7 +214,7 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public Optional<Instant> believesUntil(RsmId source, BlockRef at)
       throws ChainUnavailableException {
-    RpcCall call = RpcCall.view(options.inbox(), BridgeAbi.tableEnd(source), at);
+    RpcCall call = RpcCall.view(options.inbox(), INBOX.tableEnd(id(source)), at);
     return pool.read(
         "the end of the Inbox's trusting period for the validators of chain " + source,
         endpoint ->
@@ -224,7 +227,7 @@ public final class EvmConnector implements ChainConnector {
   public Epoch firstEpoch(StreamId outgoing) throws ChainUnavailableException {
     requireSource(outgoing);
     RpcCall call =
-        RpcCall.view(options.outbox(), BridgeAbi.firstEpoch(outgoing.destination()), "finalized");
+        RpcCall.view(options.outbox(), OUTBOX.firstEpoch(id(outgoing.destination())), "finalized");
     return pool.read(
         "in which epoch stream " + outgoing + " began",
         endpoint ->
@@ -300,7 +303,7 @@ public final class EvmConnector implements ChainConnector {
   public boolean isAllReported(StreamId outgoing) throws ChainUnavailableException {
     requireSource(outgoing);
     RpcCall call =
-        RpcCall.view(options.outbox(), BridgeAbi.feesHeld(outgoing.destination()), "latest");
+        RpcCall.view(options.outbox(), OUTBOX.feesHeld(id(outgoing.destination())), "latest");
     return pool.read(
         "the fees of messages that wait",
         endpoint ->

@@ -1,5 +1,8 @@
 package dev.mallard.chain.evm;
 
+import static dev.mallard.chain.evm.BridgeAbi.unsigned;
+import static dev.mallard.chain.evm.BridgeAbi.id;
+import static dev.mallard.chain.evm.BridgeAbi.INBOX;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
@@ -86,7 +89,7 @@ final class InboxReader {
 
   /** As ChainConnector.remoteStakeTable; at a finalized block, where an epoch never changes. */
   StakeTable stakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
-    RpcCall call = RpcCall.view(inbox, BridgeAbi.stakeTable(source, epoch), "finalized");
+    RpcCall call = RpcCall.view(inbox, INBOX.stakeTable(id(source), unsigned(epoch.number())), "finalized");
     return pool.read(
         "the validator set of chain " + source + ", epoch " + epoch,
         endpoint -> stakeTable(source, epoch, endpoint.ask(call)));

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.contracts.TokenBridge;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.TransferDelay;
@@ -16,11 +17,11 @@ import java.util.concurrent.TimeUnit;
  */
 record PayoutEvents(BridgeAddress bridge) {
   private static final Hash32 DELAYED =
-      BridgeAbi.topic("TransferDelayed(uint64,uint64,uint256,uint256)");
+      BridgeAbi.topic(TokenBridge.TRANSFERDELAYED_EVENT);
   private static final Hash32 RELEASED =
-      BridgeAbi.topic("DelayedReleased(uint256,address,address,uint256)");
+      BridgeAbi.topic(TokenBridge.DELAYEDRELEASED_EVENT);
   private static final Hash32 CANCELLED =
-      BridgeAbi.topic("DelayedCancelled(uint256,address,address,uint256)");
+      BridgeAbi.topic(TokenBridge.DELAYEDCANCELLED_EVENT);
   private static final List<Hash32> EVENTS = List.of(DELAYED, RELEASED, CANCELLED);
 
   /** Of all streams: a payment that ends does not say from where it came. */

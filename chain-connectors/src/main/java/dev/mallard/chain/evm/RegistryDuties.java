@@ -1,5 +1,7 @@
 package dev.mallard.chain.evm;
 
+import static dev.mallard.chain.evm.BridgeAbi.unsigned;
+import static dev.mallard.chain.evm.BridgeAbi.REGISTRY;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.ValidatorDuties;
@@ -43,10 +45,8 @@ final class RegistryDuties implements ValidatorDuties {
   private static final int PARTS = 44;
   private static final long PART_SECONDS = 60;
 
-  private static final String NOTE_LOSSES = BridgeAbi.selector("noteLosses(uint256)");
-  static final String AWAKE = BridgeAbi.selector("awake()");
-  private static final String EPOCHS = BridgeAbi.selector("epochs(uint64)");
-  private static final String END_EPOCH = BridgeAbi.selector("endEpoch()");
+  static final String AWAKE = REGISTRY.awake().encodeFunctionCall();
+  private static final String END_EPOCH = REGISTRY.endEpoch().encodeFunctionCall();
 
   private static final Logger LOG = LoggerFactory.getLogger(RegistryDuties.class);
 
@@ -135,8 +135,8 @@ final class RegistryDuties implements ValidatorDuties {
   private List<Long> deadlines(RpcEndpoint endpoint, Look look) throws EndpointFaultException {
     List<RpcAnswer> answers =
         endpoint.ask(
-            Stream.of("epoch()", "epochSecondsMin()", "epochSecondsMax()")
-                .map(getter -> RpcCall.view(calls.registry(), BridgeAbi.selector(getter), "latest"))
+            Stream.of(REGISTRY.epoch(), REGISTRY.epochSecondsMin(), REGISTRY.epochSecondsMax())
+                .map(getter -> RpcCall.view(calls.registry(), getter, "latest"))
                 .toList());
     long epoch = words(answers.getFirst()).number(0);
     if (epoch == 0) {
@@ -144,7 +144,7 @@ final class RegistryDuties implements ValidatorDuties {
     }
     long min = words(answers.get(1)).number(0);
     long max = words(answers.get(2)).number(0);
-    RpcCall start = RpcCall.view(calls.registry(), EPOCHS + word(epoch), "latest");
+    RpcCall start = RpcCall.view(calls.registry(), REGISTRY.epochs(unsigned(epoch)), "latest");
     long startedAt = words(endpoint.ask(start)).number(1);
     return List.of(startedAt + min, startedAt + max, look.bondedAt() + min);
   }
@@ -172,20 +172,18 @@ final class RegistryDuties implements ValidatorDuties {
     }
     lastPart = minute;
     long place = (minute + before) % PARTS * PART;
-    return calls.send(NOTE_LOSSES + word(place), "that some validators have lost stake");
+    return calls.send(REGISTRY.noteLosses(unsigned(place)).encodeFunctionCall(), "that some validators have lost stake");
   }
 
   private Look look(RpcEndpoint endpoint) throws EndpointFaultException {
-    String node =
-        FunctionEncoder.encode(
-            new Function("nodes", List.of(new Address(calls.key().toHex())), List.of()));
+    String key = calls.key().toHex();
     List<RpcAnswer> answers =
         endpoint.ask(
             List.of(
                 RpcCall.block("latest"),
-                RpcCall.view(calls.registry(), node, "latest"),
-                RpcCall.view(calls.registry(), RegistryReader.links(calls.key()), "latest"),
-                RpcCall.view(calls.registry(), EvidenceAbi.ownerOf(calls.key()), "latest")));
+                RpcCall.view(calls.registry(), REGISTRY.nodes(key), "latest"),
+                RpcCall.view(calls.registry(), REGISTRY.links(key), "latest"),
+                RpcCall.view(calls.registry(), REGISTRY.ownerOf(key), "latest")));
     return new Look(
         answers.getFirst().object("block latest").number("timestamp"),
         words(answers.get(1)).number(0),
@@ -202,7 +200,4 @@ final class RegistryDuties implements ValidatorDuties {
     return new AbiReader(answer.object("the StakeRegistry's answer").asData());
   }
 
-  private static String word(long number) {
-    return Numeric.toHexStringNoPrefixZeroPadded(BigInteger.valueOf(number), 64);
-  }
 }

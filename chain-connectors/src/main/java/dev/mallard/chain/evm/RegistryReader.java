@@ -1,5 +1,8 @@
 package dev.mallard.chain.evm;
 
+import org.web3j.protocol.core.RemoteFunctionCall;
+import static dev.mallard.chain.evm.BridgeAbi.unsigned;
+import static dev.mallard.chain.evm.BridgeAbi.REGISTRY;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.ValidatorList;
@@ -81,7 +84,7 @@ public final class RegistryReader implements ValidatorList {
 
   @Override
   public Optional<Instant> trustedUntil(Epoch epoch) throws IOException {
-    Function update = new Function("tableUpdate", List.of(new Uint64(epoch.number())), List.of());
+    var update = REGISTRY.tableUpdate(unsigned(epoch.number()));
     return pool.read(
         "the trusting period of epoch " + epoch,
         endpoint -> {
@@ -105,17 +108,12 @@ public final class RegistryReader implements ValidatorList {
         "the bond of " + key,
         endpoint -> {
           AbiReader link =
-              answer(endpoint, RpcCall.view(contract, links(key), "latest"), "the newest block");
+              answer(endpoint, RpcCall.view(contract, REGISTRY.links(key.toHex()), "latest"), "the newest block");
           return !link.address(0).equals(BridgeAddress.ZERO)
               || link.unsigned(1, STAKE_BITS).signum() > 0;
         });
   }
 
-  /** Asks for the next key in the list, zero for who is not in it, and for the stake. */
-  static String links(BridgeAddress key) {
-    return FunctionEncoder.encode(
-        new Function("links", List.of(new Address(key.toHex())), List.of()));
-  }
 
   private String noEpoch() {
     return "StakeRegistry " + contract + " of chain " + chain + " has no epoch yet";
@@ -124,7 +122,7 @@ public final class RegistryReader implements ValidatorList {
   /** A node that is behind may not know of an epoch that others do: they are asked too. */
   private Registry read(RpcEndpoint endpoint, AtomicBoolean isEmpty) throws EndpointFaultException {
     BlockRef finalized = finalized(endpoint);
-    long epoch = call(endpoint, new Function("epoch", List.of(), List.of()), finalized).number(0);
+    long epoch = call(endpoint, REGISTRY.epoch(), finalized).number(0);
     if (epoch == 0) {
       isEmpty.set(true);
       throw new EndpointFaultException(noEpoch());
@@ -138,7 +136,7 @@ public final class RegistryReader implements ValidatorList {
 
   private Registry registry(RpcEndpoint endpoint, BlockRef finalized, long epoch)
       throws EndpointFaultException {
-    Function table = new Function("table", List.of(new Uint64(epoch)), List.of());
+    var table = REGISTRY.table(unsigned(epoch));
     RegistryAnswer answer = RegistryAnswer.decode(call(endpoint, table, finalized));
     try {
       return Registry.of(chain, new Epoch(epoch), answer.entries(), answer.faultModel());
@@ -147,11 +145,11 @@ public final class RegistryReader implements ValidatorList {
     }
   }
 
-  private AbiReader call(RpcEndpoint endpoint, Function function, BlockRef at)
+  private AbiReader call(RpcEndpoint endpoint, RemoteFunctionCall<?> function, BlockRef at)
       throws EndpointFaultException {
     return answer(
         endpoint,
-        RpcCall.view(contract, FunctionEncoder.encode(function), at),
+        RpcCall.view(contract, function, at),
         "the finalized block " + at.number());
   }
 

@@ -1,5 +1,10 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.contracts.StakeRegistry;
+import static dev.mallard.chain.evm.BridgeAbi.unsigned;
+import static dev.mallard.chain.evm.BridgeAbi.id;
+import static dev.mallard.chain.evm.BridgeAbi.REGISTRY;
+import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
@@ -147,9 +152,9 @@ final class RegistryReport implements LieReport {
         endpoint.ask(
             List.of(
                 RpcCall.view(outbox, BridgeAbi.stream(destination), at),
-                RpcCall.view(outbox, EvidenceAbi.inboxAt(destination), at),
-                RpcCall.view(registry, EvidenceAbi.ownerOf(signer), at),
-                RpcCall.view(registry, EvidenceAbi.bondFreeAt(signer), at)));
+                RpcCall.view(outbox, OUTBOX.inboxAt(id(destination)), at),
+                RpcCall.view(registry, REGISTRY.ownerOf(signer.toHex()), at),
+                RpcCall.view(registry, REGISTRY.bondFreeAt(signer.toHex()), at)));
     return new Sight(
         OutboxLogs.tally(answers.getFirst(), outbox).count(),
         words(answers.get(1)).address(0),
@@ -182,7 +187,9 @@ final class RegistryReport implements LieReport {
   }
 
   private Stage show(SignedStatement lie, ChainHeads now) throws ChainUnavailableException {
-    String report = EvidenceAbi.report(lie);
+    // A Byzantine validator may sign any 64 bits.
+    StakeRegistry.Attestation attestation = new StakeRegistry.Attestation(id(lie.stream().destination()), unsigned(lie.epoch().number()), unsigned(lie.sequence()), unsigned(lie.count()), lie.acc().toBytes(), lie.header().toBytes());
+    String report = REGISTRY.report(attestation, lie.signature().toArrayUnsafe()).encodeFunctionCall();
     Optional<String> refusal = calls.refusal(report, "latest");
     if (refusal.isEmpty()) {
       return tell(report, "that " + signer + " has signed what was never sent");

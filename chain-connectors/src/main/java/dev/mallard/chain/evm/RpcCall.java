@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import org.web3j.protocol.core.RemoteFunctionCall;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -100,5 +101,15 @@ record RpcCall(String method, List<Object> params) {
     return new RpcCall(
         method,
         params.stream().map(param -> "finalized".equals(param) ? "latest" : param).toList());
+  }
+
+  /** A view, with a call that a generated wrapper encodes. */
+  static RpcCall view(BridgeAddress contract, RemoteFunctionCall<?> call, String block) {
+    return view(contract, call.encodeFunctionCall(), block);
+  }
+
+  /** The same at one block. */
+  static RpcCall view(BridgeAddress contract, RemoteFunctionCall<?> call, BlockRef block) {
+    return view(contract, call.encodeFunctionCall(), block);
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.contracts.TokenBridge;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.BlockHead;
@@ -16,7 +17,7 @@ public final class AbiFuzzer {
   private static final BlockHead HEAD = new BlockHead(new BlockRef(1, Hash32.ZERO), Hash32.ZERO, 1);
   private static final Hash32 ONE = Hash32.of(words(1));
   private static final Hash32 DELAYED =
-      BridgeAbi.topic("TransferDelayed(uint64,uint64,uint256,uint256)");
+      BridgeAbi.topic(TokenBridge.TRANSFERDELAYED_EVENT);
   private static final ContractErrors ERRORS = new ContractErrors();
 
   private interface Reading {
