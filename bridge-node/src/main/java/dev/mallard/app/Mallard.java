@@ -115,12 +115,28 @@ public final class Mallard implements Runnable {
             .toList();
     CommandLine mallard = new CommandLine(new Mallard());
     (named.isEmpty() ? all : named).forEach(one -> mallard.addSubcommand(one.command().get()));
+    mallard.getSubcommands().values().stream()
+        .filter(one -> !List.of(more).contains(one.<Object>getCommand()))
+        .forEach(Mallard::shareHelp);
     shareVersion(mallard);
     return mallard
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionStrategy(parsed -> execute(parsed, more))
         .setParameterExceptionHandler(Mallard::onWrongArgument)
         .setExecutionExceptionHandler(Mallard::onFailure);
+  }
+
+  /**
+   * Adds {@code --help}, and lists options as they are declared. A command that is a method must
+   * declare {@code mixinStandardHelpOptions} itself, because picocli counts on their position.
+   */
+  private static void shareHelp(CommandLine command) {
+    CommandSpec spec = command.getCommandSpec();
+    if (!spec.mixinStandardHelpOptions()) {
+      spec.mixinStandardHelpOptions(true);
+    }
+    spec.usageMessage().sortOptions(false);
+    command.getSubcommands().values().forEach(Mallard::shareHelp);
   }
 
   /** Every subcommand has {@code --version}. */

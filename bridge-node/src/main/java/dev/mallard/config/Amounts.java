@@ -2,6 +2,7 @@ package dev.mallard.config;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
 import java.util.regex.Pattern;
 
 /** Reads amounts that people wrote. Errors are IllegalArgumentExceptions that name the cause. */
@@ -44,6 +45,19 @@ public final class Amounts {
 
   /** Wei in whole native tokens, without rounding: "1.5". */
   public static String ofWei(BigInteger wei) {
-    return new BigDecimal(wei, NATIVE_DECIMALS).stripTrailingZeros().toPlainString();
+    return format(wei, NATIVE_DECIMALS);
+  }
+
+  /** The same, rounded. */
+  public static String ofWei(BigInteger wei, MathContext rounding) {
+    return new BigDecimal(wei, NATIVE_DECIMALS)
+        .round(rounding)
+        .stripTrailingZeros()
+        .toPlainString();
+  }
+
+  /** A token's smallest units in whole tokens, without rounding. */
+  public static String format(BigInteger units, int decimals) {
+    return new BigDecimal(units, decimals).stripTrailingZeros().toPlainString();
   }
 }

@@ -19,8 +19,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "audit",
     description = "Check that each token's escrow backs its wrapped supply, and show governance.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Needs no key and no bridge node; it trusts the RPC in each file.",

@@ -99,7 +99,7 @@ final class BridgeOptions {
     List<ChainFile> chains = new ArrayList<>();
     for (Path file : files.isEmpty() ? filesIn(folder()) : files) {
       ChainFile chain = ChainFile.read(file);
-      Optional<ChainFile> earlier = MessageCommand.chain(chains, chain.id());
+      Optional<ChainFile> earlier = ChainFile.find(chains, chain.id());
       if (earlier.isEmpty()) {
         chains.add(chain);
       } else if (!earlier.get().outbox().equals(chain.outbox())) {
@@ -146,15 +146,14 @@ final class BridgeOptions {
   /** The source and the destination of a message. */
   List<ChainFile> of(MessageId id) throws IOException {
     List<ChainFile> chains = chains();
-    List<ChainFile> ends = new ArrayList<>();
-    for (RsmId end : List.of(id.stream().source(), id.stream().destination())) {
-      ends.add(
-          MessageCommand.chain(chains, end)
-              .orElseThrow(() ->
-                  new IOException(
-                      "check the ID, or give the file of chain " + end + " with --chain")));
-    }
-    return ends;
+    return List.of(named(chains, id.stream().source()), named(chains, id.stream().destination()));
+  }
+
+  /** The file of a chain that a message's ID names. */
+  static ChainFile named(List<ChainFile> chains, RsmId id) throws IOException {
+    return ChainFile.find(chains, id)
+        .orElseThrow(() ->
+            new IOException("check the ID, or give the file of chain " + id + " with --chain"));
   }
 
   /**

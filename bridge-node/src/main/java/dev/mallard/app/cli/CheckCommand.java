@@ -25,8 +25,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "check",
     description = "Validate a node's configuration and report all errors at once.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Without --live nothing but files is looked at. With it, each line tells what was tried, what",

@@ -24,9 +24,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Claim refunds for cancelled payouts, and release delayed payouts that are ready.",
       "Any account may pay the gas; tokens go only to the transfer's own accounts."
-    },
-    mixinStandardHelpOptions = true,
-    sortOptions = false)
+    })
 public final class ClaimCommand implements Callable<Integer> {
   private final Terminal terminal;
 

@@ -10,7 +10,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "completion",
     description = "Print a script that completes commands and options in bash and zsh.",
-    mixinStandardHelpOptions = true,
     footer = {"", "For this shell, or in ~/.bashrc or ~/.zshrc:  source <(mallard completion)"})
 public final class CompletionCommand implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();

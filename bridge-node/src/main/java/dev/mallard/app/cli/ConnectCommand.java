@@ -49,8 +49,6 @@ import picocli.CommandLine.Spec;
       "Register each chain's validator set, token bridge and tokens on the other chain.",
       "Where no epoch has begun yet, shows who has registered, and begins the first one with them."
     },
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Every step is irreversible, and is verified against both chains first.",
@@ -188,7 +186,7 @@ public final class ConnectCommand implements Callable<Integer> {
         out.println(NodeFolder.remoteOf(ledger.id(), ledger.contacts()));
       }
       out.flush();
-      return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+      return end.exitCode();
     }
   }
 
@@ -231,7 +229,7 @@ public final class ConnectCommand implements Callable<Integer> {
       end = finish(turns, out);
     }
     out.flush();
-    return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+    return end.exitCode();
   }
 
   /** A chain that this account administers, and the other one. */

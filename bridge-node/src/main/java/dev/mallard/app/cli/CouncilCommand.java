@@ -34,7 +34,6 @@ import picocli.CommandLine.Spec;
       "Govern the bridge contracts by a vote of the chain's validators.",
       "They are its administrator once `mallard connect --hand-over` was run."
     },
-    mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
@@ -92,8 +91,7 @@ public final class CouncilCommand implements Runnable {
   @Command(
       name = "show",
       description = "List proposals and the calls that can be proposed.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int show(
       @Parameters(
               paramLabel = "NO",
@@ -164,7 +162,6 @@ public final class CouncilCommand implements Runnable {
       name = "propose",
       description = "Create a proposal and approve it.",
       mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {"", "`mallard council show` lists what there is to decide."})
   int propose(
       @Parameters(
@@ -189,7 +186,6 @@ public final class CouncilCommand implements Runnable {
       name = "call",
       description = "Make a call without a vote: as guardian, or as an administrator with a key.",
       mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {"", "It takes the same calls as `mallard council propose`, with the same checks."})
   int call(
       @Parameters(
@@ -207,8 +203,7 @@ public final class CouncilCommand implements Runnable {
       AdminCalls calls = new AdminCalls(new DeployedChain(file, chain), at::other, this::warn);
       String data = calls.encode(call, arguments(what), false);
       TransactionPlan work = calls.calling(Wallet.open(chain, options.open(terminal)), call, data);
-      WorkOptions.End end = options.carryOut(List.of(work), terminal, out);
-      return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+      return options.carryOut(List.of(work), terminal, out).exitCode();
     }
   }
 
@@ -251,8 +246,7 @@ public final class CouncilCommand implements Runnable {
         "Approve a proposal.",
         "If enough agree and it has waited, carries it out: then any account may run this."
       },
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int approve(
       @Parameters(paramLabel = "NO", description = "As `mallard council show` says.") long id,
       @Option(names = "--not", description = "Disagrees, or does not agree any more.")
@@ -297,7 +291,7 @@ public final class CouncilCommand implements Runnable {
         out.println("See what becomes of it with `mallard council show`.");
       }
       out.flush();
-      return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+      return end.exitCode();
     }
   }
 }

@@ -8,7 +8,6 @@ import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.message.BridgeRecords;
 import dev.mallard.evm.message.SelfDelivery;
-import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -33,9 +32,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Deliver a message, and all before it, from your own account, without the destination's validators.",
       "Any node of either chain supplies the certified bundles; the Inbox verifies them."
-    },
-    mixinStandardHelpOptions = true,
-    sortOptions = false)
+    })
 public final class DeliverCommand implements Callable<Integer> {
   private final Terminal terminal;
   private final Map<String, String> environment;
@@ -70,12 +67,8 @@ public final class DeliverCommand implements Callable<Integer> {
     MessageId id = MessageCommand.id(text, spec);
     PrintWriter out = spec.commandLine().getOut();
     List<ChainFile> chains = bridge.found();
-    RsmId to = id.stream().destination();
-    ChainFile destination =
-        MessageCommand.chain(chains, to)
-            .orElseThrow(() ->
-                new IOException("check the ID, or give the file of chain " + to + " with --chain"));
-    Optional<ChainFile> source = MessageCommand.chain(chains, id.stream().source());
+    ChainFile destination = BridgeOptions.named(chains, id.stream().destination());
+    Optional<ChainFile> source = ChainFile.find(chains, id.stream().source());
     try (HttpClient http = NodeApi.newHttpClient();
         ChainClient chain = ChainClient.connect(destination)) {
       List<NodeApi> nodes = nodes(http);
@@ -91,7 +84,7 @@ public final class DeliverCommand implements Callable<Integer> {
         }
         WorkOptions.End end = options.carryOut(List.of(delivery.work()), terminal, out);
         if (end != WorkOptions.End.DONE) {
-          return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+          return end.exitCode();
         }
       }
       String outcome = source.map(file -> outcome(id, file, destination)).orElse("");

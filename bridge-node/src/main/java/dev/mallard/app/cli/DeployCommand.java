@@ -43,8 +43,6 @@ import picocli.CommandLine.Spec;
     name = "deploy",
     description =
         "Deploy Mallard's contracts and an ERC-7786 gateway on a chain, and record their addresses.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "The account that pays is the administrator: it names the other chain and sets prices. It can",
@@ -221,7 +219,7 @@ public final class DeployCommand implements Callable<Integer> {
         out.println("Next: give " + file + " to the chain's validators, for `mallard init`.");
       }
       out.flush();
-      return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+      return end.exitCode();
     }
   }
 

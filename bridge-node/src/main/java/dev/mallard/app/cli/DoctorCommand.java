@@ -22,9 +22,7 @@ import tools.jackson.databind.JsonNode;
     description = {
       "Diagnose a running node and suggest fixes.",
       "Exits with 1 if it is not ready."
-    },
-    mixinStandardHelpOptions = true,
-    sortOptions = false)
+    })
 public final class DoctorCommand implements Callable<Integer> {
   private final Map<String, String> environment;
 

@@ -33,7 +33,7 @@ record FeeChain(RsmId id, BridgeAddress inbox, List<URI> rpcUrls, ChainProfile p
    * @param configured files that the configuration names
    */
   static FeeChain of(NodeConfig.Remote remote, List<ChainFile> chosen, List<ChainFile> configured) {
-    Optional<ChainFile> file = find(remote.id(), configured);
+    Optional<ChainFile> file = ChainFile.find(configured, remote.id());
     List<URI> urls =
         Stream.concat(
                 remote.registry().stream().flatMap(registry -> registry.rpcUrls().stream()),
@@ -41,13 +41,9 @@ record FeeChain(RsmId id, BridgeAddress inbox, List<URI> rpcUrls, ChainProfile p
             .distinct()
             .toList();
     ChainProfile profile = file.map(ChainFile::profile).orElse(ChainProfile.NONE);
-    return find(remote.id(), chosen)
+    return ChainFile.find(chosen, remote.id())
         .map(FeeChain::of)
         .orElse(new FeeChain(remote.id(), remote.inbox(), urls, profile));
-  }
-
-  private static Optional<ChainFile> find(RsmId id, List<ChainFile> files) {
-    return files.stream().filter(file -> file.id().equals(id)).findFirst();
   }
 
   /** The first RPC that answers for this chain. */

@@ -1,8 +1,8 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.api.TextTable;
+import dev.mallard.config.Amounts;
 import dev.mallard.evm.validator.EpochFees;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 
 /** A validator's fees on one remote chain, as a table. */
 final class FeesText {
-  private static final int DECIMALS = 18;
   private static final MathContext SHOWN = new MathContext(6, RoundingMode.DOWN);
 
   private static final List<Function<EpochFees, BigInteger>> COLUMNS =
@@ -35,6 +34,6 @@ final class FeesText {
   /** In native tokens, and never more than it is. */
   static String sum(List<EpochFees> epochs, Function<EpochFees, BigInteger> column) {
     BigInteger wei = epochs.stream().map(column).reduce(BigInteger.ZERO, BigInteger::add);
-    return new BigDecimal(wei, DECIMALS).round(SHOWN).stripTrailingZeros().toPlainString();
+    return Amounts.ofWei(wei, SHOWN);
   }
 }

@@ -34,7 +34,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "gateway",
     description = "Manage the ERC-7786 gateway: links, credit, unpaid and failed messages.",
-    mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
@@ -91,8 +90,7 @@ public final class GatewayCommand implements Runnable {
         "Add a gateway to a chain's bridge contracts, and write its address into the chain file.",
         "Any account may, before or after the hand-over; it becomes the gateway's administrator."
       },
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int deploy(
       @Parameters(paramLabel = "FILE", description = "The chain, as `mallard deploy` described it.")
           Path path,
@@ -123,14 +121,11 @@ public final class GatewayCommand implements Runnable {
                 say("  the gateway is " + Eip55.checksummed(installed.gateway().orElseThrow()));
                 installed.write(path);
               });
-      WorkOptions.End result =
-          carryOut(
-              options,
-              new TransactionPlan(end.chain(), end.admin(), BigInteger.ZERO, List.of(step)));
+      WorkOptions.End result = carryOut(options, end.plan(List.of(step)));
       if (result == WorkOptions.End.DONE) {
         say("Next, once the other chain has one too: mallard gateway link " + path + " OTHER.toml");
       }
-      return exitCode(result);
+      return result.exitCode();
     }
   }
 
@@ -140,8 +135,7 @@ public final class GatewayCommand implements Runnable {
         "Permanently link two chains' gateways, after verifying their code and the chains' connection.",
         "Each gateway's administrator does its part."
       },
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int link(
       @Parameters(
               arity = "2",
@@ -170,7 +164,7 @@ public final class GatewayCommand implements Runnable {
         say("Once both are linked, --seal ends this account's role.");
       }
       if (result != WorkOptions.End.DONE) {
-        return exitCode(result);
+        return result.exitCode();
       }
       link = linking.check();
       linking.tell(link);
@@ -198,7 +192,7 @@ public final class GatewayCommand implements Runnable {
                     .orElse(" is sealed."));
       }
     }
-    return exitCode(options.carryOut(works, terminal, out()));
+    return options.carryOut(works, terminal, out()).exitCode();
   }
 
   @Command(
@@ -207,8 +201,7 @@ public final class GatewayCommand implements Runnable {
         "Top up the account's credit for one application.",
         "It pays for that application's messages in the account's own transactions, one in each block."
       },
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int deposit(
       @Option(
               names = "--amount",
@@ -230,8 +223,7 @@ public final class GatewayCommand implements Runnable {
   @Command(
       name = "withdraw",
       description = "Take back the account's whole credit for one application.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int withdraw(@Mixin Credit credit, @Mixin WorkOptions options) throws IOException {
     return change(credit, options, (gateway, end) -> gateway.withdrawal(end.admin(), credit.app));
   }
@@ -246,15 +238,14 @@ public final class GatewayCommand implements Runnable {
         BigInteger left = gateway.credit(BridgeAddress.fromHex(end.admin().address()), credit.app);
         say("The credit is now " + WorkOptions.coins(left) + " native tokens.");
       }
-      return exitCode(result);
+      return result.exitCode();
     }
   }
 
   @Command(
       name = "pay",
       description = "Pay the fee of a message that was sent without credit. Any account may.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int pay(
       @Parameters(
               paramLabel = "HASH",
@@ -277,7 +268,7 @@ public final class GatewayCommand implements Runnable {
             new GatewayMessages(GatewayContract.open(end.deployed()))
                 .payment(end.admin(), id, sent -> say("sent " + sent));
         if (!work.steps().isEmpty()) {
-          return exitCode(carryOut(options, work));
+          return carryOut(options, work).exitCode();
         }
       }
     }
@@ -290,34 +281,23 @@ public final class GatewayCommand implements Runnable {
   @Command(
       name = "retry",
       description = "Run a failed message again. Any account may, at any time.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int retry(
       @Parameters(paramLabel = "ID", description = "The message, as in 31337-31338-7.") String text,
       @Mixin BridgeOptions bridge,
       @Mixin WorkOptions options)
       throws IOException {
     MessageId id = MessageCommand.id(text, arguments("retry").spec());
-    ChainFile file =
-        MessageCommand.chain(bridge.found(), id.stream().destination())
-            .orElseThrow(() ->
-                new IOException(
-                    "check the ID, or give the file of chain "
-                        + id.stream().destination()
-                        + " with --chain"));
+    ChainFile file = BridgeOptions.named(bridge.found(), id.stream().destination());
     try (ChainEnds chains = new ChainEnds(options.open(terminal, bridge.user()))) {
       ChainEnd end = chains.open(List.of(file)).getFirst();
       GatewayMessages messages = new GatewayMessages(GatewayContract.open(end.deployed()));
-      return exitCode(carryOut(options, messages.retry(end.admin(), id)));
+      return carryOut(options, messages.retry(end.admin(), id)).exitCode();
     }
   }
 
   private WorkOptions.End carryOut(WorkOptions options, TransactionPlan work) throws IOException {
     return options.carryOut(List.of(work), terminal, out());
-  }
-
-  private static int exitCode(WorkOptions.End end) {
-    return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
   }
 
   private Arguments arguments(String subcommand) {

@@ -31,9 +31,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Verify the gateways and their links, and list unpaid and failed messages. Needs no key.",
       "Exits with 0 only if each two of the chains are linked."
-    },
-    mixinStandardHelpOptions = true,
-    sortOptions = false)
+    })
 final class GatewayStatusCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 

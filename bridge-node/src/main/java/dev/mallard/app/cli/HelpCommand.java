@@ -11,8 +11,7 @@ import picocli.CommandLine.Spec;
 /** {@code mallard help}. Unlike picocli's own, it reaches subcommands of any depth. */
 @Command(
     name = "help",
-    description = "Show the help of a command, as in: mallard help validator join",
-    mixinStandardHelpOptions = true)
+    description = "Show the help of a command, as in: mallard help validator join")
 public final class HelpCommand implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
 

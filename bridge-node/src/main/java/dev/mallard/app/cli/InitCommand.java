@@ -30,9 +30,7 @@ import picocli.CommandLine.Spec;
 /** {@code mallard init}: makes a validator's key and configuration. */
 @Command(
     name = "init",
-    description = "Create a validator's key, its password and node.toml. Existing files are kept.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false)
+    description = "Create a validator's key, its password and node.toml. Existing files are kept.")
 public final class InitCommand implements Callable<Integer> {
 
   private final Terminal terminal;

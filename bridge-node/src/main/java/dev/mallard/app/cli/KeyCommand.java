@@ -33,7 +33,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "key",
     description = "Create, import, inspect or fund an account, as --key takes it.",
-    mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
@@ -72,8 +71,7 @@ public final class KeyCommand implements Runnable {
   @Command(
       name = "new",
       description = "Generate a key, and write its keystore.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int create(@Mixin NewKeystore keystore, @Mixin JsonOption json) throws IOException {
     keystore.requireFree();
     return save(BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom()), keystore, json);
@@ -121,8 +119,7 @@ public final class KeyCommand implements Runnable {
   @Command(
       name = "import",
       description = "Write a keystore for an existing key.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int adopt(@Mixin NewKeystore keystore, @Mixin Source source, @Mixin JsonOption json)
       throws IOException {
     if (source.hex != null && source.keystore != null) {
@@ -157,8 +154,7 @@ public final class KeyCommand implements Runnable {
   @Command(
       name = "show",
       description = "Check that a keystore opens, and show its address and balances.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int show(
       @Parameters(
               paramLabel = "FILE",

@@ -32,8 +32,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "send",
     description = "Send native tokens to other accounts on the same chain, for gas or a bond.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Each ADDRESS gets the amount on each chain, and gets it again if you repeat the command.",
@@ -121,7 +119,7 @@ final class KeySendCommand implements Callable<Integer> {
     WorkOptions.End end = options.carryOut(works, terminal, out);
     json.print(
         new JsonObject().put("from", Eip55.checksummed(key.address())).put("transfers", transfers));
-    return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+    return end.exitCode();
   }
 
   /** Adds its entry to the report; the entry gets its transaction once that is mined. */
@@ -143,9 +141,6 @@ final class KeySendCommand implements Callable<Integer> {
         "send " + Amounts.ofWei(wei) + " native tokens to " + to + " on chain " + chain.chainId(),
         TRANSFER_GAS,
         () -> false,
-        () ->
-            entry.put(
-                "transaction",
-                chain.transact(payer, recipient.toHex(), wei, "0x").getTransactionHash()));
+        () -> entry.put("transaction", chain.transfer(payer, recipient.toHex(), wei)));
   }
 }

@@ -9,7 +9,6 @@ import dev.mallard.chain.ledger.LedgerMessage;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.log.LogLedger;
 import dev.mallard.config.Pasted;
-import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
@@ -184,7 +183,7 @@ public final class LedgerCommand implements Runnable {
       if (first.isPresent()) {
         return first.get();
       }
-      return NamedTable.read(file.id(), Bytes.wrap(CouncilClient.validatorsOf(file, chain)))
+      return NamedTable.read(file.id(), Bytes.wrap(source.tableUpdate(source.finalEpoch())))
           .orElseThrow(() ->
               new IOException(
                   "the registry of chain " + file.id() + " names no sound validator set"));

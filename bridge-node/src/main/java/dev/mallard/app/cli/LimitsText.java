@@ -1,11 +1,11 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.config.Amounts;
 import dev.mallard.evm.validator.BondPlan;
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.evm.validator.EpochOutlook.Member;
 import dev.mallard.evm.validator.StakeLimits;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -16,7 +16,6 @@ import java.util.Optional;
 
 /** The stake floor, the cap on new stake and admission, as validators are told of them. */
 final class LimitsText {
-  private static final int DECIMALS = 18;
   private static final MathContext SHOWN = new MathContext(6, RoundingMode.DOWN);
 
   private final EpochOutlook outlook;
@@ -128,10 +127,7 @@ final class LimitsText {
   }
 
   private String amount(BigInteger wei) {
-    return isInWei
-        ? wei + " wei"
-        : new BigDecimal(wei, DECIMALS).round(SHOWN).stripTrailingZeros().toPlainString()
-            + " native tokens";
+    return isInWei ? wei + " wei" : Amounts.ofWei(wei, SHOWN) + " native tokens";
   }
 
   /** In days where they are whole. */

@@ -35,9 +35,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Show a message's status, from a node or, in less detail, from both chains.",
       "Exits with 1 if no node knows the message."
-    },
-    mixinStandardHelpOptions = true,
-    sortOptions = false)
+    })
 public final class MessageCommand implements Callable<Integer> {
   private final Map<String, String> environment;
 
@@ -120,15 +118,15 @@ public final class MessageCommand implements Callable<Integer> {
     if (told.isPresent()) {
       return told.get();
     }
-    return chain(bridge.found(), id.stream().destination())
+    return ChainFile.find(bridge.found(), id.stream().destination())
         .map(file -> GatewayOutcome.ofRecipient(id, file, message.getString("recipient", "")))
         .orElse(GatewayOutcome.NONE);
   }
 
   private Optional<JsonObject> askChains(MessageId id, PrintWriter out) throws IOException {
     List<ChainFile> chains = bridge.found();
-    Optional<ChainFile> source = chain(chains, id.stream().source());
-    Optional<ChainFile> destination = chain(chains, id.stream().destination());
+    Optional<ChainFile> source = ChainFile.find(chains, id.stream().source());
+    Optional<ChainFile> destination = ChainFile.find(chains, id.stream().destination());
     if (source.isEmpty() || destination.isEmpty()) {
       return Optional.empty();
     }
@@ -185,10 +183,6 @@ public final class MessageCommand implements Callable<Integer> {
         .put("stage", name)
         .put("at", mark.at().toString())
         .put("block", mark.block());
-  }
-
-  static Optional<ChainFile> chain(List<ChainFile> chains, RsmId id) {
-    return chains.stream().filter(chain -> chain.id().equals(id)).findFirst();
   }
 
   private static String word(Arrival arrival) {

@@ -2,6 +2,7 @@ package dev.mallard.app.cli;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.MessageId;
+import dev.mallard.config.Amounts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
@@ -12,7 +13,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,9 +32,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Exchange a bridge's wrapped tokens for those of its successor between the same two chains.",
       "--chain or --dir names the old bridge. With --wait, exit with 0 only if the new tokens arrived."
-    },
-    mixinStandardHelpOptions = true,
-    sortOptions = false)
+    })
 public final class MigrateCommand implements Callable<Integer> {
   private static final String NATIVE = "native";
 
@@ -189,8 +187,7 @@ public final class MigrateCommand implements Callable<Integer> {
     if (contract.prepaid().signum() == 0) {
       out.println("The account has no prepaid fees in this Migrator.");
     }
-    WorkOptions.End end = options.carryOut(List.of(contract.withdrawal()), terminal, out);
-    return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+    return options.carryOut(List.of(contract.withdrawal()), terminal, out).exitCode();
   }
 
   private int migrate(
@@ -205,7 +202,10 @@ public final class MigrateCommand implements Callable<Integer> {
     BigInteger units = amount == null ? balance : typed.units(amount, decimals);
     if (units.compareTo(balance) > 0) {
       throw new IOException(
-          "the account holds only " + tokens(balance, decimals) + " of token " + wrapped.toHex());
+          "the account holds only "
+              + Amounts.format(balance, decimals)
+              + " of token "
+              + wrapped.toHex());
     }
     MigratorContract contract = migrator(bridges);
     Migration migration = new Migration(bridges, contract, wrapped, units, to);
@@ -214,7 +214,7 @@ public final class MigrateCommand implements Callable<Integer> {
         "On chain "
             + here
             + ", "
-            + tokens(units, decimals)
+            + Amounts.format(units, decimals)
             + " of token "
             + wrapped.toHex()
             + " become token "
@@ -238,7 +238,7 @@ public final class MigrateCommand implements Callable<Integer> {
                 : ", which are prepaid twice over."));
     WorkOptions.End end = options.carryOut(migration.works(), terminal, out);
     if (end != WorkOptions.End.DONE) {
-      return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+      return end.exitCode();
     }
     out.println("sent " + migration.firstLeg() + " through the old bridge");
     if (!migration.isNative()) {
@@ -266,9 +266,5 @@ public final class MigrateCommand implements Callable<Integer> {
         "sent " + id + " through the successor; commands for it take the successor's files");
     out.flush();
     return waiting.await(List.of(bridges.newOrigin(), bridges.newHolder()), id).hasArrived();
-  }
-
-  private static String tokens(BigInteger units, int decimals) {
-    return new BigDecimal(units, decimals).stripTrailingZeros().toPlainString();
   }
 }

@@ -9,8 +9,6 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "pause",
     description = "As guardian, hold transfers and payouts, or messages, for up to 7 days.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "TokenBridge: transfers are refused, and arriving payouts wait for `mallard release`.",

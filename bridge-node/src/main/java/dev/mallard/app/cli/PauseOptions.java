@@ -10,7 +10,6 @@ import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +125,7 @@ final class PauseOptions {
       out.println(
           "A pause ends within 7 days. The next must wait nine times its length, and at least 9 hours.");
     }
-    TransactionPlan work = new TransactionPlan(end.chain(), end.admin(), BigInteger.ZERO, steps);
+    TransactionPlan work = end.plan(steps);
     WorkOptions.End result = options.carryOut(List.of(work), terminal, out);
     hasFailed |= result == WorkOptions.End.REFUSED;
     if (result == WorkOptions.End.DONE) {

@@ -27,8 +27,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "probe",
     description = "Detect an EVM chain's profile and check that it can be bridged.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {"", "Needs no key and spends nothing. Exits with 1 if the chain cannot be bridged."})
 public final class ProbeCommand implements Callable<Integer> {
   private static final int GWEI_DECIMALS = 9;

@@ -28,7 +28,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "recover",
     description = "Find a forgery, slash its signers, and finish the rewind of an Inbox.",
-    mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
@@ -115,8 +114,7 @@ public final class RecoverCommand implements Runnable {
         "Compare each Inbox with the Outbox that sends to it, and name the next step.",
         "Exits with 1 while a recovery is unfinished."
       },
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int status(@Mixin Streams streams, @Mixin JsonOption json) throws IOException {
     JsonArray rows = new JsonArray();
     int code =
@@ -140,8 +138,7 @@ public final class RecoverCommand implements Runnable {
         "Slash the signers of the false certificates that an Inbox accepted.",
         "Any account on their chain may; it earns a twentieth of their bonds."
       },
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int report(@Mixin Streams streams, @Mixin WorkOptions options) throws IOException {
     BridgeKey key = options.open(terminal);
     return streams.visit((source, destination) -> {
@@ -158,8 +155,7 @@ public final class RecoverCommand implements Runnable {
         "Finish the rewind that Inbox.reanchor began, and cancel the forged payouts that are void.",
         "Any account on the Inbox's chain may. If interrupted, run it again."
       },
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int unwind(@Mixin Streams streams, @Mixin WorkOptions options) throws IOException {
     BridgeKey key = options.open(terminal);
     return streams.visit((source, destination) -> {

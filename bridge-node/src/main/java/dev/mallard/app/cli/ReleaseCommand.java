@@ -35,8 +35,6 @@ import picocli.CommandLine.Spec;
       "List or pay the payouts that a pause or a rate limit has delayed.",
       "Any account may pay the gas; tokens go only to each payout's recipient."
     },
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {"", "Exits with 1 if the named payout cannot be released, or if a chain fails."})
 public final class ReleaseCommand implements Callable<Integer> {
   private final Terminal terminal;

@@ -55,22 +55,18 @@ final class RemoteChecks {
       return;
     }
     List<ChainFile> files = ChainFiles.read(config);
-    DeployedChain here = local(own.get(), find(files, config.chain().id()));
+    DeployedChain here = local(own.get(), ChainFile.find(files, config.chain().id()));
     try (ChainClient _ = here.chain()) {
       add(DeploymentCheck.run(here));
       if (isLedger) {
         notCompared(remote, "that chain has no contracts", byHand);
         return;
       }
-      DeployedChain there = remote(remote, find(files, remote.id()));
+      DeployedChain there = remote(remote, ChainFile.find(files, remote.id()));
       try (ChainClient _ = there.chain()) {
         add(ConnectionComparison.compare(here, there));
       }
     }
-  }
-
-  private static Optional<ChainFile> find(List<ChainFile> files, RsmId id) {
-    return files.stream().filter(file -> file.id().equals(id)).findFirst();
   }
 
   /** What the node runs on counts, not what its chain file says. */

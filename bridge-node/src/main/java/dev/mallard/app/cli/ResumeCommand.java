@@ -9,8 +9,6 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "resume",
     description = "As guardian, end a pause.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Payouts that arrived during the pause still wait: pay them with `mallard release`."

@@ -23,8 +23,6 @@ import picocli.CommandLine.Spec;
       "Run a failed message again, or a response that its sender's contract did not take.",
       "Any account may pay the gas. A retry that would fail is not sent."
     },
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "The Inbox keeps a failed message only if its sender asked for that, for 30 days and until",
@@ -60,9 +58,7 @@ public final class RetryCommand implements Callable<Integer> {
         out.println("Message " + id + " was executed: there is nothing to retry.");
         return ExitCode.OK;
       }
-      return options.carryOut(List.of(retry.get()), terminal, out) == WorkOptions.End.REFUSED
-          ? ExitCode.FAILED
-          : ExitCode.OK;
+      return options.carryOut(List.of(retry.get()), terminal, out).exitCode();
     } finally {
       out.flush();
     }

@@ -21,9 +21,7 @@ import picocli.CommandLine.Mixin;
 /** {@code mallard status}: a bridge at a glance. */
 @Command(
     name = "status",
-    description = {"Show message counts and node health.", "Exits with 1 if a node is not ready."},
-    mixinStandardHelpOptions = true,
-    sortOptions = false)
+    description = {"Show message counts and node health.", "Exits with 1 if a node is not ready."})
 public final class StatusCommand implements Callable<Integer> {
   private final Map<String, String> environment;
 

@@ -25,8 +25,6 @@ import picocli.CommandLine.Spec;
       "Register a token on its origin chain, and create its wrapped token on the others.",
       "Name, symbol and decimals are read from the token, and are permanent."
     },
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {"", TokenCommand.WHO})
 final class TokenAddCommand implements Callable<Integer> {
   private static final String IF_MISSING =

@@ -9,7 +9,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "token",
     description = "Add tokens to a bridge, list them, and set their rate limits.",
-    mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
 public final class TokenCommand implements Runnable {
   /** The end of the help of the subcommands that change something. */

@@ -32,8 +32,6 @@ import picocli.CommandLine.Spec;
       "Set or remove a token's rate limit in one direction.",
       "The destination delays what exceeds it, by a week at most."
     },
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {"", TokenCommand.WHO})
 final class TokenLimitCommand implements Callable<Integer> {
   /** What the TokenBridge stores of a capacity and a rate. */

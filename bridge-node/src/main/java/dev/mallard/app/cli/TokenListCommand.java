@@ -23,8 +23,6 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "list",
     description = "List the tokens that the chains have registered, with their rate limits.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {"", "Needs no key and no bridge node; it reads the TokenBridge's logs."})
 final class TokenListCommand implements Callable<Integer> {
   @Mixin private JsonOption output = new JsonOption();

@@ -41,9 +41,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Send native or ERC-20 tokens to another chain. With --wait, exit with 0 only if the recipient has them.",
       "For a Safe or another smart account, --sender prints the calls, and --follow finds the transfer."
-    },
-    mixinStandardHelpOptions = true,
-    sortOptions = false)
+    })
 public final class TransferCommand implements Callable<Integer> {
   private static final String COIN = TokenChoice.NATIVE;
   private static final List<String> OF_A_KEY = List.of("--key", "--password-file");
@@ -251,9 +249,7 @@ public final class TransferCommand implements Callable<Integer> {
       if (wait) {
         RsmId other = sent.id().stream().destination();
         ChainFile destination =
-            chains.stream()
-                .filter(chain -> chain.id().equals(other))
-                .findFirst()
+            ChainFile.find(chains, other)
                 .orElseThrow(
                     () -> new IOException("give the file of chain " + other + " with --chain"));
         result = waiting.await(List.of(source, destination), sent.id());

@@ -34,7 +34,6 @@ import picocli.CommandLine.Spec;
     name = "validator",
     description =
         "Join, leave or list a chain's validator set, rotate a bridge key, or claim fees.",
-    mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
@@ -81,7 +80,6 @@ public final class ValidatorCommand implements Runnable {
         "Who has left comes back by it."
       },
       mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "New stake counts from the first epoch that begins when others had time to",
@@ -179,7 +177,6 @@ public final class ValidatorCommand implements Runnable {
       name = "leave",
       description = "Remove this node from its chain's validator set at the end of the epoch.",
       mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "The node has to run on for a while: `mallard validator status` says when it may",
@@ -206,7 +203,6 @@ public final class ValidatorCommand implements Runnable {
         "Each key has a node of its own, and for a while both run."
       },
       mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "First make the other node, with another port or on another machine:",
@@ -259,8 +255,7 @@ public final class ValidatorCommand implements Runnable {
       name = "withdraw",
       description =
           "Withdraw this node's bond after it has left and the unbonding period has ended.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int withdraw(@Mixin ConfigOptions config, @Mixin WorkOptions options) throws IOException {
     return change(
         config,
@@ -334,7 +329,7 @@ public final class ValidatorCommand implements Runnable {
         List.of(more).forEach(out::println);
       }
       out.flush();
-      return end == WorkOptions.End.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+      return end.exitCode();
     }
   }
 

@@ -37,8 +37,6 @@ import picocli.CommandLine.Spec;
       "Show the fees that a validator has earned on each remote chain, and claim them.",
       "They are paid to the bridge key's account there; --key pays the gas."
     },
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Without node.toml, give --bridge-key, and the chains with --chain or --dir.",

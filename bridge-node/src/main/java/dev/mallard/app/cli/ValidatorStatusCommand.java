@@ -32,8 +32,6 @@ import picocli.CommandLine.Spec;
       "Show the validator set, its stakes and the changes pending for the next epoch.",
       "Says of the node whose configuration is here whether it may be stopped."
     },
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Without node.toml it shows the chains of --chain or --dir, or those of the local network."

@@ -28,7 +28,6 @@ import picocli.CommandLine.Option;
  * they will do and what it costs before they do it.
  */
 final class WorkOptions {
-  private static final int DECIMALS = 18;
   private static final MathContext SHOWN = new MathContext(3, RoundingMode.UP);
 
   @Option(
@@ -57,7 +56,11 @@ final class WorkOptions {
   enum End {
     DONE,
     ONLY_SHOWN,
-    REFUSED
+    REFUSED;
+
+    int exitCode() {
+      return this == REFUSED ? ExitCode.FAILED : ExitCode.OK;
+    }
   }
 
   boolean isDryRun() {
@@ -185,11 +188,11 @@ final class WorkOptions {
 
   /** Wei as people read them. */
   static String coins(BigInteger wei) {
-    return new BigDecimal(wei, DECIMALS).round(SHOWN).stripTrailingZeros().toPlainString();
+    return Amounts.ofWei(wei, SHOWN);
   }
 
   /** What people write as wei. */
   static BigInteger wei(BigDecimal coins) {
-    return Amounts.units(coins, DECIMALS);
+    return Amounts.units(coins, Amounts.NATIVE_DECIMALS);
   }
 }

@@ -2,6 +2,7 @@ package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+import static dev.mallard.evm.client.ChainContracts.ask;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
@@ -95,10 +96,7 @@ public final class AdminCalls {
       }
       BigInteger first =
           call.name().equals(ADD_SOURCE) ? there.firstEpoch(here.id()) : BigInteger.ZERO;
-      byte[] table =
-          first.signum() > 0
-              ? ChainContracts.ask(there.contracts().registry().tableUpdate(first))
-              : CouncilClient.validatorsOf(file, client);
+      byte[] table = there.tableUpdate(first.signum() > 0 ? first : there.finalEpoch());
       return call.encode(
           call.needsCompletion(arguments) ? anchoring(Divergence.read(there, here)) : arguments,
           table);
@@ -212,11 +210,8 @@ public final class AdminCalls {
       throws IOException {
     BigInteger epoch = given.epoch();
     StakeRegistry registry = there.contracts().registry();
-    boolean isEpoch =
-        epoch.signum() > 0 && epoch.compareTo(ChainContracts.ask(registry.epoch())) <= 0;
-    if (!isEpoch
-        || !Numeric.toHexString(ChainContracts.ask(registry.tableUpdate(epoch)))
-            .equals(given.table())) {
+    boolean isEpoch = epoch.signum() > 0 && epoch.compareTo(ask(registry.epoch())) <= 0;
+    if (!isEpoch || !Numeric.toHexString(ask(registry.tableUpdate(epoch))).equals(given.table())) {
       throw new IOException(
           subject
               + " names others than validate chain "
@@ -298,7 +293,7 @@ public final class AdminCalls {
   }
 
   /** Refuses to connect a chain with bundle limits that do not fit ([OUT-3]). */
-  void checkBundleLimits(CouncilCall call, List<String> arguments) throws IOException {
+  private void checkBundleLimits(CouncilCall call, List<String> arguments) throws IOException {
     if (!call.name().equals(ADD_SOURCE) && !call.name().equals(OPEN)) {
       return;
     }

@@ -1,10 +1,12 @@
 package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+import static dev.mallard.evm.client.ChainContracts.ask;
 
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.config.Amounts;
 import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
@@ -25,15 +27,11 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.web3j.protocol.core.RemoteFunctionCall;
-import org.web3j.tx.Contract;
-import org.web3j.utils.Convert;
 
 /**
  * Registers one chain on another, in three stages that are each the work of that chain's
@@ -81,7 +79,7 @@ public final class ChainConnection {
   }
 
   private boolean isBound() throws IOException {
-    return ChainContracts.isSomewhere(ChainContracts.ask(contracts.bridge().peers(remote)));
+    return ChainContracts.isSomewhere(ask(contracts.bridge().peers(remote)));
   }
 
   /**
@@ -94,7 +92,7 @@ public final class ChainConnection {
   public TransactionPlan work(ChainEnd there, BigInteger weiPerGas) throws IOException {
     TransactionPlan next = opening(there);
     if (next.steps().isEmpty()) {
-      next = asWork(registering(there));
+      next = here.plan(registering(there));
     }
     if (next.steps().isEmpty() && RemoteSet.areRight(here.deployed(), there.deployed())) {
       next = binding(there, weiPerGas);
@@ -115,7 +113,7 @@ public final class ChainConnection {
     steps.addAll(
         opening(
             namedOutbox(here.deployed(), there.deployed()), there.file().inbox(), note(limits)));
-    return asWork(steps).open();
+    return here.plan(steps).open();
   }
 
   private static String note(Optional<ChainCapacity.Choice> limits) {
@@ -146,7 +144,7 @@ public final class ChainConnection {
                 + limitsNote,
             220_000,
             () -> here.deployed().firstEpoch(remote).signum() > 0,
-            transaction(
+            here.transaction(
                 contracts.outbox(),
                 contracts.outbox().open(remote, outbox.toHex(), inbox.toHex()))));
   }
@@ -167,7 +165,7 @@ public final class ChainConnection {
     boolean isVersion1 = !here.deployed().version().has(OPENING);
     BigInteger epoch = set.firstEpoch();
     if (epoch.signum() == 0 && isVersion1 && !there.deployed().version().has(OPENING)) {
-      epoch = BigInteger.valueOf(there.finalRegistry().table().epoch().number());
+      epoch = there.deployed().finalEpoch();
     } else if (!there.deployed().isOpenInFinalBlock(here.deployed().id())) {
       return List.of();
     }
@@ -186,8 +184,7 @@ public final class ChainConnection {
         registering(
             validators,
             note,
-            () ->
-                !ChainContracts.ask(contracts.inbox().stream(remote)).component3().equals(before)));
+            () -> !ask(contracts.inbox().stream(remote)).component3().equals(before)));
   }
 
   private Step registering(NamedTable validators, String note, Step.Check isDone) {
@@ -196,7 +193,7 @@ public final class ChainConnection {
         "register " + validators(size) + " of chain " + remote + note,
         200_000 + 9_000L * size,
         isDone,
-        transaction(
+        here.transaction(
             contracts.inbox(),
             contracts.inbox().addSource(remote, validators.toUpdate().toArray())));
   }
@@ -208,7 +205,7 @@ public final class ChainConnection {
 
   private TransactionPlan binding(ChainEnd there, BigInteger weiPerGas) throws IOException {
     List<Step> steps = new ArrayList<>();
-    steps.add(price(there.finalRegistry().table(), weiPerGas));
+    steps.add(price(there.deployed().finalRegistry().table(), weiPerGas));
     steps.add(
         new Step(
             "bind the TokenBridge "
@@ -217,13 +214,13 @@ public final class ChainConnection {
                 + ChainText.label(there.file()),
             60_000,
             this::isBound,
-            transaction(
+            here.transaction(
                 contracts.bridge(),
                 contracts.bridge().bindPeer(remote, there.file().bridge().toHex()))));
     steps.add(leaving(BridgeAddress.ZERO));
     here.file().tokens().forEach(token -> steps.add(leaving(token)));
     steps.addAll(arriving(there));
-    return asWork(steps).open();
+    return here.plan(steps).open();
   }
 
   /**
@@ -244,11 +241,7 @@ public final class ChainConnection {
         new ArrayList<>(opening(BridgeAddress.ZERO, SigningDomain.ofLedger(ledger).inbox(), ""));
     steps.add(registering(there, "", this::isKnown));
     steps.add(price(there.table(), weiPerGas));
-    return asWork(steps);
-  }
-
-  private TransactionPlan asWork(List<Step> steps) {
-    return new TransactionPlan(here.chain(), here.admin(), BigInteger.ZERO, steps);
+    return here.plan(steps);
   }
 
   /** Must precede the opening, which fixes the limits. */
@@ -266,7 +259,7 @@ public final class ChainConnection {
             + " payload bytes (every validator here needs a node that reads bundle limits)",
         60_000,
         () -> ChainCapacity.recorded(contracts, remote).equals(limits),
-        transaction(
+        here.transaction(
             contracts.outbox(),
             contracts
                 .outbox()
@@ -281,16 +274,12 @@ public final class ChainConnection {
     return count == 1 ? "the only validator" : "the " + count + " validators";
   }
 
-  private Step.Act transaction(Contract to, RemoteFunctionCall<?> call) {
-    return ChainContracts.transaction(here.chain(), here.admin(), to, call);
-  }
-
   /** Says what a message costs, because the price can later change only slowly. */
   private Step price(StakeTable there, BigInteger weiPerGas) throws IOException {
-    long signers = signersMax(here.finalRegistry().table()) + signersMax(there);
-    BigInteger messageGas =
-        ChainContracts.ask(contracts.outbox().messageGasFor(BigInteger.valueOf(signers)));
-    String fee = coins(messageGas.add(BigInteger.valueOf(USUAL_GAS)).multiply(weiPerGas));
+    long signers = signersMax(here.deployed().finalRegistry().table()) + signersMax(there);
+    BigInteger messageGas = ask(contracts.outbox().messageGasFor(BigInteger.valueOf(signers)));
+    String fee =
+        Amounts.ofWei(messageGas.add(BigInteger.valueOf(USUAL_GAS)).multiply(weiPerGas), SHOWN);
     if (weiPerGas.bitLength() > PRICE_BITS) {
       throw new IOException(
           "a message to chain "
@@ -307,16 +296,9 @@ public final class ChainConnection {
             + (" for one with " + USUAL_GAS + " of gas (" + weiPerGas + " wei per gas, and ")
             + (messageGas + " gas on top of each message's own)"),
         80_000,
-        () -> ChainContracts.ask(contracts.outbox().priceBounds(remote)).component1().signum() > 0,
-        transaction(
+        () -> ask(contracts.outbox().priceBounds(remote)).component1().signum() > 0,
+        here.transaction(
             contracts.outbox(), contracts.outbox().setPrice(remote, weiPerGas, messageGas)));
-  }
-
-  private static String coins(BigInteger wei) {
-    return Convert.fromWei(new BigDecimal(wei), Convert.Unit.ETHER)
-        .round(SHOWN)
-        .stripTrailingZeros()
-        .toPlainString();
   }
 
   /** Signatures in a certificate at the most: those with the least stake sign first. */
@@ -334,8 +316,8 @@ public final class ChainConnection {
     return new Step(
         "allow deposits of " + ChainText.token(here.file(), token),
         TokenSetup.CALL_GAS,
-        () -> ChainContracts.ask(contracts.bridge().isHome(token.toHex())),
-        transaction(contracts.bridge(), contracts.bridge().registerHome(token.toHex())));
+        () -> ask(contracts.bridge().isHome(token.toHex())),
+        here.transaction(contracts.bridge(), contracts.bridge().registerHome(token.toHex())));
   }
 
   /**
@@ -391,7 +373,7 @@ public final class ChainConnection {
         token.wrapping(metadata),
         TokenSetup.WRAP_GAS,
         () -> isWrapped(token.address()),
-        transaction(
+        here.transaction(
             contracts.bridge(),
             contracts
                 .bridge()

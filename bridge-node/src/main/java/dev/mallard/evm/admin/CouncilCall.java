@@ -2,6 +2,7 @@ package dev.mallard.evm.admin;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.Eip55;
+import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -166,7 +167,21 @@ public record CouncilCall(
 
   /** The address of its contract. */
   String target(ChainFile file) {
+    return address(file, contract);
+  }
+
+  static String address(ChainFile file, String contract) {
     return Objects.requireNonNull(contracts(file).get(contract));
+  }
+
+  /** The name of the chain file's contract at an address, or else the address. */
+  public static String nameOf(ChainFile file, String target) {
+    return contracts(file).entrySet().stream()
+        .filter(entry ->
+            ChainContracts.isSomewhere(target) && ChainContracts.isSame(entry.getValue(), target))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(target);
   }
 
   /** Whether it names another chain's validators: that chain is its first argument. */

@@ -1,8 +1,11 @@
 package dev.mallard.evm.admin;
 
-import dev.mallard.chain.evm.RegistryReader;
+import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ChainContracts.isSame;
+
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
@@ -35,6 +38,7 @@ import org.web3j.utils.Numeric;
  */
 public final class CouncilClient {
   private static final BigDecimal PERCENT = BigDecimal.valueOf(100);
+  private static final List<String> ADMINISTERED = List.of("TokenBridge", "Inbox", "Outbox");
 
   private final ChainFile file;
   private final ChainClient chain;
@@ -43,7 +47,7 @@ public final class CouncilClient {
   private CouncilClient(ChainFile file, ChainClient chain, BridgeAddress address) {
     this.file = file;
     this.chain = chain;
-    this.council = contract(chain, address);
+    this.council = chain.load(Council::load, address.toHex());
   }
 
   /**
@@ -73,8 +77,7 @@ public final class CouncilClient {
    */
   public static CouncilClient open(ChainFile file, ChainClient chain) throws IOException {
     String outbox = file.outbox().toHex();
-    BridgeAddress admin =
-        BridgeAddress.fromHex(ChainContracts.ask(ChainContracts.outbox(outbox, chain).admin()));
+    BridgeAddress admin = BridgeAddress.fromHex(ask(ChainContracts.outbox(outbox, chain).admin()));
     if (!isCouncil(file, chain, admin)) {
       throw new IOException(
           "account "
@@ -102,7 +105,7 @@ public final class CouncilClient {
       return false;
     }
     try {
-      String registry = ChainContracts.ask(contract(chain, admin).registry());
+      String registry = ask(chain.load(Council::load, admin.toHex()).registry());
       return BridgeAddress.fromHex(registry).equals(file.registry());
     } catch (IOException | RuntimeException other) { // an account with code, or another contract
       long _ = chain.latestBlock(); // throws if the chain is away
@@ -110,21 +113,17 @@ public final class CouncilClient {
     }
   }
 
-  private static Council contract(ChainClient chain, BridgeAddress address) {
-    return Council.load(address.toHex(), chain.web3j(), chain.reader(), ChainContracts.UNUSED);
-  }
-
   /**
    * Makes the validators the administrator, for good: after it the one who deployed decides nothing
    * any more. What an earlier run has done stays.
    */
   public static TransactionPlan handOver(ChainEnd end) throws IOException {
-    ChainContracts contracts = end.contracts();
+
     BridgeAddress council =
         BridgeAddress.fromHex(
             ContractUtils.generateContractAddress(end.admin().address(), end.admin().nonce()));
-    for (RemoteFunctionCall<String> admin : admins(contracts)) {
-      BridgeAddress present = BridgeAddress.fromHex(ChainContracts.ask(admin));
+    for (String name : ADMINISTERED) {
+      BridgeAddress present = BridgeAddress.fromHex(ask(administered(end, name).admin()));
       if (isCouncil(end.file(), end.chain(), present)) {
         council = present;
       }
@@ -142,45 +141,27 @@ public final class CouncilClient {
                         end.admin(),
                         Council.BINARY,
                         List.of(new Address(end.file().registry().toHex())))));
-    steps.add(
-        step(
-            "let the validators administer the TokenBridge",
-            place,
-            contracts.bridge().admin(),
-            ChainContracts.transaction(
-                end.chain(), end.admin(), contracts.bridge(), contracts.bridge().setAdmin(place))));
-    steps.add(
-        step(
-            "let the validators administer the Inbox",
-            place,
-            contracts.inbox().admin(),
-            ChainContracts.transaction(
-                end.chain(), end.admin(), contracts.inbox(), contracts.inbox().setAdmin(place))));
-    steps.add(
-        step(
-            "let the validators administer the Outbox",
-            place,
-            contracts.outbox().admin(),
-            ChainContracts.transaction(
-                end.chain(), end.admin(), contracts.outbox(), contracts.outbox().setAdmin(place))));
-    return new TransactionPlan(end.chain(), end.admin(), BigInteger.ZERO, steps);
+    for (String name : ADMINISTERED) {
+      TokenBridge contract = administered(end, name);
+      steps.add(
+          new Step(
+              "let the validators administer the " + name,
+              50_000,
+              () -> isSame(ask(contract.admin()), place),
+              end.transaction(contract, contract.setAdmin(place))));
+    }
+    return end.plan(steps);
   }
 
-  private static List<RemoteFunctionCall<String>> admins(ChainContracts contracts) {
-    return List.of(
-        contracts.bridge().admin(), contracts.inbox().admin(), contracts.outbox().admin());
-  }
-
-  private static Step step(
-      String what, String council, RemoteFunctionCall<String> admin, Step.Act act) {
-    return new Step(
-        what, 50_000, () -> ChainContracts.isSame(ChainContracts.ask(admin), council), act);
+  /** All three inherit {@code admin} and {@code setAdmin}, so one wrapper serves them. */
+  private static TokenBridge administered(ChainEnd end, String name) {
+    return end.chain().load(TokenBridge::load, CouncilCall.address(end.file(), name));
   }
 
   /** The proposals of the last weeks, the newest first; older ones are decided or void. */
   public List<Proposal> proposals() throws IOException {
     List<Proposal> all = new ArrayList<>();
-    for (long id = ChainContracts.ask(council.count()).longValueExact(); id > 0; id--) {
+    for (long id = ask(council.count()).longValueExact(); id > 0; id--) {
       Proposal next = proposal(id);
       if (next.isOver()) {
         break;
@@ -194,13 +175,13 @@ public final class CouncilClient {
   Optional<Proposal> find(CouncilCall call, String data) throws IOException {
     BigInteger now = now();
     Optional<Proposal> best = Optional.empty();
-    for (long id = ChainContracts.ask(council.count()).longValueExact(); id > 0; id--) {
-      Council.Proposal said = ChainContracts.ask(council.proposal(BigInteger.valueOf(id)));
+    for (long id = ask(council.count()).longValueExact(); id > 0; id--) {
+      Council.Proposal said = ask(council.proposal(BigInteger.valueOf(id)));
       if (said.closesAt.compareTo(now) < 0) {
         break;
       }
       if (!said.isMade
-          && ChainContracts.isSame(said.target, call.target(file))
+          && isSame(said.target, call.target(file))
           && Numeric.toHexString(said.data).equals(data)
           && (said.readyAt.signum() > 0 || best.flatMap(Proposal::readyAt).isEmpty())) {
         best = Optional.of(proposal(id));
@@ -211,16 +192,16 @@ public final class CouncilClient {
 
   /** One of them. */
   public Proposal proposal(long id) throws IOException {
-    if (id < 1 || id > ChainContracts.ask(council.count()).longValueExact()) {
+    if (id < 1 || id > ask(council.count()).longValueExact()) {
       throw new IOException("there is no proposal " + id + ": see `mallard council show`");
     }
-    Council.Proposal said = ChainContracts.ask(council.proposal(BigInteger.valueOf(id)));
-    var support = ChainContracts.ask(council.support(BigInteger.valueOf(id)));
+    Council.Proposal said = ask(council.proposal(BigInteger.valueOf(id)));
+    var support = ask(council.support(BigInteger.valueOf(id)));
     BigInteger total = total();
     BigInteger now = now();
     return new Proposal(
         id,
-        CouncilCall.describe(nameOf(said.target), said.data),
+        CouncilCall.describe(CouncilCall.nameOf(file, said.target), said.data),
         percent(support.component1(), total),
         percent(support.component2(), total),
         said.readyAt.signum() == 0
@@ -234,7 +215,7 @@ public final class CouncilClient {
   /** The newest block's timestamp, unless the chain may have been idle since. */
   private BigInteger now() throws IOException {
     return chain.profile().hasEmptyBlocks().orElse(true)
-        ? chain.block(chain.latestBlock()).getTimestamp()
+        ? ChainTime.newest(chain)
         : ChainTime.now(chain);
   }
 
@@ -246,9 +227,7 @@ public final class CouncilClient {
 
   private List<StakeRegistry.Validator> validators() throws IOException {
     StakeRegistry registry = registry();
-    List<?> table =
-        ChainContracts.ask(registry.table(ChainContracts.ask(registry.epoch()))).component1();
-    return table.stream().map(StakeRegistry.Validator.class::cast).toList();
+    return ask(registry.table(ask(registry.epoch()))).component1();
   }
 
   private StakeRegistry registry() {
@@ -262,7 +241,7 @@ public final class CouncilClient {
     BigInteger total = total();
     Map<String, BigDecimal> agreeing = new LinkedHashMap<>();
     for (StakeRegistry.Validator validator : validators()) {
-      if (ChainContracts.ask(council.agrees(BigInteger.valueOf(id), validator.bridgeKey))) {
+      if (ask(council.agrees(BigInteger.valueOf(id), validator.bridgeKey))) {
         agreeing.put(validator.bridgeKey, percent(validator.stake, total));
       }
     }
@@ -285,25 +264,22 @@ public final class CouncilClient {
   }
 
   /**
-   * Makes sure that a proposal which names another chain's validators names those that it has. What
-   * people read of it says only which chain: whoever proposed keys of his own could make up all
-   * that arrives from there.
+   * Makes sure that a proposal which names another chain's validators names those that it has. Its
+   * text says only which chain: a proposer who named its own keys could forge all that arrives from
+   * there.
    *
+   * @param warnings hears of what is unusual, but allowed
    * @throws IOException if it names others, or fails another check of {@link AdminCalls}
    */
-  public void checkTable(long id, Chains chains) throws IOException {
-    checkTable(id, chains, warning -> {});
-  }
-
-  /** The same, with warnings of what is unusual but allowed. */
   public void checkTable(long id, Chains chains, Consumer<String> warnings) throws IOException {
-    Council.Proposal said = ChainContracts.ask(council.proposal(BigInteger.valueOf(id)));
-    Optional<CouncilCall> call = CouncilCall.selected(nameOf(said.target), said.data);
+    Council.Proposal said = ask(council.proposal(BigInteger.valueOf(id)));
+    Optional<CouncilCall> call =
+        CouncilCall.selected(CouncilCall.nameOf(file, said.target), said.data);
     if (call.isEmpty()) {
       return;
     }
     CouncilCall.Given given =
-        CouncilCall.read(nameOf(said.target), said.data)
+        CouncilCall.read(CouncilCall.nameOf(file, said.target), said.data)
             .orElseThrow(() ->
                 new IOException(
                     "proposal "
@@ -320,24 +296,12 @@ public final class CouncilClient {
    * approvals may not have come through {@link #checkTable}.
    */
   public void checkToken(long id, Chains chains, Consumer<String> warnings) throws IOException {
-    Council.Proposal said = ChainContracts.ask(council.proposal(BigInteger.valueOf(id)));
-    if (CouncilCall.selected(nameOf(said.target), said.data)
+    Council.Proposal said = ask(council.proposal(BigInteger.valueOf(id)));
+    if (CouncilCall.selected(CouncilCall.nameOf(file, said.target), said.data)
         .filter(call -> call.name().equals(AdminCalls.REGISTER_WRAPPED))
         .isPresent()) {
       checkTable(id, chains, warnings);
     }
-  }
-
-  /**
-   * Refuses a call that would connect a chain with bundle limits that do not fit ([OUT-3]); they
-   * could never be corrected.
-   *
-   * @param arguments as {@link CouncilCall#encode} has accepted them
-   */
-  public void checkBundleLimits(CouncilCall call, List<String> arguments, Chains chains)
-      throws IOException {
-    new AdminCalls(new DeployedChain(file, chain), chains, warning -> {})
-        .checkBundleLimits(call, arguments);
   }
 
   /** Proposes something, and agrees to it; says so if it could not be carried out now. */
@@ -371,12 +335,12 @@ public final class CouncilClient {
         validator,
         (isAgreed ? "agree to " : "disagree with ") + proposal(id).text(),
         400_000,
-        () -> ChainContracts.ask(council.agrees(number, own)) == isAgreed,
+        () -> ask(council.agrees(number, own)) == isAgreed,
         council.approve(number, isAgreed));
   }
 
   boolean isValidator(Wallet wallet) throws IOException {
-    return ChainContracts.ask(registry().isActive(wallet.address()));
+    return ask(registry().isActive(wallet.address()));
   }
 
   private void requireValidator(Wallet wallet) throws IOException {
@@ -395,7 +359,7 @@ public final class CouncilClient {
             1_500_000,
             () -> proposal(id).isMade(),
             council.make(BigInteger.valueOf(id)));
-    BigInteger readyAt = ChainContracts.ask(council.proposal(BigInteger.valueOf(id))).readyAt;
+    BigInteger readyAt = ask(council.proposal(BigInteger.valueOf(id))).readyAt;
     return new TransactionPlan(
         chain,
         payer,
@@ -408,25 +372,5 @@ public final class CouncilClient {
     Step.Act act = ChainContracts.transaction(chain, payer, council, call);
     return new TransactionPlan(
         chain, payer, BigInteger.ZERO, List.of(new Step(what, gas, isDone, act)));
-  }
-
-  private String nameOf(String target) {
-    return CouncilCall.contracts(file).entrySet().stream()
-        .filter(entry -> ChainContracts.isSame(entry.getValue(), target))
-        .map(Map.Entry::getKey)
-        .findFirst()
-        .orElse(target);
-  }
-
-  /** Who validates a chain in its present epoch, as others take it up; from a final block. */
-  public static byte[] validatorsOf(ChainFile file, ChainClient chain) throws IOException {
-    long epoch =
-        new RegistryReader(file.id(), file.registry(), List.of(file.rpc()), chain.profile())
-            .read()
-            .table()
-            .epoch()
-            .number();
-    StakeRegistry registry = ChainContracts.registry(file.registry(), chain);
-    return ChainContracts.ask(registry.tableUpdate(BigInteger.valueOf(epoch)));
   }
 }

@@ -1,13 +1,14 @@
 package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
+import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ChainContracts.isSomewhere;
 
+import dev.mallard.config.Amounts;
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
-import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -58,7 +59,7 @@ public final class FirstEpoch {
     StakeRegistry registry = end.contracts().registry();
     List<Candidate> candidates = new ArrayList<>();
     if (!end.hasEpoch()) {
-      for (Object waiting : ChainContracts.ask(registry.candidates())) {
+      for (Object waiting : ask(registry.candidates())) {
         candidates.add(Candidate.of((StakeRegistry.Validator) waiting, leftOut));
       }
       if (candidates.stream().allMatch(Candidate::isLeftOut)) {
@@ -74,11 +75,11 @@ public final class FirstEpoch {
   }
 
   private void requireFloor() throws IOException {
-    BigInteger floor = ChainContracts.ask(registry.stakeFloor());
+    BigInteger floor = ask(registry.stakeFloor());
     if (total().compareTo(floor) < 0) {
       throw new IOException(
-          ("the validators of chain " + chain() + " have a stake of " + Safeguards.coins(total()))
-              + (", below its floor of " + Safeguards.coins(floor))
+          ("the validators of chain " + chain() + " have a stake of " + Amounts.ofWei(total()))
+              + (", below its floor of " + Amounts.ofWei(floor))
               + ": they bond more, or `mallard deploy` is repeated with a lower --stake-floor");
     }
   }
@@ -95,7 +96,7 @@ public final class FirstEpoch {
       boolean isKnown = false;
       for (ChainEnd end : ends) {
         StakeRegistry registry = end.contracts().registry();
-        if (ChainContracts.ask(registry.isActive(key.toHex()))) {
+        if (ask(registry.isActive(key.toHex()))) {
           throw new IOException(
               "chain "
                   + end.file().id()
@@ -104,7 +105,7 @@ public final class FirstEpoch {
                   + ": it can't be left out any more");
         }
         isNeeded |= !end.hasEpoch();
-        isKnown |= ChainContracts.isSomewhere(ChainContracts.ask(registry.ownerOf(key.toHex())));
+        isKnown |= isSomewhere(ask(registry.ownerOf(key.toHex())));
       }
       if (isNeeded && !isKnown) {
         throw new IOException(
@@ -144,16 +145,15 @@ public final class FirstEpoch {
         new Step(
             "close registration for an hour",
             60_000,
-            () -> !ChainContracts.ask(registry.canClose()),
-            ChainContracts.transaction(
-                end.chain(), end.admin(), registry, registry.closeRegistration())));
+            () -> !ask(registry.canClose()),
+            end.transaction(registry, registry.closeRegistration())));
     for (Candidate candidate : candidates) {
       if (candidate.isLeftOut()) {
         steps.add(leavingOut(candidate.key().toHex()));
       }
     }
-    if (ChainContracts.isSomewhere(ChainContracts.ask(registry.stakeModule()))) {
-      int questions = ChainContracts.ask(registry.QUESTIONS_MAX()).intValueExact();
+    if (isSomewhere(ask(registry.stakeModule()))) {
+      int questions = ask(registry.QUESTIONS_MAX()).intValueExact();
       for (int place = 0; place < candidates.size(); place += questions) {
         steps.add(notingLosses(BigInteger.valueOf(place)));
       }
@@ -164,12 +164,8 @@ public final class FirstEpoch {
             "begin the first epoch with " + ChainConnection.validators(count),
             300_000 + 14_000L * count,
             end::hasEpoch,
-            ChainContracts.transaction(
-                end.chain(),
-                end.admin(),
-                registry,
-                registry.activate(BigInteger.valueOf(count), total()))));
-    return new TransactionPlan(end.chain(), end.admin(), BigInteger.ZERO, steps);
+            end.transaction(registry, registry.activate(BigInteger.valueOf(count), total()))));
+    return end.plan(steps);
   }
 
   /** Stake that has left a validator since it registered may count for another one already. */
@@ -183,7 +179,7 @@ public final class FirstEpoch {
                 .refusal(
                     end.admin().address(), registry.getContractAddress(), call.encodeFunctionCall())
                 .isPresent(),
-        ChainContracts.transaction(end.chain(), end.admin(), registry, call));
+        end.transaction(registry, call));
   }
 
   private Step leavingOut(String key) {
@@ -191,6 +187,6 @@ public final class FirstEpoch {
         "leave out " + key,
         200_000,
         end::hasEpoch,
-        ChainContracts.transaction(end.chain(), end.admin(), registry, registry.leaveOut(key)));
+        end.transaction(registry, registry.leaveOut(key)));
   }
 }

@@ -41,7 +41,8 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
       throw new IOException(token + " is an address where there is no contract");
     }
     String balanceOf =
-        BridgedToken.load(address.toHex(), chain.web3j(), chain.reader(), ChainContracts.UNUSED)
+        chain
+            .load(BridgedToken::load, address.toHex())
             .balanceOf(origin.file().bridge().toHex())
             .encodeFunctionCall();
     if (TokenMetadata.ask(chain, address, balanceOf).size() < Hash32.HASH_BYTES) {

@@ -69,9 +69,7 @@ public final class PauseSwitch {
           case INBOX -> end.file().inbox();
           case OUTBOX -> end.file().outbox();
         };
-    this.guarded =
-        TokenBridge.load(
-            address.toHex(), end.chain().web3j(), end.chain().reader(), ChainContracts.UNUSED);
+    this.guarded = end.chain().load(TokenBridge::load, address.toHex());
   }
 
   /** Those of some contracts, for each chain that is connected. */
@@ -182,13 +180,11 @@ public final class PauseSwitch {
     }
     // On version 1 a pause lasts equally long from its newest event, prolonged or not.
     Optional<Log> begun =
-        end.chain()
+        end.deployed()
             .newestLog(
-                guarded.getContractAddress(),
+                BridgeAddress.fromHex(guarded.getContractAddress()),
                 TokenBridge.PAUSED_EVENT,
-                List.of(remote),
-                end.file().deploymentBlock(),
-                log -> true);
+                remote);
     if (begun.isEmpty()) {
       return false;
     }

@@ -3,6 +3,8 @@ package dev.mallard.evm.admin;
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.SetStanding.time;
 
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
@@ -19,7 +21,6 @@ import dev.mallard.evm.recovery.Rewind;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -112,7 +113,7 @@ public final class RecoveryStatus {
               .put("amount", payout.amount().toString())
               .put("recipient", payout.recipient());
       if (payout.readyAt().signum() != 0) {
-        row.put("readyAt", time(payout.readyAt()).toString());
+        row.put("readyAt", time(payout.readyAt()));
       }
     }
   }
@@ -198,7 +199,7 @@ public final class RecoveryStatus {
     if (rewind.isPresent() || (!needsAnchor() && !payouts.isEmpty())) {
       return "any account runs `mallard recover unwind`";
     }
-    boolean isPaused = ChainContracts.ask(destination.contracts().bridge().isPaused(source.id()));
+    boolean isPaused = ask(destination.contracts().bridge().isPaused(source.id()));
     boolean isAnnounced = destination.version().has(NOTICE) && readyAt().signum() != 0;
     boolean isUrgent = !payouts.isEmpty() || !slashable.isEmpty();
     if (needsAnchor() && isUrgent && !isAnnounced && canPause(destination, source)) {
@@ -262,21 +263,18 @@ public final class RecoveryStatus {
 
   private boolean hasForgersInOffice() throws IOException {
     StakeRegistry registry = source.contracts().registry();
-    return certificates.taint(ChainContracts.ask(registry.epoch()));
+    return certificates.taint(ask(registry.epoch()));
   }
 
   private BigInteger readyAt() throws IOException {
-    return ChainContracts.ask(destination.contracts().outbox().replacementOf(source.id()))
-        .component2();
+    return ask(destination.contracts().outbox().replacementOf(source.id())).component2();
   }
 
   /** Not during a pause, nor in the rest after one. */
   private static boolean canPause(DeployedChain on, DeployedChain other) throws IOException {
     TokenBridge bridge = on.contracts().bridge();
     String data = bridge.setPaused(other.id(), true).encodeFunctionCall();
-    return on.chain()
-        .refusal(ChainContracts.ask(bridge.guardian()), bridge.getContractAddress(), data)
-        .isEmpty();
+    return on.chain().refusal(ask(bridge.guardian()), bridge.getContractAddress(), data).isEmpty();
   }
 
   private static String pausing(DeployedChain on, DeployedChain other, boolean isOn) {
@@ -284,18 +282,12 @@ public final class RecoveryStatus {
   }
 
   private static String administering(DeployedChain on, String call) throws IOException {
-    BridgeAddress admin =
-        BridgeAddress.fromHex(ChainContracts.ask(on.contracts().outbox().admin()));
+    BridgeAddress admin = BridgeAddress.fromHex(ask(on.contracts().outbox().admin()));
     return command(
         on, CouncilClient.isCouncil(on.file(), on.chain(), admin) ? "propose" : "call", call);
   }
 
   private static String command(DeployedChain on, String verb, String call) {
     return "`mallard council " + verb + " " + call + " --at " + on.id() + "`";
-  }
-
-  private static Instant time(BigInteger seconds) {
-    return Instant.ofEpochSecond(
-        seconds.min(BigInteger.valueOf(Instant.MAX.getEpochSecond())).longValueExact());
   }
 }

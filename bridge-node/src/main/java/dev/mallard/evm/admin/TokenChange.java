@@ -11,7 +11,6 @@ import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,12 +63,7 @@ public final class TokenChange {
     this.end = end;
     this.call = CouncilCall.named("TokenBridge." + function).orElseThrow();
     this.data = encoded.encodeFunctionCall();
-    this.step =
-        new Step(
-            what,
-            gas,
-            isDone,
-            ChainContracts.transaction(end.chain(), end.admin(), bridge(), encoded));
+    this.step = new Step(what, gas, isDone, end.transaction(bridge(), encoded));
   }
 
   private TokenBridge bridge() {
@@ -110,7 +104,7 @@ public final class TokenChange {
    */
   public TransactionPlan work() throws IOException {
     if (step.isDone().holds()) {
-      return asWork(List.of());
+      return end.plan(List.of());
     }
     Optional<String> refusal =
         end.chain().refusal(admin().toHex(), end.file().bridge().toHex(), data);
@@ -120,7 +114,7 @@ public final class TokenChange {
     }
     Optional<CouncilClient> found = CouncilClient.at(end.file(), end.chain(), admin());
     if (found.isEmpty()) {
-      return asWork(hasRole() ? List.of(step) : List.of());
+      return end.plan(hasRole() ? List.of(step) : List.of());
     }
     CouncilClient council = found.get();
     Optional<Proposal> proposal = council.find(call, data);
@@ -129,7 +123,7 @@ public final class TokenChange {
       return described(council.making(end.admin(), id), "carry out proposal " + id + ": ");
     }
     if (!hasRole()) {
-      return asWork(List.of());
+      return end.plan(List.of());
     }
     if (proposal.isEmpty()) {
       return described(council.proposing(end.admin(), call, data), "propose to the council: ");
@@ -143,11 +137,7 @@ public final class TokenChange {
     List<Step> steps = new ArrayList<>(work.steps());
     Step last = steps.removeLast();
     steps.add(new Step(prefix + what(), last.gas(), last.isDone(), last.act()));
-    return asWork(steps);
-  }
-
-  private TransactionPlan asWork(List<Step> steps) {
-    return new TransactionPlan(end.chain(), end.admin(), BigInteger.ZERO, steps);
+    return end.plan(steps);
   }
 
   /** Asks the chain. */

@@ -8,7 +8,6 @@ import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.evm.deploy.ConnectionComparison;
-import dev.mallard.evm.transfer.BridgeSuccession;
 import dev.mallard.evm.transfer.TokenCatalog;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -88,8 +87,7 @@ public final class TokenSetup {
   private static Optional<TokenMetadata> existing(
       OriginToken token, TokenMetadata given, ChainEnd there) throws IOException {
     Optional<BridgeAddress> wrapped =
-        TokenCatalog.wrappedOn(
-            there.deployed(), BridgeSuccession.number(token.file()), token.address());
+        TokenCatalog.wrappedOn(there.deployed(), token.file().number(), token.address());
     if (wrapped.isEmpty()) {
       return Optional.empty();
     }
@@ -120,7 +118,7 @@ public final class TokenSetup {
       BigInteger perSecond) {
     TokenBridge bridge = to.contracts().bridge();
     String address = token.at(to.file().id()).orElseThrow().toHex();
-    BigInteger source = BridgeSuccession.number(from);
+    BigInteger source = from.number();
     TokenMetadata metadata = token.metadata();
     String arrivals = "arrivals of " + metadata.symbol() + " from " + ChainText.label(from);
     return new TokenChange(

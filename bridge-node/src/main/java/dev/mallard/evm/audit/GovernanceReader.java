@@ -6,7 +6,6 @@ import static dev.mallard.evm.client.ChainContracts.ask;
 import dev.mallard.contracts.Council;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.client.ChainContracts;
-import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.setup.Governance;
 import dev.mallard.setup.Governance.Kind;
@@ -66,8 +65,7 @@ final class GovernanceReader {
 
   /** The administrator, if it is a council of this chain's validators. */
   static Optional<Council> council(PinnedChain at, String admin) throws IOException {
-    Council council =
-        Council.load(admin, at.chain().web3j(), at.chain().reader(), ChainContracts.UNUSED);
+    Council council = at.chain().load(Council::load, admin);
     at.pin(council);
     return PinnedChain.askIfImplemented(council.registry())
         .filter(registry -> ChainContracts.isSame(registry, at.file().registry().toHex()))
@@ -200,7 +198,8 @@ final class GovernanceReader {
   private void addProposal(long id, Council.Proposal proposal) {
     Optional<Instant> ready =
         Optional.of(proposal.readyAt).filter(time -> time.signum() != 0).map(PinnedChain::instant);
-    String call = CouncilCall.describe(nameOf(proposal.target), proposal.data);
+    String call =
+        CouncilCall.describe(CouncilCall.nameOf(at.file(), proposal.target), proposal.data);
     String text =
         "council proposal "
             + id
@@ -213,22 +212,6 @@ final class GovernanceReader {
   private void addUnread(String what) {
     String text = what + ": see `mallard council show`";
     notices.add(new Notice(Kind.PROPOSAL, Optional.empty(), Optional.empty(), text));
-  }
-
-  private String nameOf(String target) {
-    ChainFile file = at.file();
-    if (ChainContracts.isSame(target, file.outbox().toHex())) {
-      return "Outbox";
-    }
-    if (ChainContracts.isSame(target, file.inbox().toHex())) {
-      return "Inbox";
-    }
-    if (ChainContracts.isSame(target, file.registry().toHex())) {
-      return "StakeRegistry";
-    }
-    return hasBridge && ChainContracts.isSame(target, file.bridge().toHex())
-        ? "TokenBridge"
-        : target;
   }
 
   private void noteWeaknesses() {

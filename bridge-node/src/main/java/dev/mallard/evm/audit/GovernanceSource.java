@@ -124,10 +124,7 @@ public final class GovernanceSource implements AutoCloseable {
   }
 
   private Deployment discover(ChainClient chain, URI rpc) throws IOException {
-    String address =
-        ask(
-            Inbox.load(inbox.toHex(), chain.web3j(), chain.reader(), ChainContracts.UNUSED)
-                .outbox());
+    String address = ask(chain.load(Inbox::load, inbox.toHex()).outbox());
     Outbox outbox = ChainContracts.outbox(address, chain);
     ContractsVersion version = ContractsVersion.read(chain.web3j(), address);
     BridgeAddress tokenBridge =

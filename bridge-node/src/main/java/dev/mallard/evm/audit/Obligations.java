@@ -25,8 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.web3j.crypto.Hash;
-import org.web3j.utils.Numeric;
 
 /**
  * Everything that the two TokenBridges of a connection will still pay, at a {@link ConsistentCut}.
@@ -34,8 +32,6 @@ import org.web3j.utils.Numeric;
  * mismatch.
  */
 final class Obligations {
-  /** {@code 0x} and four bytes. */
-  private static final int SELECTOR_CHARS = 10;
 
   private final Side first;
   private final Side second;
@@ -185,14 +181,9 @@ final class Obligations {
   private void readRetries(Side side) throws IOException {
     Side source = other(side);
     for (long index : side.history.refusedAnswers) {
-      if (source.sent.at(index).orElse(null) instanceof Answer answer) {
-        var inbox = side.at.contracts().inbox();
-        // The key of `kept` is the hash of the arguments of `retry`.
-        String retry = inbox.retry(source.at.number(), answer.whole()).encodeFunctionCall();
-        byte[] key = Hash.sha3(Numeric.hexStringToByteArray(retry.substring(SELECTOR_CHARS)));
-        if (ask(inbox.kept(key)).signum() != 0) {
-          add(InFlight.RETRIES, refundOf(source, answer));
-        }
+      if (source.sent.at(index).orElse(null) instanceof Answer answer
+          && answer.whole().keptUntil(side.at.contracts().inbox()).signum() != 0) {
+        add(InFlight.RETRIES, refundOf(source, answer));
       }
     }
   }

@@ -5,7 +5,6 @@ import static dev.mallard.evm.client.ChainContracts.ask;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.evm.audit.AuditReport.InFlight;
 import dev.mallard.evm.audit.AuditReport.Token;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.Destinations;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.RateLimit;
@@ -89,7 +88,7 @@ final class TokenAudit {
             remote.id(),
             Optional.of(address),
             ask(wrapped.totalSupply()),
-            limit(remote, address, origin)),
+            RateLimit.read(remote.contracts(), address, origin.number())),
         inFlight);
   }
 
@@ -108,7 +107,7 @@ final class TokenAudit {
             .add(obligations.delayedElsewhere(origin.id(), token)),
         otherEscrow,
         balance(token),
-        limit(origin, token, remote));
+        RateLimit.read(origin.contracts(), token, remote.number()));
   }
 
   private BigInteger escrow(BridgeAddress token, BigInteger chain) throws IOException {
@@ -128,17 +127,8 @@ final class TokenAudit {
     return answer.getBalance();
   }
 
-  private static Optional<RateLimit> limit(PinnedChain at, BridgeAddress token, PinnedChain from)
-      throws IOException {
-    var limit = ask(at.contracts().bridge().limitOf(token.toHex(), from.number()));
-    return Optional.of(new RateLimit(limit.component1(), limit.component2(), limit.component3()))
-        .filter(set -> set.capacity().signum() != 0);
-  }
-
   private static BridgedToken erc20(PinnedChain at, BridgeAddress token) {
-    BridgedToken contract =
-        BridgedToken.load(
-            token.toHex(), at.chain().web3j(), at.chain().reader(), ChainContracts.UNUSED);
+    BridgedToken contract = at.chain().load(BridgedToken::load, token.toHex());
     at.pin(contract);
     return contract;
   }

@@ -9,31 +9,28 @@ import java.io.IOException;
 import java.math.BigInteger;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
-import org.web3j.tx.gas.DefaultGasProvider;
 
 /** The contracts of a {@link ChainFile}, to ask their views and to encode what is sent to them. */
 public record ChainContracts(
     Outbox outbox, Inbox inbox, StakeRegistry registry, TokenBridge bridge) {
-  /** Nothing is sent by the wrappers themselves. */
-  public static final DefaultGasProvider UNUSED = new DefaultGasProvider();
 
   /** All four. */
   public static ChainContracts of(ChainFile file, ChainClient chain) {
     return new ChainContracts(
         outbox(file.outbox().toHex(), chain),
-        Inbox.load(file.inbox().toHex(), chain.web3j(), chain.reader(), UNUSED),
+        chain.load(Inbox::load, file.inbox().toHex()),
         registry(file.registry(), chain),
-        TokenBridge.load(file.bridge().toHex(), chain.web3j(), chain.reader(), UNUSED));
+        chain.load(TokenBridge::load, file.bridge().toHex()));
   }
 
   /** An Outbox that no chain file names. */
   public static Outbox outbox(String address, ChainClient chain) {
-    return Outbox.load(address, chain.web3j(), chain.reader(), UNUSED);
+    return chain.load(Outbox::load, address);
   }
 
   /** A StakeRegistry that no chain file names. */
   public static StakeRegistry registry(BridgeAddress address, ChainClient chain) {
-    return StakeRegistry.load(address.toHex(), chain.web3j(), chain.reader(), UNUSED);
+    return chain.load(StakeRegistry::load, address.toHex());
   }
 
   /** What a view answers. */

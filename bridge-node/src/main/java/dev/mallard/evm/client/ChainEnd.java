@@ -1,12 +1,16 @@
 package dev.mallard.evm.client;
 
+import static dev.mallard.evm.client.ChainContracts.ask;
+
 import dev.mallard.chain.TimedWait;
-import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.tx.Contract;
 
 /**
  * One chain of a bridge that is being made.
@@ -28,7 +32,7 @@ public record ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
 
   /** Whether the account has deployed the contracts, and so may set them up. */
   public boolean isAdmin() throws IOException {
-    return ChainContracts.isSame(ChainContracts.ask(contracts().outbox().admin()), admin.address());
+    return ChainContracts.isSame(ask(contracts().outbox().admin()), admin.address());
   }
 
   /** How many digits of a token, or of the chain's coin, stand behind the point. */
@@ -36,20 +40,13 @@ public record ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
     if (token.equals(BridgeAddress.ZERO)) {
       return COIN_DECIMALS;
     }
-    BridgedToken any =
-        BridgedToken.load(token.toHex(), chain.web3j(), chain.reader(), ChainContracts.UNUSED);
-    return ChainContracts.ask(any.decimals()).intValueExact();
+    BridgedToken any = chain.load(BridgedToken::load, token.toHex());
+    return ask(any.decimals()).intValueExact();
   }
 
   /** Whether the first epoch has begun. */
   public boolean hasEpoch() throws IOException {
-    return ChainContracts.ask(contracts().registry().epoch()).signum() > 0;
-  }
-
-  /** The present epoch in the last final block. */
-  public Registry finalRegistry() throws IOException {
-    return new RegistryReader(file.id(), file.registry(), List.of(file.rpc()), chain.profile())
-        .read();
+    return ask(contracts().registry().epoch()).signum() > 0;
   }
 
   /**
@@ -60,7 +57,7 @@ public record ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
   public void awaitFinalEpoch(TimedWait wait) throws IOException {
     while (true) {
       try {
-        Registry _ = finalRegistry();
+        Registry _ = deployed().finalRegistry();
         return;
       } catch (IOException notYet) {
         if (!wait.pause("waiting until the first epoch of chain " + file.id() + " is final")) {
@@ -77,11 +74,21 @@ public record ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
   /** Whether it has begun in a final block, from where other chains take it up. */
   public boolean hasFinalEpoch() throws IOException {
     try {
-      finalRegistry();
+      deployed().finalRegistry();
       return true;
     } catch (IOException notYet) {
       chain.latestBlock(); // throws if the chain is away
       return false;
     }
+  }
+
+  /** Steps that the account pays for, and that send no native tokens. */
+  public TransactionPlan plan(List<Step> steps) {
+    return new TransactionPlan(chain, admin, BigInteger.ZERO, steps);
+  }
+
+  /** The account sends a call and waits for it. */
+  public Step.Act transaction(Contract to, RemoteFunctionCall<?> call) {
+    return ChainContracts.transaction(chain, admin, to, call);
   }
 }

@@ -13,6 +13,7 @@ import dev.mallard.config.Urls;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -141,63 +142,58 @@ public record ChainFile(
 
   /** The same by way of another node. */
   public ChainFile at(URI otherRpc) {
-    return new ChainFile(
-        id,
-        otherRpc,
-        outbox,
-        inbox,
-        registry,
-        bridge,
-        deploymentBlock,
-        tokens,
-        profile,
-        listing,
-        gateway);
+    return copy(otherRpc, tokens, profile, listing, gateway);
   }
 
   /** The same with other overrides. */
   public ChainFile with(ChainProfile overrides) {
-    return new ChainFile(
-        id,
-        rpc,
-        outbox,
-        inbox,
-        registry,
-        bridge,
-        deploymentBlock,
-        tokens,
-        overrides,
-        listing,
-        gateway);
+    return copy(rpc, tokens, overrides, listing, gateway);
   }
 
   /** The same with another listing. */
   public ChainFile with(ChainListing other) {
-    return new ChainFile(
-        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, profile, other, gateway);
+    return copy(rpc, tokens, profile, other, gateway);
   }
 
   /** The same with these tokens too. */
   public ChainFile withTokens(List<BridgeAddress> more) {
     List<BridgeAddress> all = Stream.concat(tokens.stream(), more.stream()).distinct().toList();
-    return new ChainFile(
-        id, rpc, outbox, inbox, registry, bridge, deploymentBlock, all, profile, listing, gateway);
+    return copy(rpc, all, profile, listing, gateway);
   }
 
   /** The same with this gateway. */
   public ChainFile withGateway(BridgeAddress address) {
+    return copy(rpc, tokens, profile, listing, Optional.of(address));
+  }
+
+  private ChainFile copy(
+      URI node,
+      List<BridgeAddress> listed,
+      ChainProfile overrides,
+      ChainListing shown,
+      Optional<BridgeAddress> installed) {
     return new ChainFile(
         id,
-        rpc,
+        node,
         outbox,
         inbox,
         registry,
         bridge,
         deploymentBlock,
-        tokens,
-        profile,
-        listing,
-        Optional.of(address));
+        listed,
+        overrides,
+        shown,
+        installed);
+  }
+
+  /** The first of some files that describes a chain. */
+  public static Optional<ChainFile> find(List<ChainFile> files, RsmId chain) {
+    return files.stream().filter(file -> file.id.equals(chain)).findFirst();
+  }
+
+  /** Its id as contracts take it. */
+  public BigInteger number() {
+    return BigInteger.valueOf(id.value());
   }
 
   /** The same by way of a private node; the public URL stays. */

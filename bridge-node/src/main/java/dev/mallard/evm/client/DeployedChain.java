@@ -1,14 +1,17 @@
 package dev.mallard.evm.client;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+import static dev.mallard.evm.client.ChainContracts.ask;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.LogSearch;
+import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -28,8 +31,7 @@ public record DeployedChain(ChainFile file, ChainClient chain) {
   /** The Outbox that a StakeRegistry belongs to. */
   public static BridgeAddress outboxOf(BridgeAddress registry, ChainClient chain)
       throws IOException {
-    return BridgeAddress.fromHex(
-        ChainContracts.ask(ChainContracts.registry(registry, chain).outbox()));
+    return BridgeAddress.fromHex(ask(ChainContracts.registry(registry, chain).outbox()));
   }
 
   /** Its contracts. */
@@ -39,7 +41,7 @@ public record DeployedChain(ChainFile file, ChainClient chain) {
 
   /** As contracts take it. */
   public BigInteger id() {
-    return BigInteger.valueOf(file.id().value());
+    return file.number();
   }
 
   /** The version of its contracts. */
@@ -49,7 +51,7 @@ public record DeployedChain(ChainFile file, ChainClient chain) {
 
   /** The epoch in which the stream to a chain begins; zero while that stream is not open. */
   public BigInteger firstEpoch(BigInteger remote) throws IOException {
-    return ChainContracts.ask(contracts().outbox().firstEpoch(remote));
+    return ask(contracts().outbox().firstEpoch(remote));
   }
 
   /** The set that certifies the start of the stream to a chain; empty while it is not open. */
@@ -66,24 +68,24 @@ public record DeployedChain(ChainFile file, ChainClient chain) {
     Outbox outbox = contracts().outbox();
     outbox.setDefaultBlockParameter(
         DefaultBlockParameter.valueOf(BigInteger.valueOf(head.get().ref().number())));
-    return ChainContracts.ask(outbox.firstEpoch(remote)).signum() > 0;
+    return ask(outbox.firstEpoch(remote)).signum() > 0;
   }
 
   /** The remote Outbox that attestations name; zero if they have the digest of version 1. */
   public BridgeAddress outboxAt(BigInteger remote) throws IOException {
     return version().has(OPENING)
-        ? BridgeAddress.fromHex(ChainContracts.ask(contracts().outbox().outboxAt(remote)))
+        ? BridgeAddress.fromHex(ask(contracts().outbox().outboxAt(remote)))
         : BridgeAddress.ZERO;
   }
 
   /** The remote TokenBridge that is bound; zero if none is. */
   public BridgeAddress peer(BigInteger remote) throws IOException {
-    return BridgeAddress.fromHex(ChainContracts.ask(contracts().bridge().peers(remote)));
+    return BridgeAddress.fromHex(ask(contracts().bridge().peers(remote)));
   }
 
   /** Whether its Inbox accepts entries from another chain. */
   public boolean receivesFrom(DeployedChain source) throws IOException {
-    return ChainContracts.ask(contracts().inbox().tableEnd(source.id())).signum() != 0;
+    return ask(contracts().inbox().tableEnd(source.id())).signum() != 0;
   }
 
   /** Reads, in order, the events of blocks {@code from..to} whose first topic is another chain. */
@@ -96,5 +98,28 @@ public record DeployedChain(ChainFile file, ChainClient chain) {
     for (long first = from; first <= to; first += WINDOW_BLOCKS) {
       search.all(first, Math.min(to, first + WINDOW_BLOCKS - 1)).forEach(each);
     }
+  }
+
+  /** The present epoch in the last final block. */
+  public Registry finalRegistry() throws IOException {
+    return new RegistryReader(file.id(), file.registry(), List.of(file.rpc()), chain.profile())
+        .read();
+  }
+
+  /** Its number. */
+  public BigInteger finalEpoch() throws IOException {
+    return BigInteger.valueOf(finalRegistry().table().epoch().number());
+  }
+
+  /** The newest log of one kind since the deployment, by its first indexed arguments. */
+  public Optional<Log> newestLog(BridgeAddress contract, Event event, BigInteger... topics)
+      throws IOException {
+    return chain.newestLog(
+        contract.toHex(), event, List.of(topics), file.deploymentBlock(), log -> true);
+  }
+
+  /** An epoch's validator set, as other chains register it. */
+  public byte[] tableUpdate(BigInteger epoch) throws IOException {
+    return ask(contracts().registry().tableUpdate(epoch));
   }
 }

@@ -1,5 +1,7 @@
 package dev.mallard.evm.client;
 
+import static dev.mallard.evm.client.ChainContracts.ask;
+
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.SentSearch.Sent;
@@ -7,7 +9,6 @@ import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
@@ -56,9 +57,10 @@ public final class EntryProof {
       List<byte[]> hashes =
           way.subList(from + 1, to + 1).stream().map(later -> later.hash().toBytes()).toList();
       noted = index + from;
-      send(
+      var note =
           registry.noteFormerAcc(
-              destination, BigInteger.valueOf(noted), way.get(from).acc().toBytes(), hashes));
+              destination, BigInteger.valueOf(noted), way.get(from).acc().toBytes(), hashes);
+      end.transaction(registry, note).carryOut();
     }
   }
 
@@ -70,7 +72,7 @@ public final class EntryProof {
         return at;
       }
     }
-    send(registry.noteAcc(destination));
+    end.transaction(registry, registry.noteAcc(destination)).carryOut();
     long after = count();
     for (long at = before; at <= after; at++) {
       if (isNoted(at)) {
@@ -99,17 +101,11 @@ public final class EntryProof {
   }
 
   private long count() throws IOException {
-    return ChainContracts.ask(end.contracts().outbox().stream(destination))
-        .component1()
-        .longValueExact();
+    return ask(end.contracts().outbox().stream(destination)).component1().longValueExact();
   }
 
   private boolean isNoted(long count) throws IOException {
-    byte[] acc = ChainContracts.ask(registry.accAt(destination, BigInteger.valueOf(count)));
+    byte[] acc = ask(registry.accAt(destination, BigInteger.valueOf(count)));
     return !Hash32.of(acc).equals(Hash32.ZERO);
-  }
-
-  private void send(RemoteFunctionCall<?> call) throws IOException {
-    ChainContracts.transaction(end.chain(), end.admin(), registry, call).carryOut();
   }
 }

@@ -18,6 +18,7 @@ public final class ExpiringCache<K, V> {
 
   /** Asks a chain. */
   public interface Question<V> {
+    /** Blocks. */
     V ask() throws IOException;
   }
 

@@ -81,7 +81,7 @@ public record PinnedChain(
 
   /** Its id as contracts take it. */
   public BigInteger number() {
-    return BigInteger.valueOf(file.id().value());
+    return file.number();
   }
 
   /** Seconds that a contract reports, cut to what a calendar shows. */

@@ -15,12 +15,12 @@ public record ReadChain(ChainFile file, ChainClient chain, ChainContracts contra
 
   /** As the contracts of other chains count it. */
   public BigInteger id() {
-    return BigInteger.valueOf(file.id().value());
+    return file.number();
   }
 
   /** Any ERC-20 token. */
   public BridgedToken token(BridgeAddress address) {
-    return BridgedToken.load(address.toHex(), chain.web3j(), chain.reader(), ChainContracts.UNUSED);
+    return chain.load(BridgedToken::load, address.toHex());
   }
 
   /** What an account has of a token, or of the coin. */

@@ -11,7 +11,6 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.methods.response.Log;
@@ -81,8 +80,7 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
     if (epoch.signum() == 0 || epoch.compareTo(ask(source.contracts().registry().epoch())) > 0) {
       return Optional.empty();
     }
-    return NamedTable.read(
-        source.file().id(), Bytes.wrap(ask(source.contracts().registry().tableUpdate(epoch))));
+    return NamedTable.read(source.file().id(), Bytes.wrap(source.tableUpdate(epoch)));
   }
 
   private static boolean isGenuine(
@@ -117,13 +115,8 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
     ChainClient chain = destination.chain();
     ChainFile file = destination.file();
     Log arrival =
-        chain
-            .newestLog(
-                file.inbox().toHex(),
-                Inbox.TABLETAKENUP_EVENT,
-                List.of(source.id()),
-                file.deploymentBlock(),
-                log -> true)
+        destination
+            .newestLog(file.inbox(), Inbox.TABLETAKENUP_EVENT, source.id())
             .orElseThrow(() ->
                 new IOException(
                     "the RPC of chain "

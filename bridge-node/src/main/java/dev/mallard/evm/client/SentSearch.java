@@ -4,6 +4,7 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TokenTransfer;
+import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.Hash32;
@@ -15,13 +16,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.tuweni.bytes.Bytes;
-import org.web3j.abi.EventEncoder;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.generated.Uint64;
+import org.web3j.crypto.Hash;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
 /** Finds entries of one stream in the {@code Sent} logs of its Outbox; keeps none. */
 public final class SentSearch {
-  private static final String SENT = EventEncoder.encode(Outbox.SENT_EVENT);
   private static final KeccakAccumulator ACCUMULATOR = new KeccakAccumulator();
 
   private final ChainFile file;
@@ -47,15 +49,16 @@ public final class SentSearch {
 
     /** As the Inbox takes it. */
     public Inbox.Entry forInbox() {
-      return new Inbox.Entry(
-          BigInteger.valueOf(entry.index()),
-          entry.sender().toHexString(),
-          entry.recipient().toHexString(),
-          BigInteger.valueOf(entry.gasLimit()),
-          BigInteger.valueOf(entry.flags()),
-          new BigInteger(Long.toUnsignedString(entry.deadlineSeconds())),
-          entry.fee(),
-          entry.payload().toArray());
+      return InboxCalls.entry(entry);
+    }
+
+    /** Until when an Inbox keeps it for a retry, in seconds; zero if it does not. */
+    public BigInteger keptUntil(Inbox inbox) throws IOException {
+      // The key is the hash of the arguments of `retry`.
+      String arguments =
+          FunctionEncoder.encodeConstructor(
+              List.of(new Uint64(stream.source().value()), forInbox()));
+      return ChainContracts.ask(inbox.kept(Hash.sha3(Numeric.hexStringToByteArray(arguments))));
     }
 
     /** As users name it. */
@@ -80,10 +83,7 @@ public final class SentSearch {
 
   /** Those among any logs, such as a transaction's. */
   public static List<Sent> in(List<Log> logs, ChainFile file, BigInteger destination) {
-    return logs.stream()
-        .filter(log -> ChainContracts.isSame(log.getAddress(), file.outbox().toHex()))
-        .filter(log -> SENT.equals(log.getTopics().getFirst()))
-        .filter(log -> Numeric.toBigInt(log.getTopics().get(1)).equals(destination))
+    return EventLogs.of(logs, file.outbox(), Outbox.SENT_EVENT, destination.longValue()).stream()
         .map(log -> read(file, log))
         .toList();
   }
@@ -109,7 +109,8 @@ public final class SentSearch {
         .map(log -> read(file, log));
   }
 
-  private static Sent read(ChainFile file, Log log) {
+  /** The entry in a {@code Sent} log of a chain. */
+  public static Sent read(ChainFile file, Log log) {
     Outbox.SentEventResponse sent = Outbox.getSentEventFromLog(log);
     return new Sent(
         new StreamId(file.id(), new RsmId(sent.destination.longValueExact())),
@@ -118,8 +119,7 @@ public final class SentSearch {
         log.getBlockNumber().longValueExact());
   }
 
-  /** The entry that an event logs. */
-  public static OutboxEntry entry(Outbox.SentEventResponse sent) {
+  private static OutboxEntry entry(Outbox.SentEventResponse sent) {
     return new OutboxEntry(
         sent.index.longValueExact(),
         Bytes.fromHexString(sent.sender),

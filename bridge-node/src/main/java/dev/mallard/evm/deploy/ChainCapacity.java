@@ -1,5 +1,7 @@
 package dev.mallard.evm.deploy;
 
+import static dev.mallard.evm.client.ChainContracts.ask;
+
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.evm.BundleLimitsReader;
@@ -11,8 +13,6 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Optional;
-import org.web3j.protocol.core.DefaultBlockParameterName;
-import org.web3j.protocol.core.methods.response.EthGetCode;
 
 /**
  * Refuses, before anything is spent, a chain whose transactions are too small for the contracts or
@@ -93,9 +93,8 @@ public final class ChainCapacity {
       return Optional.empty();
     }
     DeliveryBudget budget =
-        new DeliveryBudget(
-            ChainContracts.ask(contracts.registry().validatorsMax()).intValueExact());
-    if (hasVersion1Outbox(file, source)) {
+        new DeliveryBudget(ask(contracts.registry().validatorsMax()).intValueExact());
+    if (BundleLimitsReader.isVersion1(String.valueOf(source.code(file.outbox().toHex())))) {
       requireVersion1(
           destination,
           budget,
@@ -119,7 +118,7 @@ public final class ChainCapacity {
   /** The limits that an Outbox, later than version 1, has for a stream. */
   public static BundleLimits recorded(ChainContracts contracts, BigInteger remote)
       throws IOException {
-    var limits = ChainContracts.ask(contracts.outbox().limits(remote));
+    var limits = ask(contracts.outbox().limits(remote));
     return new BundleLimits(
         limits.component2().intValueExact(),
         limits.component3().intValueExact(),
@@ -149,16 +148,7 @@ public final class ChainCapacity {
   /** Adding a source to the Inbox also connects the Outbox's stream to that chain. */
   public static boolean isConnected(ChainContracts contracts, BigInteger remote)
       throws IOException {
-    return ChainContracts.ask(contracts.inbox().stream(remote)).component3().signum() > 0;
-  }
-
-  private static boolean hasVersion1Outbox(ChainFile file, ChainClient chain) throws IOException {
-    EthGetCode code =
-        chain.web3j().ethGetCode(file.outbox().toHex(), DefaultBlockParameterName.LATEST).send();
-    if (code.hasError()) {
-      throw new IOException("chain " + file.id() + " refused: " + code.getError().getMessage());
-    }
-    return BundleLimitsReader.isVersion1(String.valueOf(code.getCode()));
+    return ask(contracts.inbox().stream(remote)).component3().signum() > 0;
   }
 
   private static void require(ChainClient destination, long needed, String what)

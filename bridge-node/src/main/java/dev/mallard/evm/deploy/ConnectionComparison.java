@@ -5,9 +5,9 @@ import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.evm.client.ChainContracts.ask;
 
 import dev.mallard.contracts.Inbox;
-import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RemoteSet;
+import dev.mallard.evm.client.SentSearch;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -238,15 +238,9 @@ public final class ConnectionComparison {
 
   private Optional<byte[]> formerAccumulator(BigInteger count) throws IOException {
     try {
-      return source
-          .chain()
-          .newestLog(
-              source.file().outbox().toHex(),
-              Outbox.SENT_EVENT,
-              List.of(destination.id(), count),
-              source.file().deploymentBlock(),
-              log -> true)
-          .map(log -> Outbox.getSentEventFromLog(log).acc);
+      return new SentSearch(source.file(), source.chain(), destination.id())
+          .at(count.longValue())
+          .map(sent -> sent.acc().toBytes());
     } catch (IOException pruned) {
       long _ = source.chain().latestBlock(); // throws if the chain is unreachable
       return Optional.empty();

@@ -1,5 +1,8 @@
 package dev.mallard.evm.deploy;
 
+import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ChainContracts.isSomewhere;
+
 import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -42,12 +45,6 @@ public final class ContractDeployment {
   private final String guardian;
   private final RegistryRules rules;
   private final Safeguards safeguards;
-
-  /** With the default safeguards. */
-  public ContractDeployment(
-      ChainFile file, ChainClient chain, Wallet admin, String guardian, RegistryRules rules) {
-    this(file, chain, admin, guardian, rules, Safeguards.DEFAULT);
-  }
 
   /**
    * @param file made by {@link #plan}, now or in an earlier run
@@ -96,8 +93,8 @@ public final class ContractDeployment {
     Outbox outbox = ChainContracts.of(file, chain).outbox();
     return isVersion1(file, chain)
         && !chain.hasCode(file.bridge().toHex())
-        && !ChainContracts.isSomewhere(ChainContracts.ask(outbox.inbox()))
-        && ChainContracts.isSame(ChainContracts.ask(outbox.admin()), admin.address());
+        && !isSomewhere(ask(outbox.inbox()))
+        && ChainContracts.isSame(ask(outbox.admin()), admin.address());
   }
 
   private static boolean isVersion1(ChainFile file, ChainClient chain) throws IOException {
@@ -180,7 +177,7 @@ public final class ContractDeployment {
             90_000,
             () ->
                 chain.hasCode(file.outbox().toHex())
-                    && ChainContracts.isSomewhere(ChainContracts.ask(contracts.outbox().inbox())),
+                    && isSomewhere(ask(contracts.outbox().inbox())),
             ChainContracts.transaction(
                 chain,
                 admin,
@@ -201,7 +198,7 @@ public final class ContractDeployment {
               "set the notice: " + safeguards.describeNotice(),
               outbox,
               outbox.setNoticeSeconds(notice),
-              () -> ChainContracts.ask(outbox.noticeSeconds()).equals(notice)));
+              () -> ask(outbox.noticeSeconds()).equals(notice)));
     }
     if (!safeguards.hasDefaultStakeRules()) {
       BigInteger growth = BigInteger.valueOf(safeguards.growth().toSeconds());
@@ -211,9 +208,8 @@ public final class ContractDeployment {
               registry,
               registry.setRules(safeguards.stakeFloor(), growth, safeguards.needsAdmission()),
               () ->
-                  ChainContracts.ask(registry.growthSeconds()).equals(growth)
-                      && ChainContracts.ask(registry.needsAdmission())
-                          == safeguards.needsAdmission()
+                  ask(registry.growthSeconds()).equals(growth)
+                      && ask(registry.needsAdmission()) == safeguards.needsAdmission()
                       && hasFloor(registry)));
     }
     steps.add(
@@ -221,14 +217,14 @@ public final class ContractDeployment {
             "tell the Outbox which TokenBridge may hold and cancel payouts",
             outbox,
             outbox.setBridge(file.bridge().toHex()),
-            () -> ChainContracts.isSomewhere(ChainContracts.ask(outbox.bridge()))));
+            () -> isSomewhere(ask(outbox.bridge()))));
     return steps;
   }
 
   /** From the first epoch on the floor may have risen. */
   private boolean hasFloor(StakeRegistry registry) throws IOException {
-    int order = ChainContracts.ask(registry.stakeFloor()).compareTo(safeguards.stakeFloor());
-    return order == 0 || (order > 0 && ChainContracts.ask(registry.epoch()).signum() > 0);
+    int order = ask(registry.stakeFloor()).compareTo(safeguards.stakeFloor());
+    return order == 0 || (order > 0 && ask(registry.epoch()).signum() > 0);
   }
 
   private Step setting(String what, Contract to, RemoteFunctionCall<?> call, Step.Check isSet) {

@@ -1,5 +1,8 @@
 package dev.mallard.evm.deploy;
 
+import static dev.mallard.evm.client.ChainContracts.ask;
+
+import dev.mallard.config.Amounts;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainContracts;
@@ -18,7 +21,7 @@ public record DeployedSettings(ChainFile file, ChainClient chain) {
   /** The Outbox's guardian. */
   public void requireGuardian(BridgeAddress guardian) throws IOException {
     if (chain.hasCode(file.outbox().toHex())) {
-      String present = ChainContracts.ask(ChainContracts.of(file, chain).outbox().guardian());
+      String present = ask(ChainContracts.of(file, chain).outbox().guardian());
       if (!ChainContracts.isSame(present, guardian.toHex())) {
         throw new IOException("the contracts were deployed with the guardian " + present + AGAIN);
       }
@@ -28,11 +31,11 @@ public record DeployedSettings(ChainFile file, ChainClient chain) {
   /** The registry's least stake, in wei. */
   public void requireBondMin(BigInteger bondMin) throws IOException {
     if (chain.hasCode(file.registry().toHex())) {
-      BigInteger present = ChainContracts.ask(registry().bondMin());
+      BigInteger present = ask(registry().bondMin());
       if (!present.equals(bondMin)) {
         throw new IOException(
             "the StakeRegistry was deployed with a least bond of "
-                + Safeguards.coins(present)
+                + Amounts.ofWei(present)
                 + AGAIN);
       }
     }
@@ -41,8 +44,8 @@ public record DeployedSettings(ChainFile file, ChainClient chain) {
   /** Where the stake is, and the trusting period that follows from the unbonding time. */
   public void requireStakeRules(RegistryRules rules) throws IOException {
     if (chain.hasCode(file.registry().toHex())) {
-      boolean hasModule = ChainContracts.isSomewhere(ChainContracts.ask(registry().stakeModule()));
-      long trusted = ChainContracts.ask(registry().tableSeconds()).longValueExact();
+      boolean hasModule = ChainContracts.isSomewhere(ask(registry().stakeModule()));
+      long trusted = ask(registry().tableSeconds()).longValueExact();
       if (hasModule != (rules.stakePlace() == RegistryRules.StakePlace.STAKING_MODULE)
           || trusted != rules.table().toSeconds()) {
         throw new IOException(

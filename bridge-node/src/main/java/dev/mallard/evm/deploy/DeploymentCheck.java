@@ -2,6 +2,8 @@ package dev.mallard.evm.deploy;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ChainContracts.isSomewhere;
+import static dev.mallard.evm.client.PinnedChain.askIfImplemented;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Council;
@@ -10,7 +12,6 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.deploy.ConnectionComparison.Finding;
 import dev.mallard.evm.deploy.ConnectionComparison.Severity;
 import dev.mallard.stake.BridgeAddress;
@@ -111,7 +112,7 @@ public final class DeploymentCheck {
     if (!findings.isEmpty()) {
       return;
     }
-    if (!ChainContracts.isSomewhere(ask(contracts.outbox().inbox()))) {
+    if (!isSomewhere(ask(contracts.outbox().inbox()))) {
       add(Severity.ERROR, "the deployment is unfinished", "repeat `mallard deploy`");
       return;
     }
@@ -121,8 +122,7 @@ public final class DeploymentCheck {
     requireSame("StakeRegistry's outbox", contracts.registry().outbox(), file.outbox());
     requireSame("TokenBridge's outbox", contracts.bridge().outbox(), file.outbox());
     requireSame("TokenBridge's inbox", contracts.bridge().inbox(), file.inbox());
-    if (side.version().has(NOTICE)
-        && ChainContracts.isSomewhere(ask(contracts.outbox().bridge()))) {
+    if (side.version().has(NOTICE) && isSomewhere(ask(contracts.outbox().bridge()))) {
       requireSame("Outbox's bridge", contracts.outbox().bridge(), file.bridge());
     }
   }
@@ -130,14 +130,14 @@ public final class DeploymentCheck {
   private void requireKind(
       String key, BridgeAddress place, String contract, RemoteFunctionCall<BigInteger> chainId)
       throws IOException {
-    if (!answer(chainId).equals(Optional.of(side.id()))) {
+    if (!askIfImplemented(chainId).equals(Optional.of(side.id()))) {
       add(Severity.ERROR, key + " " + place.toHex() + " is no " + contract, CORRECT);
     }
   }
 
   private void requireSame(String what, RemoteFunctionCall<String> view, BridgeAddress expected)
       throws IOException {
-    String found = answer(view).orElse("unknown");
+    String found = askIfImplemented(view).orElse("unknown");
     if (!found.equalsIgnoreCase(expected.toHex())) {
       add(Severity.ERROR, "the " + what + " is " + found + ", not " + expected.toHex(), CORRECT);
     }
@@ -153,10 +153,10 @@ public final class DeploymentCheck {
       if (!chain.isContract(admin)) {
         continue;
       }
-      Council council = Council.load(admin, chain.web3j(), chain.reader(), ChainContracts.UNUSED);
+      Council council = chain.load(Council::load, admin);
       Optional<String> registry =
-          answer(council.delaySeconds()).isPresent()
-              ? answer(council.registry())
+          askIfImplemented(council.delaySeconds()).isPresent()
+              ? askIfImplemented(council.registry())
               : Optional.empty();
       if (registry.isPresent() && !ChainContracts.isSame(registry.get(), file.registry().toHex())) {
         add(
@@ -170,7 +170,7 @@ public final class DeploymentCheck {
   private void checkSafeguards() throws IOException {
     StakeRegistry registry = contracts.registry();
     RegistryRules.StakePlace place =
-        ChainContracts.isSomewhere(ask(registry.stakeModule()))
+        isSomewhere(ask(registry.stakeModule()))
             ? RegistryRules.StakePlace.STAKING_MODULE
             : RegistryRules.StakePlace.REGISTRY;
     Safeguards found =
@@ -188,7 +188,7 @@ public final class DeploymentCheck {
     for (String shortened : delays) {
       add(Severity.WARNING, shortened, "bridge nothing of value");
     }
-    if (!ChainContracts.isSomewhere(ask(contracts.outbox().bridge()))) {
+    if (!isSomewhere(ask(contracts.outbox().bridge()))) {
       add(
           Severity.WARNING,
           "the Outbox does not name the TokenBridge, which can neither prolong a pause nor cancel",
@@ -198,18 +198,6 @@ public final class DeploymentCheck {
 
   private static Duration seconds(BigInteger uint64) {
     return Duration.ofSeconds(uint64.min(BigInteger.valueOf(Long.MAX_VALUE)).longValueExact());
-  }
-
-  /** Empty if the contract has no such view: it reverts, or its answer cannot be decoded. */
-  private static <T> Optional<T> answer(RemoteFunctionCall<T> view) throws IOException {
-    try {
-      return Optional.of(ask(view));
-    } catch (IOException failed) {
-      if (failed instanceof RefusedException || failed.getCause() instanceof RuntimeException) {
-        return Optional.empty();
-      }
-      throw failed;
-    }
   }
 
   private void add(Severity severity, String detail, String remedy) {

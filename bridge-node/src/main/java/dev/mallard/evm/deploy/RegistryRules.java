@@ -1,5 +1,6 @@
 package dev.mallard.evm.deploy;
 
+import dev.mallard.config.Amounts;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,7 +92,7 @@ public record RegistryRules(
                 ? "validators bond in the StakeRegistry"
                 : "the staking module holds the stake")
             + ", at least "
-            + Safeguards.coins(bondMin)
+            + Amounts.ofWei(bondMin)
             + " each, and at most "
             + validatorsMax
             + " are in a set",

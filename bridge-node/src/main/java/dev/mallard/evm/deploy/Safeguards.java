@@ -1,6 +1,6 @@
 package dev.mallard.evm.deploy;
 
-import java.math.BigDecimal;
+import dev.mallard.config.Amounts;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +21,6 @@ public record Safeguards(
       new Safeguards(Duration.ofDays(30), BigInteger.ZERO, Duration.ofDays(7), false);
 
   static final String TESTS_ONLY = " (for test networks only)";
-  private static final int COIN_DECIMALS = 18;
 
   /** Stake may come and go at once. */
   public static Safeguards forTestNetwork(Duration notice) {
@@ -43,7 +42,7 @@ public record Safeguards(
         + "an epoch needs "
         + (stakeFloor.signum() == 0
             ? "half of the first epoch's stake"
-            : "a stake of " + coins(stakeFloor) + " native tokens")
+            : "a stake of " + Amounts.ofWei(stakeFloor) + " native tokens")
         + (needsAdmission
             ? "; only admitted owners may join later"
             : "; any account may join later");
@@ -74,11 +73,6 @@ public record Safeguards(
 
   private boolean isGrowthFast() {
     return growth.compareTo(DEFAULT.growth) < 0;
-  }
-
-  /** Wei in whole native tokens. */
-  public static String coins(BigInteger wei) {
-    return new BigDecimal(wei, COIN_DECIMALS).stripTrailingZeros().toPlainString();
   }
 
   static String words(Duration time) {

@@ -12,7 +12,6 @@ import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ContractBuild;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
@@ -75,10 +74,9 @@ public final class GatewayContract {
       return Optional.empty();
     }
     ChainClient chain = side.chain();
-    Gateway contract =
-        Gateway.load(address.get().toHex(), chain.web3j(), chain.reader(), ChainContracts.UNUSED);
-    Optional<BridgeAddress> admin = claimed(chain, contract, contract.admin());
-    Optional<BridgeAddress> installer = claimed(chain, contract, contract.installer());
+    Gateway contract = chain.load(Gateway::load, address.get().toHex());
+    Optional<BridgeAddress> admin = chain.address(address.get().toHex(), contract.admin());
+    Optional<BridgeAddress> installer = chain.address(address.get().toHex(), contract.installer());
     if (admin.isPresent() && installer.isPresent()) {
       for (EvmVersion build : List.of(EvmVersion.CANCUN, EvmVersion.ISTANBUL)) {
         byte[] code = creationCode(build, side.file(), admin.get().toHex());
@@ -103,19 +101,6 @@ public final class GatewayContract {
             "the file of chain "
                 + file.id()
                 + " names no gateway: any account can add one with `mallard gateway deploy FILE`");
-  }
-
-  /** An address that an unverified contract returns; empty if it returns anything else. */
-  private static Optional<BridgeAddress> claimed(
-      ChainClient chain, Gateway contract, RemoteFunctionCall<String> view) throws IOException {
-    try {
-      String word = chain.call(contract.getContractAddress(), view.encodeFunctionCall());
-      return Optional.ofNullable(word)
-          .filter(hex -> hex.matches("0x0{24}\\p{XDigit}{40}"))
-          .map(hex -> BridgeAddress.fromHex("0x" + hex.substring(hex.length() - 40)));
-    } catch (RefusedException refused) {
-      return Optional.empty();
-    }
   }
 
   /**

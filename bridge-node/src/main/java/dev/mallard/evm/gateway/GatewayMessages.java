@@ -7,7 +7,7 @@ import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.config.Eip55;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
@@ -245,23 +244,16 @@ public final class GatewayMessages {
     }
     return chain
         .receipt(id.toHex())
-        .map(receipt -> own(receipt, Gateway.PAYMENTDUE_EVENT))
+        .map(
+            receipt -> EventLogs.of(receipt.getLogs(), gateway.address(), Gateway.PAYMENTDUE_EVENT))
         .orElse(List.of());
-  }
-
-  /** Other contracts may emit the same event. */
-  private List<Log> own(TransactionReceipt receipt, Event event) {
-    String kind = EventEncoder.encode(event);
-    return receipt.getLogs().stream()
-        .filter(log -> ChainContracts.isSame(log.getAddress(), contract.getContractAddress()))
-        .filter(log -> log.getTopics().getFirst().equals(kind))
-        .toList();
   }
 
   private MessageId idIn(TransactionReceipt payment) {
     var left =
         Gateway.getMessageDispatchedEventFromLog(
-            own(payment, Gateway.MESSAGEDISPATCHED_EVENT).getFirst());
+            EventLogs.of(payment.getLogs(), gateway.address(), Gateway.MESSAGEDISPATCHED_EVENT)
+                .getFirst());
     return new MessageId(
         new StreamId(gateway.chain(), chainOf(left.destination)), left.index.longValueExact());
   }

@@ -1,5 +1,7 @@
 package dev.mallard.evm.message;
 
+import static dev.mallard.evm.client.ChainContracts.ask;
+
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.evm.ContractErrors;
@@ -8,6 +10,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -68,8 +71,8 @@ public final class BridgeRecords implements AutoCloseable {
     Outbox outbox = ChainContracts.of(source, here).outbox();
     Inbox inbox = ChainContracts.of(destination, there).inbox();
     return new Count(
-        ChainContracts.ask(outbox.stream(number(destination))).component1().longValueExact(),
-        ChainContracts.ask(inbox.stream(number(source))).component1().longValueExact());
+        ask(outbox.stream(destination.number())).component1().longValueExact(),
+        ask(inbox.stream(source.number())).component1().longValueExact());
   }
 
   /** Where a chain has something on record. */
@@ -81,12 +84,12 @@ public final class BridgeRecords implements AutoCloseable {
       return Optional.empty();
     }
     Optional<Log> sent =
-        here.newestLog(
-            source.outbox().toHex(),
-            Outbox.SENT_EVENT,
-            List.of(number(destination), BigInteger.valueOf(id.index())),
-            source.deploymentBlock(),
-            log -> true);
+        new DeployedChain(source, here)
+            .newestLog(
+                source.outbox(),
+                Outbox.SENT_EVENT,
+                destination.number(),
+                BigInteger.valueOf(id.index()));
     return sent.isEmpty() ? Optional.empty() : Optional.of(mark(here, sent.get()));
   }
 
@@ -106,7 +109,7 @@ public final class BridgeRecords implements AutoCloseable {
         there.newestLog(
             destination.inbox().toHex(),
             Inbox.DELIVERED_EVENT,
-            List.of(number(source)),
+            List.of(source.number()),
             destination.deploymentBlock(),
             log -> firstIndex(log) <= id.index());
     return delivered.isEmpty() ? Optional.empty() : Optional.of(arrival(id, delivered.get()));
@@ -138,7 +141,7 @@ public final class BridgeRecords implements AutoCloseable {
     return there.newestLog(
         destination.inbox().toHex(),
         event,
-        List.of(number(source), BigInteger.valueOf(id.index())),
+        List.of(source.number(), BigInteger.valueOf(id.index())),
         delivered.getBlockNumber().longValueExact(),
         log -> true);
   }
@@ -147,10 +150,6 @@ public final class BridgeRecords implements AutoCloseable {
     long block = log.getBlockNumber().longValueExact();
     long seconds = chain.block(block).getTimestamp().longValueExact();
     return new Mark(Instant.ofEpochSecond(seconds), block, log.getTransactionHash());
-  }
-
-  private static BigInteger number(ChainFile chain) {
-    return BigInteger.valueOf(chain.id().value());
   }
 
   @Override

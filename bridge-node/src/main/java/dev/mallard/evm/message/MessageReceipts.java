@@ -1,6 +1,5 @@
 package dev.mallard.evm.message;
 
-import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.EvmNode;
@@ -8,11 +7,14 @@ import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.AnswerPayload;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.ReadChain;
 import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.setup.MessageDetails;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -28,10 +30,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.tuweni.bytes.Bytes;
-import org.web3j.abi.EventEncoder;
-import org.web3j.abi.FunctionEncoder;
-import org.web3j.abi.datatypes.Event;
-import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.methods.response.EthGetTransactionReceipt;
 import org.web3j.protocol.core.methods.response.Log;
@@ -43,11 +41,6 @@ import org.web3j.utils.Numeric;
  * The node therefore stores no payloads.
  */
 public final class MessageReceipts implements MessageDetails.Source {
-  // The layout of an answer in SystemPayload.sol.
-  private static final int ANSWER_OUTCOME_AT = 9;
-  private static final int ANSWER_LENGTH_AT = 30;
-  private static final int ANSWER_HEAD_BYTES = 32;
-  private static final int EXECUTED = 1;
 
   private static final BigInteger NEVER = BigInteger.valueOf(Long.MAX_VALUE);
 
@@ -96,13 +89,16 @@ public final class MessageReceipts implements MessageDetails.Source {
     if (sending.isEmpty()) {
       return Optional.empty();
     }
-    List<Log> sent = logs(sending.get(), source.file().outbox(), Outbox.SENT_EVENT);
-    Optional<Log> own = sent.stream().filter(log -> isOf(id, log)).findFirst();
+    List<Log> sent =
+        EventLogs.of(sending.get().getLogs(), source.file().outbox(), Outbox.SENT_EVENT);
+    Optional<Sent> own =
+        SentSearch.in(sent, source.file(), destination.id()).stream()
+            .filter(one -> one.id().equals(id))
+            .findFirst();
     if (own.isEmpty()) {
       return Optional.empty();
     }
-    Outbox.SentEventResponse event = Outbox.getSentEventFromLog(own.get());
-    OutboxEntry entry = SentSearch.entry(event);
+    OutboxEntry entry = own.get().entry();
     Optional<TransactionReceipt> delivery =
         deliveredIn.isEmpty() ? Optional.empty() : receipt(destination, deliveredIn.get());
     return Optional.of(
@@ -113,7 +109,7 @@ public final class MessageReceipts implements MessageDetails.Source {
             delivery.map(receipt -> cost(receipt, delivered(receipt, destination))),
             delivery.flatMap(receipt -> result(id, receipt, destination)),
             entry.has(OutboxEntry.KEEP | OutboxEntry.SYSTEM)
-                ? keptUntil(event, source, destination)
+                ? keptUntil(own.get(), destination)
                 : OptionalLong.empty(),
             delivery.isEmpty() ? Optional.empty() : stored(id, delivery.get(), destination)));
   }
@@ -136,27 +132,16 @@ public final class MessageReceipts implements MessageDetails.Source {
     return response.getTransactionReceipt();
   }
 
-  private static List<Log> logs(TransactionReceipt receipt, BridgeAddress contract, Event event) {
-    String topic = EventEncoder.encode(event);
-    return receipt.getLogs().stream()
-        .filter(log -> ChainContracts.isSame(log.getAddress(), contract.toHex()))
-        .filter(log -> topic.equals(log.getTopics().getFirst()))
-        .toList();
-  }
-
-  /** For events whose first two topics are a destination and an index. */
-  private static boolean isOf(MessageId id, Log log) {
-    return hasTopic(log, 1, id.stream().destination().value()) && hasTopic(log, 2, id.index());
-  }
-
-  private static boolean hasTopic(Log log, int place, long number) {
-    return Numeric.toBigInt(log.getTopics().get(place)).equals(BigInteger.valueOf(number));
-  }
-
   private static Optional<BridgeAddress> transferSender(
       MessageId id, TransactionReceipt receipt, ReadChain source) {
-    return logs(receipt, source.file().bridge(), TokenBridge.TRANSFERSENT_EVENT).stream()
-        .filter(log -> isOf(id, log))
+    long to = id.stream().destination().value();
+    return EventLogs.of(
+            receipt.getLogs(),
+            source.file().bridge(),
+            TokenBridge.TRANSFERSENT_EVENT,
+            to,
+            id.index())
+        .stream()
         .map(log -> BridgeAddress.fromHex(TokenBridge.getTransferSentEventFromLog(log).sender))
         .findFirst();
   }
@@ -172,7 +157,7 @@ public final class MessageReceipts implements MessageDetails.Source {
   private static int delivered(TransactionReceipt receipt, ReadChain destination) {
     return Math.max(
         1,
-        logs(receipt, destination.file().inbox(), Inbox.DELIVERED_EVENT).stream()
+        EventLogs.of(receipt.getLogs(), destination.file().inbox(), Inbox.DELIVERED_EVENT).stream()
             .mapToInt(log -> Inbox.getDeliveredEventFromLog(log).outcomes.length)
             .sum());
   }
@@ -180,34 +165,32 @@ public final class MessageReceipts implements MessageDetails.Source {
   /** The delivery sends the return data back in a system entry, which is well formed. */
   private static Optional<Bytes> result(
       MessageId id, TransactionReceipt delivery, ReadChain destination) {
-    return logs(delivery, destination.file().outbox(), Outbox.SENT_EVENT).stream()
-        .filter(log -> hasTopic(log, 1, id.stream().source().value()))
-        .map(log -> SentSearch.entry(Outbox.getSentEventFromLog(log)))
-        .filter(entry -> entry.has(OutboxEntry.SYSTEM))
-        .map(OutboxEntry::payload)
-        .filter(payload -> payload.get(0) == SentEntries.ANSWER)
-        .filter(answer -> answer.getLong(1) == id.index())
-        .filter(answer -> answer.get(ANSWER_OUTCOME_AT) == EXECUTED)
-        .map(answer -> answer.slice(ANSWER_HEAD_BYTES, answer.slice(ANSWER_LENGTH_AT, 2).toInt()))
+    BigInteger back = BigInteger.valueOf(id.stream().source().value());
+    return SentSearch.in(delivery.getLogs(), destination.file(), back).stream()
+        .flatMap(sent -> AnswerPayload.of(sent.entry()).stream())
+        .filter(answer -> answer.index() == id.index() && answer.isExecuted())
+        .map(AnswerPayload::result)
         .findFirst();
   }
 
   private static Optional<MessageDetails.GatewayFailure> stored(
       MessageId id, TransactionReceipt delivery, ReadChain destination) throws IOException {
+    long from = id.stream().source().value();
     Optional<Log> failed =
-        destination.file().gateway().stream()
-            .flatMap(gateway -> logs(delivery, gateway, Gateway.MESSAGEFAILED_EVENT).stream())
-            .filter(log -> hasTopic(log, 1, id.stream().source().value()))
-            .filter(log -> hasTopic(log, 2, id.index()))
+        destination
+            .file()
+            .gateway()
+            .map(at ->
+                EventLogs.of(delivery.getLogs(), at, Gateway.MESSAGEFAILED_EVENT, from, id.index()))
+            .orElse(List.of())
+            .stream()
             .findFirst();
     if (failed.isEmpty()) {
       return Optional.empty();
     }
     Gateway.MessageFailedEventResponse event = Gateway.getMessageFailedEventFromLog(failed.get());
     ChainClient chain = destination.chain();
-    Gateway gateway =
-        Gateway.load(
-            failed.get().getAddress(), chain.web3j(), chain.reader(), ChainContracts.UNUSED);
+    Gateway gateway = chain.load(Gateway::load, failed.get().getAddress());
     return ChainContracts.ask(gateway.isFailed(event.receiveId))
         ? Optional.of(
             new MessageDetails.GatewayFailure(Hash32.of(event.entryHash), Bytes.wrap(event.reason)))
@@ -215,22 +198,9 @@ public final class MessageReceipts implements MessageDetails.Source {
   }
 
   /** The Inbox's own deadline, or the message's if that is earlier. */
-  private static OptionalLong keptUntil(
-      Outbox.SentEventResponse sent, ReadChain source, ReadChain destination) throws IOException {
-    Inbox.Entry entry =
-        new Inbox.Entry(
-            sent.index,
-            sent.sender,
-            sent.recipient,
-            sent.gasLimit,
-            sent.flags,
-            sent.deadline,
-            sent.fee,
-            sent.payload);
-    String encoded = FunctionEncoder.encodeConstructor(List.of(new Uint64(source.id()), entry));
-    byte[] key = KeccakAccumulator.keccak(Numeric.hexStringToByteArray(encoded)).toBytes();
-    BigInteger until = ChainContracts.ask(destination.contracts().inbox().kept(key));
-    BigInteger deadline = sent.deadline.signum() == 0 ? NEVER : sent.deadline;
+  private static OptionalLong keptUntil(Sent sent, ReadChain destination) throws IOException {
+    BigInteger until = sent.keptUntil(destination.contracts().inbox());
+    BigInteger deadline = sent.entry().deadlineSeconds() == 0 ? NEVER : sent.forInbox().deadline;
     return until.signum() == 0
         ? OptionalLong.empty()
         : OptionalLong.of(until.min(deadline).min(NEVER).longValueExact());

@@ -1,8 +1,5 @@
 package dev.mallard.evm.message;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
-
-import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.contracts.Inbox;
@@ -27,8 +24,6 @@ import org.apache.tuweni.bytes.Bytes;
 public final class MessageRetry {
   /** {@code Inbox.RETRY_GAS} must be at hand. */
   private static final long GAS = 2_300_000;
-
-  private static final int SELECTOR_BYTES = 4;
 
   private final ChainEnd end;
   private final Inbox inbox;
@@ -85,13 +80,12 @@ public final class MessageRetry {
       MessageId id, ChainEnd source, ChainEnd destination) throws IOException {
     Optional<Inbox.AnswerReceivedEventResponse> untaken =
         source
-            .chain()
+            .deployed()
             .newestLog(
-                source.file().inbox().toHex(),
+                source.file().inbox(),
                 Inbox.ANSWERRECEIVED_EVENT,
-                List.of(destination.deployed().id(), BigInteger.valueOf(id.index())),
-                source.file().deploymentBlock(),
-                log -> true)
+                destination.deployed().id(),
+                BigInteger.valueOf(id.index()))
             .map(Inbox::getAnswerReceivedEventFromLog)
             .filter(answer -> !answer.handled);
     if (untaken.isEmpty()) {
@@ -142,18 +136,12 @@ public final class MessageRetry {
     }
   }
 
-  /** Zero if it is not kept. The Inbox's key is the hash of {@code retry}'s arguments. */
-  private BigInteger keptUntil() throws IOException {
-    byte[] arguments = Bytes.fromHexString(data).slice(SELECTOR_BYTES).toArray();
-    return ask(inbox.kept(KeccakAccumulator.keccak(arguments).toBytes()));
-  }
-
   private boolean isKept() throws IOException {
-    return keptUntil().signum() > 0;
+    return sent.keptUntil(inbox).signum() > 0;
   }
 
   private Optional<String> obstacle() throws IOException {
-    BigInteger until = keptUntil();
+    BigInteger until = sent.keptUntil(inbox);
     if (until.compareTo(ChainTime.now(end.chain())) < 0) {
       return Optional.of("the Inbox kept it only until " + PinnedChain.instant(until));
     }
@@ -167,10 +155,6 @@ public final class MessageRetry {
   private TransactionPlan work(String what) {
     Step.Act act =
         () -> end.chain().transact(end.admin(), inbox.getContractAddress(), BigInteger.ZERO, data);
-    return new TransactionPlan(
-        end.chain(),
-        end.admin(),
-        BigInteger.ZERO,
-        List.of(new Step(what, GAS, () -> !isKept(), act)));
+    return end.plan(List.of(new Step(what, GAS, () -> !isKept(), act)));
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.evm.message;
 
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+import static dev.mallard.evm.client.ChainContracts.ask;
 
 import dev.mallard.bundle.BundleSource;
 import dev.mallard.chain.Delivery;
@@ -10,7 +11,6 @@ import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SetStanding;
@@ -178,11 +178,11 @@ public final class SelfDelivery {
       throw new IOException(
           set.expiry() + ": nothing can be delivered until the administrator replaces it");
     }
-    if (ChainContracts.ask(inbox.isPaused(source))) {
+    if (ask(inbox.isPaused(source))) {
       throw new IOException(
           name + " is paused for chain " + source + ": try again when the pause has ended");
     }
-    if (set.version().has(REWIND) && ChainContracts.ask(inbox.recoveryOf(source)).component1()) {
+    if (set.version().has(REWIND) && ask(inbox.recoveryOf(source)).component1()) {
       throw new IOException(
           name + " is being rewound after a forgery: try again when that is done");
     }
@@ -193,7 +193,7 @@ public final class SelfDelivery {
   }
 
   private Position position() throws IOException {
-    var stream = ChainContracts.ask(inbox.stream(source));
+    var stream = ask(inbox.stream(source));
     return new Position(
         stream.component1().longValueExact(),
         stream.component2().longValueExact(),

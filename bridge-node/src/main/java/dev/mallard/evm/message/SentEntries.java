@@ -6,15 +6,12 @@ import static dev.mallard.evm.client.ChainContracts.ask;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TokenTransfer;
-import dev.mallard.contracts.Inbox;
-import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.AnswerPayload;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.stake.Hash32;
-import dev.mallard.stake.StreamId;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,27 +23,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.tuweni.bytes.Bytes;
-import org.web3j.protocol.core.methods.response.Log;
-import org.web3j.utils.Numeric;
 
 /**
  * The entries of one stream that move tokens, up to a pinned block. Logs are read backwards, and no
  * further than a question needs.
  */
 public final class SentEntries {
-  // The layouts of SystemPayload.sol.
-  public static final int ANSWER = 2;
-  private static final int ANSWER_OUTCOME_AT = 9;
-  private static final int EXECUTED = 1;
-  private static final int ANSWER_SENDER_AT = 10;
-  private static final int ANSWER_LENGTH_AT = 30;
-  private static final int ANSWER_HEAD_BYTES = 32;
+  /** Its kind in SystemPayload.sol. */
   public static final int CANCELLATION = 6;
 
   /** An entry that moves tokens. */
   public sealed interface Entry {
+    /** In its stream. */
     long index();
 
+    /** As in [OUT-1]. */
     Hash32 hash();
   }
 
@@ -61,10 +52,9 @@ public final class SentEntries {
   /**
    * The refund of a transfer that came the other way.
    *
-   * @param whole as the Inbox takes it
+   * @param whole the entry itself
    */
-  public record Answer(
-      long index, Hash32 hash, Hash32 refund, TokenTransfer tokens, Inbox.Entry whole)
+  public record Answer(long index, Hash32 hash, Hash32 refund, TokenTransfer tokens, Sent whole)
       implements Entry {}
 
   /** The source has cancelled the payout that {@code cause}, an entry of the other way, brought. */
@@ -148,15 +138,9 @@ public final class SentEntries {
     if (wanted >= lowest) {
       return;
     }
-    Optional<Log> _ =
-        source
-            .chain()
-            .newestLog(
-                source.file().outbox().toHex(),
-                Outbox.SENT_EVENT,
-                List.of(destination.number()),
-                source.file().deploymentBlock(),
-                log -> take(log) <= wanted);
+    var _ =
+        new SentSearch(source.file(), source.chain(), destination.number())
+            .newest(one -> take(one) <= wanted);
     if (lowest > wanted) {
       throw new IOException(
           "the RPC of chain "
@@ -167,15 +151,14 @@ public final class SentEntries {
     }
   }
 
-  /** Takes a log only if it is the next lower entry, so that a gap shows. The lowest index. */
-  private long take(Log log) {
-    if (Numeric.toBigInt(log.getTopics().get(2)).equals(BigInteger.valueOf(lowest - 1))) {
-      Outbox.SentEventResponse event = Outbox.getSentEventFromLog(log);
+  /** Takes only the next lower entry, so that a gap shows. The lowest index. */
+  private long take(Sent next) {
+    if (next.entry().index() == lowest - 1) {
       lowest--;
       if (lowest == executed) {
-        genuineAcc = Optional.of(Hash32.of(event.acc));
+        genuineAcc = Optional.of(next.acc());
       }
-      decode(event).ifPresent(this::keep);
+      decode(next).ifPresent(this::keep);
     }
     return lowest;
   }
@@ -190,48 +173,27 @@ public final class SentEntries {
     }
   }
 
-  /** The Outbox's own system payloads are well formed. */
-  private Optional<Entry> decode(Outbox.SentEventResponse event) {
-    long index = event.index.longValueExact();
-    Bytes payload = Bytes.wrap(event.payload);
-    if ((event.flags.intValue() & OutboxEntry.SYSTEM) == 0) {
-      return TokenTransfer.read(payload)
-          .filter(tokens -> ChainContracts.isSame(event.sender, source.file().bridge().toHex()))
-          .map(tokens -> new Transfer(index, hashOf(event), refundOf(index, payload), tokens));
+  private Optional<Entry> decode(Sent one) {
+    long index = one.entry().index();
+    Bytes payload = one.entry().payload();
+    if (!one.entry().has(OutboxEntry.SYSTEM)) {
+      return one.transfer(source.file())
+          .map(tokens -> new Transfer(index, one.hash(), refundOf(index, payload), tokens));
     }
     if (payload.get(0) == CANCELLATION) {
-      return Optional.of(new Cancellation(index, hashOf(event), Hash32.of(event.payload, 1)));
+      return Optional.of(
+          new Cancellation(index, one.hash(), Hash32.of(payload.toArrayUnsafe(), 1)));
     }
-    if (payload.get(0) != ANSWER
-        || !ChainContracts.isSame(
-            payload.slice(ANSWER_SENDER_AT, ANSWER_LENGTH_AT - ANSWER_SENDER_AT).toHexString(),
-            destination.file().bridge().toHex())) {
+    AnswerPayload answer = AnswerPayload.of(one.entry()).orElse(null);
+    if (answer == null || !answer.sender().equals(destination.file().bridge())) {
       return Optional.empty();
     }
-    if (payload.get(ANSWER_OUTCOME_AT) == EXECUTED && destination.version().has(CLAIMS)) {
+    if (answer.isExecuted() && destination.version().has(CLAIMS)) {
       return Optional.empty(); // it answers a forged message, and only version 1 pays for that
     }
-    Bytes echo = payload.slice(ANSWER_HEAD_BYTES + payload.slice(ANSWER_LENGTH_AT, 2).toInt());
-    Hash32 refund = refundOf(payload.getLong(1), echo);
-    return TokenTransfer.read(echo)
-        .map(tokens -> new Answer(index, hashOf(event), refund, tokens, wholeOf(event)));
-  }
-
-  private static Inbox.Entry wholeOf(Outbox.SentEventResponse event) {
-    return new Inbox.Entry(
-        event.index,
-        event.sender,
-        event.recipient,
-        event.gasLimit,
-        event.flags,
-        event.deadline,
-        event.fee,
-        event.payload);
-  }
-
-  private Hash32 hashOf(Outbox.SentEventResponse event) {
-    OutboxEntry entry = SentSearch.entry(event);
-    return new KeccakAccumulator().entryHash(new StreamId(source.id(), destination.id()), entry);
+    Hash32 refund = refundOf(answer.index(), answer.echo());
+    return TokenTransfer.read(answer.echo())
+        .map(tokens -> new Answer(index, one.hash(), refund, tokens, one));
   }
 
   /** The name of a transfer's refund, as {@code SystemPayload.refundOf} computes it. */

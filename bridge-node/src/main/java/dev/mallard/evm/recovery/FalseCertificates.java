@@ -1,6 +1,7 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
+import static dev.mallard.evm.client.ChainContracts.ask;
 
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.SignatureSchemes;
@@ -78,7 +79,7 @@ public final class FalseCertificates {
             call.header());
     Hash32 digest =
         Hash32.of(
-            ChainContracts.ask(
+            ask(
                 destination
                     .contracts()
                     .inbox()
@@ -103,7 +104,7 @@ public final class FalseCertificates {
 
   /** Whether more of an epoch's stake than may be Byzantine has signed one, or is slashed. */
   public boolean taint(BigInteger epoch) throws IOException {
-    var table = ChainContracts.ask(registry.table(epoch));
+    var table = ask(registry.table(epoch));
     List<?> rows = table.component1();
     BigInteger faulty = BigInteger.ZERO;
     for (Object row : rows) {
@@ -129,8 +130,7 @@ public final class FalseCertificates {
     BigInteger now = ChainTime.now(source.chain());
     List<BridgeAddress> keys = new ArrayList<>();
     for (BridgeAddress key : forgery.signatures().keySet()) {
-      if (!isSlashed(key)
-          && ChainContracts.ask(registry.bondFreeAt(key.toHex())).compareTo(now) > 0) {
+      if (!isSlashed(key) && ask(registry.bondFreeAt(key.toHex())).compareTo(now) > 0) {
         keys.add(key);
       }
     }
@@ -139,16 +139,15 @@ public final class FalseCertificates {
 
   private boolean isSlashed(BridgeAddress key) throws IOException {
     return version.has(STAKE_LIMITS)
-        ? ChainContracts.ask(registry.isSlashed(key.toHex()))
-        : BridgeAddress.fromHex(ChainContracts.ask(registry.ownerOf(key.toHex())))
-            .equals(RegistryReader.NOBODY);
+        ? ask(registry.isSlashed(key.toHex()))
+        : BridgeAddress.fromHex(ask(registry.ownerOf(key.toHex()))).equals(RegistryReader.NOBODY);
   }
 
   /** Whether the source knows the Inbox that they were signed for; it cannot judge them before. */
   public boolean canBeJudged() throws IOException {
     DeployedChain destination = divergence.destination();
     return ChainContracts.isSame(
-        ChainContracts.ask(source.contracts().outbox().inboxAt(destination.id())),
+        ask(source.contracts().outbox().inboxAt(destination.id())),
         destination.file().inbox().toHex());
   }
 

@@ -1,6 +1,7 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.evm.client.ChainContracts.ask;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainContracts;
@@ -65,7 +66,7 @@ public record ForgedPayout(
     for (Log log : logs) {
       TokenBridge.TransferDelayedEventResponse event =
           TokenBridge.getTransferDelayedEventFromLog(log);
-      var payout = ChainContracts.ask(on.contracts().bridge().delayed(event.id));
+      var payout = ask(on.contracts().bridge().delayed(event.id));
       if (payout.component5().signum() != 0 && judge.isForged(event)) {
         found.add(
             new ForgedPayout(
@@ -83,9 +84,9 @@ public record ForgedPayout(
   private static boolean hasForgedCause(Divergence divergence, Set<Hash32> forged, BigInteger id)
       throws IOException {
     ChainContracts contracts = divergence.destination().contracts();
-    byte[] cause = ChainContracts.ask(contracts.bridge().causeOf(id));
+    byte[] cause = ask(contracts.bridge().causeOf(id));
     return forged.contains(Hash32.of(cause))
-        || (ChainContracts.ask(contracts.inbox().isVoid(divergence.source().id(), cause))
+        || (ask(contracts.inbox().isVoid(divergence.source().id(), cause))
             && !divergence.sent().contains(Hash32.of(cause)));
   }
 

@@ -2,15 +2,16 @@ package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 
-import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.AnswerPayload;
 import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
 import dev.mallard.stake.Hash32;
-import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,10 +30,6 @@ import org.web3j.protocol.core.methods.response.Log;
  * @param waiting refunds that wait on the source; version 1 does not record which they are
  */
 public record ProvokedRefunds(int inFlight, List<ForgedPayout> waiting) {
-  // The layout of an answer in SystemPayload.sol.
-  private static final int ANSWER = 2;
-  private static final int SENDER_AT = 10;
-  private static final int SENDER_BYTES = 20;
 
   /** Those of one stream. */
   public static ProvokedRefunds find(Divergence divergence) throws IOException {
@@ -70,7 +67,7 @@ public record ProvokedRefunds(int inFlight, List<ForgedPayout> waiting) {
       throws IOException {
     DeployedChain destination = divergence.destination();
     ChainFile source = divergence.source().file();
-    StreamId back = new StreamId(destination.file().id(), source.id());
+
     List<Log> logs = new ArrayList<>();
     destination.scan(
         destination.file().outbox(),
@@ -79,11 +76,14 @@ public record ProvokedRefunds(int inFlight, List<ForgedPayout> waiting) {
         delivery.block(),
         delivery.block(),
         logs::add);
-    List<OutboxEntry> refunds =
+    List<Sent> refunds =
         logs.stream()
             .filter(log -> log.getTransactionHash().equals(delivery.transaction()))
-            .map(SentHistory::entryOf)
-            .filter(entry -> isAnswerForBridge(entry, source))
+            .map(log -> SentSearch.read(destination.file(), log))
+            .filter(sent ->
+                AnswerPayload.of(sent.entry())
+                    .filter(answer -> answer.sender().equals(source.bridge()))
+                    .isPresent())
             .toList();
     if (refunds.isEmpty()) {
       return;
@@ -94,18 +94,11 @@ public record ProvokedRefunds(int inFlight, List<ForgedPayout> waiting) {
             .map(DeliveryCall.Entry::index)
             .collect(Collectors.toSet());
     refunds.stream()
-        .filter(entry -> forged.contains(answered(entry)))
-        .forEach(entry -> answers.put(new KeccakAccumulator().entryHash(back, entry), entry));
-  }
-
-  private static boolean isAnswerForBridge(OutboxEntry entry, ChainFile source) {
-    return entry.has(OutboxEntry.SYSTEM)
-        && entry.payload().get(0) == ANSWER
-        && ChainContracts.isSame(
-            entry.payload().slice(SENDER_AT, SENDER_BYTES).toHexString(), source.bridge().toHex());
+        .filter(sent -> forged.contains(answered(sent.entry())))
+        .forEach(sent -> answers.put(sent.hash(), sent.entry()));
   }
 
   private static long answered(OutboxEntry answer) {
-    return answer.payload().getLong(1);
+    return new AnswerPayload(answer.payload()).index();
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+import static dev.mallard.evm.client.ChainContracts.ask;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
@@ -32,8 +33,7 @@ public final class Rewind {
     if (!destination.version().has(REWIND)) {
       return OptionalLong.empty();
     }
-    var recovery =
-        ChainContracts.ask(destination.contracts().inbox().recoveryOf(divergence.source().id()));
+    var recovery = ask(destination.contracts().inbox().recoveryOf(divergence.source().id()));
     return recovery.component1()
         ? OptionalLong.of(recovery.component2().longValueExact())
         : OptionalLong.empty();
@@ -68,7 +68,7 @@ public final class Rewind {
           new Step(
               "cancel the void payout " + payout.id() + " to " + payout.recipient(),
               CALL_GAS,
-              () -> ChainContracts.ask(bridge.delayed(payout.id())).component5().signum() == 0,
+              () -> ask(bridge.delayed(payout.id())).component5().signum() == 0,
               ChainContracts.transaction(
                   destination.chain(), payer, bridge, bridge.cancel(payout.id()))));
     }

@@ -17,7 +17,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
@@ -28,7 +27,6 @@ public final class SentHistory {
   private final DeployedChain source;
   private final StreamId stream;
   private final BundleLimits limits;
-  private final KeccakAccumulator accumulator = new KeccakAccumulator();
   private final List<Hash32> hashes = new ArrayList<>();
   private final List<Hash32> accs = new ArrayList<>(List.of(Hash32.ZERO));
 
@@ -48,15 +46,9 @@ public final class SentHistory {
   }
 
   static SentHistory read(DeployedChain source, DeployedChain destination) throws IOException {
-    String code =
-        source
-            .chain()
-            .web3j()
-            .ethGetCode(source.file().outbox().toHex(), DefaultBlockParameterName.LATEST)
-            .send()
-            .getCode();
     BundleLimits limits =
-        code != null && BundleLimitsReader.isVersion1(code)
+        BundleLimitsReader.isVersion1(
+                String.valueOf(source.chain().code(source.file().outbox().toHex())))
             ? BundleLimits.V1
             : ChainCapacity.recorded(source.contracts(), destination.id());
     SentHistory history =
@@ -89,14 +81,10 @@ public final class SentHistory {
       cut();
       uncutBlock = block;
     }
-    OutboxEntry entry = entryOf(log);
-    uncut.add(entry);
-    hashes.add(accumulator.entryHash(stream, entry));
+    SentSearch.Sent sent = SentSearch.read(source.file(), log);
+    uncut.add(sent.entry());
+    hashes.add(sent.hash());
     accs.add(KeccakAccumulator.extend(accs.getLast(), hashes.getLast()));
-  }
-
-  static OutboxEntry entryOf(Log log) {
-    return SentSearch.entry(Outbox.getSentEventFromLog(log));
   }
 
   private void cut() {

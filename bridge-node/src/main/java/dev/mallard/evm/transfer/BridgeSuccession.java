@@ -1,5 +1,8 @@
 package dev.mallard.evm.transfer;
 
+import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ChainContracts.isSame;
+
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
@@ -56,8 +59,8 @@ public record BridgeSuccession(
 
   /** The original of one of the old bridge's wrapped tokens. */
   Optional<BridgeAddress> originOf(BridgeAddress wrapped) throws IOException {
-    var home = ChainContracts.ask(holder.contracts().bridge().homeOf(wrapped.toHex()));
-    return home.component1().equals(number(origin.file()))
+    var home = ask(holder.contracts().bridge().homeOf(wrapped.toHex()));
+    return home.component1().equals(origin.file().number())
         ? Optional.of(BridgeAddress.fromHex(home.component2()))
         : Optional.empty();
   }
@@ -67,7 +70,7 @@ public record BridgeSuccession(
     ChainClient chain = holder.chain();
     return TokenRoute.bridged(
         new ReadChain(bridge, chain, ChainContracts.of(bridge, chain)),
-        number(origin.file()),
+        origin.file().number(),
         original);
   }
 
@@ -86,9 +89,8 @@ public record BridgeSuccession(
       throws IOException {
     TokenBridge bridge = ChainContracts.of(here, chain).bridge();
     if (!chain.hasCode(here.bridge().toHex())
-        || !ChainContracts.isSame(
-            ChainContracts.ask(bridge.peers(number(there))), there.bridge().toHex())
-        || !ChainContracts.isSame(ChainContracts.ask(bridge.outbox()), here.outbox().toHex())) {
+        || !isSame(ask(bridge.peers(there.number())), there.bridge().toHex())
+        || !isSame(ask(bridge.outbox()), here.outbox().toHex())) {
       throw new IOException(
           "bridge "
               + here.bridge().toHex()
@@ -100,10 +102,5 @@ public record BridgeSuccession(
               + there.id()
               + ": check the files");
     }
-  }
-
-  /** A chain's id as contracts take it. */
-  public static BigInteger number(ChainFile file) {
-    return BigInteger.valueOf(file.id().value());
   }
 }

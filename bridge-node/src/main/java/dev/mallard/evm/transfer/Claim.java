@@ -1,5 +1,7 @@
 package dev.mallard.evm.transfer;
 
+import static dev.mallard.evm.client.ChainContracts.ask;
+
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.contracts.TokenBridge;
@@ -9,7 +11,6 @@ import dev.mallard.evm.client.EntryProof;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -44,15 +45,14 @@ final class Claim {
 
   Owed owed() throws IOException {
     String name = "The claim for " + sent.id() + " on chain " + end.file().id();
-    if (ChainContracts.ask(contracts.inbox().recoveryOf(other)).component1()
-        || ChainContracts.ask(contracts.inbox().isVoid(other, cause))) {
+    if (ask(contracts.inbox().recoveryOf(other)).component1()
+        || ask(contracts.inbox().isVoid(other, cause))) {
       return new Owed.Left(
           name + " waits: the Inbox was rewound, and its cancellation must be delivered again.");
     }
     Step settling = new Step(what(), GAS, this::isClosed, this::settle);
     List<Step> steps = List.of(new EntryProof(end, sent).step(), settling);
-    return new Owed.Due(
-        new TransactionPlan(end.chain(), end.admin(), BigInteger.ZERO, steps), () -> next);
+    return new Owed.Due(end.plan(steps), () -> next);
   }
 
   private String what() {
@@ -65,8 +65,7 @@ final class Claim {
   }
 
   private boolean isClosed() throws IOException {
-    return Hash32.of(ChainContracts.ask(contracts.outbox().claims(other, cause)))
-        .equals(Hash32.ZERO);
+    return Hash32.of(ask(contracts.outbox().claims(other, cause))).equals(Hash32.ZERO);
   }
 
   private void settle() throws IOException {

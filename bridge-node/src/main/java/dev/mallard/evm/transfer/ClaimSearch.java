@@ -2,6 +2,7 @@ package dev.mallard.evm.transfer;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.AnswerPayload;
 import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
@@ -103,8 +104,8 @@ final class ClaimSearch {
   private List<Hash32> subjectsOf(Sent sent) {
     OutboxEntry entry = sent.entry();
     if (entry.has(OutboxEntry.SYSTEM)) {
-      byte kind = entry.payload().get(0);
-      return kind == SentEntries.ANSWER || kind == SentEntries.CANCELLATION
+      return AnswerPayload.of(entry).isPresent()
+              || entry.payload().get(0) == SentEntries.CANCELLATION
           ? List.of(sent.hash())
           : List.of();
     }
@@ -121,8 +122,8 @@ final class ClaimSearch {
     }
     Bytes payload = sent.entry().payload();
     return sent.entry().has(OutboxEntry.SYSTEM)
-        && (payload.get(0) == SentEntries.ANSWER
-            ? payload.getLong(1) == transfer.entry().index()
-            : payload.slice(1).equals(Bytes.wrap(transfer.hash().toBytes())));
+        && AnswerPayload.of(sent.entry())
+            .map(answer -> answer.index() == transfer.entry().index())
+            .orElseGet(() -> payload.slice(1).equals(Bytes.wrap(transfer.hash().toBytes())));
   }
 }

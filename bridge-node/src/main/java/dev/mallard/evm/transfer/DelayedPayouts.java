@@ -1,6 +1,7 @@
 package dev.mallard.evm.transfer;
 
 import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ChainContracts.isSame;
 
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.config.Amounts;
@@ -16,7 +17,6 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ public final class DelayedPayouts {
             delayed.source.longValue() == remote.value()
                 && (index.isEmpty() || index.getAsLong() == delayed.index.longValue()))
         .stream()
-        .filter(payout -> ChainContracts.isSame(payout.recipient(), recipient))
+        .filter(payout -> isSame(payout.recipient(), recipient))
         .toList();
   }
 
@@ -127,20 +127,14 @@ public final class DelayedPayouts {
   /** Its amount and token, in whole tokens if the token tells its decimals. */
   public String amount(Payout payout) throws IOException {
     if (!ChainContracts.isSomewhere(payout.token())) {
-      return whole(payout.amount(), Amounts.NATIVE_DECIMALS) + " native tokens";
+      return Amounts.format(payout.amount(), Amounts.NATIVE_DECIMALS) + " native tokens";
     }
-    BridgedToken token =
-        BridgedToken.load(
-            payout.token(), on.chain().web3j(), on.chain().reader(), ChainContracts.UNUSED);
+    BridgedToken token = on.chain().load(BridgedToken::load, payout.token());
     return PinnedChain.askIfImplemented(token.decimals())
-            .map(decimals -> whole(payout.amount(), decimals.intValue()))
+            .map(decimals -> Amounts.format(payout.amount(), decimals.intValue()))
             .orElse(payout.amount() + " units")
         + " of token "
         + payout.token();
-  }
-
-  private static String whole(BigInteger units, int decimals) {
-    return new BigDecimal(units, decimals).stripTrailingZeros().toPlainString();
   }
 
   /** Why a third party cannot release it now, in words; empty if one can. */
@@ -164,7 +158,7 @@ public final class DelayedPayouts {
    */
   public Optional<String> obstacle(Payout payout, String payer, Optional<BridgeAddress> to)
       throws IOException {
-    if (!ChainContracts.isSame(payer, payout.recipient()) && on.chain().hasCode(payer)) {
+    if (!isSame(payer, payout.recipient()) && on.chain().hasCode(payer)) {
       return Optional.of("an account with code (EIP-7702) can release only its own payouts");
     }
     if (awaitsBlock(payout) && !ask(bridge.isPaused(BigInteger.valueOf(payout.remote())))) {
@@ -220,13 +214,7 @@ public final class DelayedPayouts {
 
   private boolean wasReleased(Payout payout) throws IOException {
     return isGone(payout)
-        && on.chain()
-            .newestLog(
-                bridge.getContractAddress(),
-                TokenBridge.DELAYEDRELEASED_EVENT,
-                List.of(payout.number()),
-                on.file().deploymentBlock(),
-                log -> true)
+        && on.newestLog(on.file().bridge(), TokenBridge.DELAYEDRELEASED_EVENT, payout.number())
             .isPresent();
   }
 

@@ -1,8 +1,9 @@
 package dev.mallard.evm.transfer;
 
+import static dev.mallard.evm.client.ChainContracts.ask;
+
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TokenTransfer;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
@@ -67,10 +68,8 @@ public final class HolderDues {
     List<MessageId> last = new ArrayList<>();
     for (ChainEnd from : ends) {
       for (ChainEnd to : ends) {
-        BigInteger sent =
-            ChainContracts.ask(from.contracts().outbox().stream(number(to))).component1();
-        if (sent.compareTo(
-                ChainContracts.ask(to.contracts().inbox().stream(number(from))).component1())
+        BigInteger sent = ask(from.contracts().outbox().stream(to.file().number())).component1();
+        if (sent.compareTo(ask(to.contracts().inbox().stream(from.file().number())).component1())
             > 0) {
           last.add(
               new MessageId(new StreamId(from.file().id(), to.file().id()), sent.longValueExact()));
@@ -91,9 +90,5 @@ public final class HolderDues {
       found.add(delayed.owed(payout, here.admin()));
     }
     return found;
-  }
-
-  private static BigInteger number(ChainEnd end) {
-    return BigInteger.valueOf(end.file().id().value());
   }
 }

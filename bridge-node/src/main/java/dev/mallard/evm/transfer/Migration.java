@@ -4,6 +4,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.setup.Quote;
 import dev.mallard.setup.QuoteRequest;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
-import org.web3j.abi.EventEncoder;
 import org.web3j.abi.TypeEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.protocol.core.methods.response.Log;
@@ -158,23 +158,19 @@ public final class Migration {
    * @param transaction that executed the first leg
    */
   public MessageId secondLeg(String transaction) throws IOException {
-    String released = EventEncoder.encode(TokenBridge.TRANSFERRELEASED_EVENT);
-    String sent = EventEncoder.encode(TokenBridge.TRANSFERSENT_EVENT);
+
     boolean isReleased = false;
     for (Log log : bridges.origin().chain().awaitReceipt(transaction).getLogs()) {
-      if (isOf(log, bridges.origin().file(), released)) {
+      if (EventLogs.isOf(
+          log, bridges.origin().file().bridge(), TokenBridge.TRANSFERRELEASED_EVENT)) {
         isReleased = index(log) == firstLeg.id().index();
-      } else if (isReleased && isOf(log, bridges.newOrigin(), sent)) {
+      } else if (isReleased
+          && EventLogs.isOf(log, bridges.newOrigin().bridge(), TokenBridge.TRANSFERSENT_EVENT)) {
         return new MessageId(
             new StreamId(bridges.newOrigin().id(), bridges.newHolder().id()), index(log));
       }
     }
     throw new IOException("transaction " + transaction + " shows no transfer on the successor");
-  }
-
-  private static boolean isOf(Log log, ChainFile file, String topic) {
-    return ChainContracts.isSame(log.getAddress(), file.bridge().toHex())
-        && topic.equals(log.getTopics().getFirst());
   }
 
   private static long index(Log log) {

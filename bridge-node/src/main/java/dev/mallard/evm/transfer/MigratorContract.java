@@ -43,14 +43,14 @@ public final class MigratorContract {
     this.isNew = address.isEmpty();
     Wallet payer = origin.admin();
     this.contract =
-        Migrator.load(
-            address
-                .map(BridgeAddress::toHex)
-                .orElseGet(
-                    () -> ContractUtils.generateContractAddress(payer.address(), payer.nonce())),
-            origin.chain().web3j(),
-            origin.chain().reader(),
-            ChainContracts.UNUSED);
+        origin
+            .chain()
+            .load(
+                Migrator::load,
+                address
+                    .map(BridgeAddress::toHex)
+                    .orElseGet(() ->
+                        ContractUtils.generateContractAddress(payer.address(), payer.nonce())));
     if (!isNew) {
       requireGenuine();
     }
@@ -68,9 +68,8 @@ public final class MigratorContract {
             "withdraw " + prepaid() + " wei of prepaid fees from the Migrator",
             FEE_GAS,
             () -> prepaid().signum() == 0,
-            ChainContracts.transaction(
-                origin.chain(), origin.admin(), contract, contract.withdraw()));
-    return new TransactionPlan(origin.chain(), origin.admin(), BigInteger.ZERO, List.of(step));
+            origin.transaction(contract, contract.withdraw()));
+    return origin.plan(List.of(step));
   }
 
   /** Wei of the account's prepaid fees. */

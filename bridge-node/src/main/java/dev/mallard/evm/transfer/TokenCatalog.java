@@ -153,8 +153,8 @@ public final class TokenCatalog implements AutoCloseable {
                 other.file(),
                 address.get(),
                 TokenMetadata.read(other.file(), other.chain(), address.get()),
-                limit(other, address.get(), origin.id()),
-                limit(origin, token, other.id())));
+                RateLimit.read(other.contracts(), address.get(), origin.id()),
+                RateLimit.read(origin.contracts(), token, other.id())));
       }
     }
     return new Entry(
@@ -169,13 +169,6 @@ public final class TokenCatalog implements AutoCloseable {
   public static Optional<BridgeAddress> wrappedOn(
       DeployedChain at, BigInteger origin, BridgeAddress token) throws IOException {
     return TokenRoute.bridged(new ReadChain(at.file(), at.chain(), at.contracts()), origin, token);
-  }
-
-  private static Optional<RateLimit> limit(DeployedChain at, BridgeAddress token, BigInteger from)
-      throws IOException {
-    var limit = ask(at.contracts().bridge().limitOf(token.toHex(), from));
-    return Optional.of(new RateLimit(limit.component1(), limit.component2(), limit.component3()))
-        .filter(set -> set.capacity().signum() != 0);
   }
 
   @Override

@@ -63,7 +63,7 @@ public final class TransferCalls {
 
   /** The warnings that the sending chain alone can give, for when the other is unreachable. */
   public List<Quote.Warning> localWarnings() throws IOException {
-    SetStanding set = SetStanding.read(here.chain(), contracts, BridgeSuccession.number(there));
+    SetStanding set = SetStanding.read(here.chain(), contracts, there.number());
     return TrustWarnings.of(set, Optional.empty(), isDeposit());
   }
 
@@ -93,8 +93,7 @@ public final class TransferCalls {
   private List<Call> approvals(String amount) throws IOException {
     ChainClient chain = here.chain();
     BridgedToken token = // any ERC-20 token has these functions
-        BridgedToken.load(
-            request.token().toHex(), chain.web3j(), chain.reader(), ChainContracts.UNUSED);
+        chain.load(BridgedToken::load, request.token().toHex());
     String bridge = here.file().bridge().toHex();
     BigInteger allowance = ChainContracts.ask(token.allowance(sender.toHex(), bridge));
     if (allowance.compareTo(request.amount()) >= 0) {
@@ -135,7 +134,7 @@ public final class TransferCalls {
             .bridge()
             .send(
                 request.token().toHex(),
-                BridgeSuccession.number(there),
+                there.number(),
                 request.recipient().toHex(),
                 request.amount(),
                 BigInteger.valueOf(request.deadlineSeconds()),

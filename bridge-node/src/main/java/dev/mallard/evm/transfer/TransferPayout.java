@@ -9,6 +9,7 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.PinnedChain;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -55,12 +56,12 @@ public record TransferPayout(State state, String why) {
   private static Optional<Log> delayOf(ChainFile at, MessageId id, List<Log> logs) {
     BigInteger index = BigInteger.valueOf(id.index());
     for (int i = 0; i < logs.size(); i++) {
-      if (TransferSent.isOf(logs.get(i), at.bridge(), TokenBridge.TRANSFERDELAYED_EVENT)) {
+      if (EventLogs.isOf(logs.get(i), at.bridge(), TokenBridge.TRANSFERDELAYED_EVENT)) {
         var delay = TokenBridge.getTransferDelayedEventFromLog(logs.get(i));
         // A delayed refund has the same event, with an index of the opposite stream.
         boolean isRefund =
             i + 1 < logs.size()
-                && TransferSent.isOf(logs.get(i + 1), at.inbox(), Inbox.ANSWERRECEIVED_EVENT)
+                && EventLogs.isOf(logs.get(i + 1), at.inbox(), Inbox.ANSWERRECEIVED_EVENT)
                 && Inbox.getAnswerReceivedEventFromLog(logs.get(i + 1)).index.equals(index);
         if (delay.source.longValue() == id.stream().source().value()
             && delay.index.equals(index)

@@ -4,15 +4,13 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.EventLogs;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.web3j.abi.EventEncoder;
-import org.web3j.abi.datatypes.Event;
-import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
@@ -32,8 +30,7 @@ public record TransferSent(MessageId id, BridgeAddress sender, String transactio
   }
 
   static List<TransferSent> in(ChainFile file, TransactionReceipt receipt) {
-    return receipt.getLogs().stream()
-        .filter(log -> isOf(log, file.bridge(), TokenBridge.TRANSFERSENT_EVENT))
+    return EventLogs.of(receipt.getLogs(), file.bridge(), TokenBridge.TRANSFERSENT_EVENT).stream()
         .map(TokenBridge::getTransferSentEventFromLog)
         .map(event ->
             new TransferSent(
@@ -43,11 +40,5 @@ public record TransferSent(MessageId id, BridgeAddress sender, String transactio
                 BridgeAddress.fromHex(event.sender),
                 receipt.getTransactionHash()))
         .toList();
-  }
-
-  /** Any contract in a transaction can emit an event of the same shape. */
-  static boolean isOf(Log log, BridgeAddress contract, Event event) {
-    return BridgeAddress.fromHex(log.getAddress()).equals(contract)
-        && log.getTopics().indexOf(EventEncoder.encode(event)) == 0;
   }
 }

@@ -1,6 +1,8 @@
 package dev.mallard.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
+import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ChainContracts.isSomewhere;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;
@@ -110,24 +112,24 @@ public record EpochOutlook(
   public static EpochOutlook read(
       BridgeAddress registry, ChainClient chain, Optional<BridgeAddress> own) throws IOException {
     StakeRegistry contract = ChainContracts.registry(registry, chain);
-    BigInteger epoch = ChainContracts.ask(contract.epoch());
+    BigInteger epoch = ask(contract.epoch());
     Instant now = time(ChainTime.now(chain)).orElseThrow();
     Map<BridgeAddress, BigInteger> present = table(contract, epoch);
     TreeSet<BridgeAddress> keys = new TreeSet<>(present.keySet());
     own.ifPresent(keys::add);
-    keys.addAll(stakes(ChainContracts.ask(contract.candidates())).keySet());
+    keys.addAll(stakes(ask(contract.candidates())).keySet());
     for (long back = 1; back <= EPOCHS_BACK && back < epoch.longValueExact(); back++) {
       keys.addAll(table(contract, epoch.subtract(BigInteger.valueOf(back))).keySet());
     }
     Rules rules =
         new Rules(
-            ChainContracts.outbox(ChainContracts.ask(contract.outbox()), chain),
+            ChainContracts.outbox(ask(contract.outbox()), chain),
             epoch,
             now,
-            ChainContracts.ask(contract.AWAKE_SECONDS()),
-            ChainContracts.ask(contract.epochSecondsMin()),
-            ChainContracts.ask(contract.SILENT_SECONDS()),
-            ChainContracts.ask(contract.epochs(BigInteger.ONE)).component2());
+            ask(contract.AWAKE_SECONDS()),
+            ask(contract.epochSecondsMin()),
+            ask(contract.SILENT_SECONDS()),
+            ask(contract.epochs(BigInteger.ONE)).component2());
     List<Member> members = new ArrayList<>();
     List<Member> formerKeys = new ArrayList<>();
     for (BridgeAddress key : keys) {
@@ -146,14 +148,14 @@ public record EpochOutlook(
     return new EpochOutlook(
         chain.chainId(),
         epoch.longValueExact(),
-        time(ChainContracts.ask(contract.epochs(epoch)).component2()).orElseThrow(),
+        time(ask(contract.epochs(epoch)).component2()).orElseThrow(),
         now,
         chain.refusal(registry.toHex(), contract.endEpoch().encodeFunctionCall()),
-        ChainContracts.isSomewhere(ChainContracts.ask(contract.stakeModule())),
+        isSomewhere(ask(contract.stakeModule())),
         isKnownEverywhere(rules.outbox(), epoch),
         members,
         formerKeys,
-        Duration.ofSeconds(ChainContracts.ask(contract.evidenceSeconds()).longValue()),
+        Duration.ofSeconds(ask(contract.evidenceSeconds()).longValue()),
         version,
         version.has(STAKE_LIMITS)
             ? Optional.of(StakeLimits.read(contract, total))
@@ -171,38 +173,34 @@ public record EpochOutlook(
 
   private static Member member(
       StakeRegistry contract, BridgeAddress key, BigInteger stake, Rules rules) throws IOException {
-    var link = ChainContracts.ask(contract.links(key.toHex()));
-    var node = ChainContracts.ask(contract.nodes(key.toHex()));
-    boolean isListed = ChainContracts.isSomewhere(link.component1());
+    var link = ask(contract.links(key.toHex()));
+    var node = ask(contract.nodes(key.toHex()));
+    boolean isListed = isSomewhere(link.component1());
     Optional<Instant> freeAt =
-        isListed ? Optional.empty() : time(ChainContracts.ask(contract.bondFreeAt(key.toHex())));
+        isListed ? Optional.empty() : time(ask(contract.bondFreeAt(key.toHex())));
     return new Member(
         key,
         stake,
         node.component3().equals(rules.epoch()) ? node.component4() : stake,
         link.component2(),
         isListed,
-        BridgeAddress.fromHex(ChainContracts.ask(contract.ownerOf(key.toHex())))
-            .equals(RegistryReader.NOBODY),
+        BridgeAddress.fromHex(ask(contract.ownerOf(key.toHex()))).equals(RegistryReader.NOBODY),
         node.component4().signum() > 0 && node.component3().equals(rules.epoch()),
         time(node.component2().add(rules.epochMin())).orElseThrow(),
         !rules.now().isAfter(time(node.component1().add(rules.awake())).orElseThrow()),
         time(node.component1().max(rules.firstEpochAt()).add(rules.silent())).orElseThrow(),
         freeAt.filter(rules.now()::isBefore).isPresent()
-            && !isKnownEverywhere(
-                rules.outbox(), ChainContracts.ask(contract.leftFrom(key.toHex()))),
+            && !isKnownEverywhere(rules.outbox(), ask(contract.leftFrom(key.toHex()))),
         freeAt);
   }
 
   private static boolean isKnownEverywhere(Outbox outbox, BigInteger epoch) throws IOException {
-    return ChainContracts.ask(outbox.confirmedAt(epoch)).signum() > 0;
+    return ask(outbox.confirmedAt(epoch)).signum() > 0;
   }
 
   private static Map<BridgeAddress, BigInteger> table(StakeRegistry contract, BigInteger epoch)
       throws IOException {
-    return epoch.signum() == 0
-        ? Map.of()
-        : stakes(ChainContracts.ask(contract.table(epoch)).component1());
+    return epoch.signum() == 0 ? Map.of() : stakes(ask(contract.table(epoch)).component1());
   }
 
   private static Map<BridgeAddress, BigInteger> stakes(List<?> validators) {

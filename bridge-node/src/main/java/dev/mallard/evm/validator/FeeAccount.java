@@ -1,6 +1,7 @@
 package dev.mallard.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
+import static dev.mallard.evm.client.ChainContracts.ask;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
@@ -66,13 +67,13 @@ public final class FeeAccount {
   public static FeeAccount open(
       ChainClient remote, BridgeAddress inbox, RsmId home, BridgeAddress key) throws IOException {
     Inbox contract = inbox(remote, inbox);
-    Outbox outbox = ChainContracts.outbox(ChainContracts.ask(contract.outbox()), remote);
+    Outbox outbox = ChainContracts.outbox(ask(contract.outbox()), remote);
     return new FeeAccount(remote, contract, outbox, home, key);
   }
 
   /** The chains whose validators can earn fees on a chain. */
   public static List<RsmId> earners(ChainClient chain, BridgeAddress inbox) throws IOException {
-    String outbox = ChainContracts.ask(inbox(chain, inbox).outbox());
+    String outbox = ask(inbox(chain, inbox).outbox());
     return Destinations.of(ChainContracts.outbox(outbox, chain)).stream()
         .map(id -> new RsmId(id.longValueExact()))
         .toList();
@@ -82,12 +83,12 @@ public final class FeeAccount {
     if (!chain.hasCode(address.toHex())) {
       throw new IOException("there is no Inbox at " + address.toHex());
     }
-    return Inbox.load(address.toHex(), chain.web3j(), chain.reader(), ChainContracts.UNUSED);
+    return chain.load(Inbox::load, address.toHex());
   }
 
   /** The newest epoch of the home chain that the remote chain knows; 0 if it knows none. */
   public long newestEpoch() throws IOException {
-    return ChainContracts.ask(inbox.stream(home)).component3().longValue();
+    return ask(inbox.stream(home)).component3().longValue();
   }
 
   /** Those of the epochs {@code first..last} in which the key has earned something, in order. */
@@ -108,7 +109,7 @@ public final class FeeAccount {
 
   private Optional<EpochFees> read(long number) throws IOException {
     BigInteger epoch = BigInteger.valueOf(number);
-    BigInteger shared = ChainContracts.ask(outbox.feesEarned(home, epoch));
+    BigInteger shared = ask(outbox.feesEarned(home, epoch));
     // Every delivery adds to what is shared, too.
     Optional<Place> place = shared.signum() == 0 ? Optional.empty() : place(epoch);
     if (place.isEmpty()) {
@@ -116,15 +117,14 @@ public final class FeeAccount {
     }
     int index = place.get().index();
     BigInteger share = shared.multiply(place.get().stake()).divide(place.get().total());
-    BigInteger paid = ChainContracts.ask(outbox.feesPaid(home, epoch, key.toHex()));
+    BigInteger paid = ask(outbox.feesPaid(home, epoch, key.toHex()));
     if (!paysDeliveries) {
       BigInteger due = share.subtract(paid).max(BigInteger.ZERO);
       return Optional.of(new EpochFees(number, index, share, paid, BigInteger.ZERO, due));
     }
-    BigInteger unpaid = ChainContracts.ask(outbox.deliveryFees(home, epoch, key.toHex()));
-    BigInteger claimed = ChainContracts.ask(outbox.deliveryFeesPaid(home, epoch, key.toHex()));
-    BigInteger due =
-        ChainContracts.ask(outbox.feesDue(home, epoch, BigInteger.valueOf(index))).component2();
+    BigInteger unpaid = ask(outbox.deliveryFees(home, epoch, key.toHex()));
+    BigInteger claimed = ask(outbox.deliveryFeesPaid(home, epoch, key.toHex()));
+    BigInteger due = ask(outbox.feesDue(home, epoch, BigInteger.valueOf(index))).component2();
     return Optional.of(
         new EpochFees(number, index, share, paid.add(claimed), unpaid.add(claimed), due));
   }
@@ -160,7 +160,7 @@ public final class FeeAccount {
   /** Empty behind the set's end, and if the remote chain never had a set for the epoch. */
   private Optional<Row> row(BigInteger epoch, int index) throws IOException {
     try {
-      var row = ChainContracts.ask(inbox.validatorAt(home, epoch, BigInteger.valueOf(index)));
+      var row = ask(inbox.validatorAt(home, epoch, BigInteger.valueOf(index)));
       return Optional.of(row.component1())
           .filter(ChainContracts::isSomewhere)
           .map(BridgeAddress::fromHex)

@@ -1,6 +1,7 @@
 package dev.mallard.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+import static dev.mallard.evm.client.ChainContracts.ask;
 
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ContractsVersion;
@@ -9,7 +10,6 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.Destinations;
-import dev.mallard.evm.client.RefusedException;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.web3j.abi.EventEncoder;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
@@ -42,8 +41,6 @@ public final class KeyReuse {
       List.of(
           EventEncoder.encode(StakeRegistry.REGISTERED_EVENT),
           EventEncoder.encode(StakeRegistry.KEYREPLACED_EVENT));
-
-  private static final String ADDRESS_WORD = "0x0{24}\\p{XDigit}{40}";
 
   private final ChainClient chain;
   private final BridgeAddress registry;
@@ -76,7 +73,7 @@ public final class KeyReuse {
    *     are signed here and the chain's history cannot be searched
    */
   public void requireSafe(BridgeAddress key) throws IOException {
-    Digests here = digests(ChainContracts.ask(ChainContracts.registry(registry, chain).outbox()));
+    Digests here = digests(ask(ChainContracts.registry(registry, chain).outbox()));
     if (here == Digests.NAMED) {
       return;
     }
@@ -140,25 +137,16 @@ public final class KeyReuse {
   /** Empty unless the contract names an Outbox that names it as its registry. */
   private Optional<String> outboxOf(BridgeAddress contract) throws IOException {
     Optional<String> outbox =
-        address(contract.toHex(), ChainContracts.registry(contract, chain).outbox());
+        chain
+            .address(contract.toHex(), ChainContracts.registry(contract, chain).outbox())
+            .map(BridgeAddress::toHex);
     if (outbox.isEmpty()) {
       return outbox;
     }
-    return address(outbox.get(), ChainContracts.outbox(outbox.get(), chain).registry())
-        .filter(named -> ChainContracts.isSame(named, contract.toHex()))
+    return chain
+        .address(outbox.get(), ChainContracts.outbox(outbox.get(), chain).registry())
+        .filter(contract::equals)
         .flatMap(named -> outbox);
-  }
-
-  /** What a getter of an unknown contract returns, if that is an address. */
-  private Optional<String> address(String contract, RemoteFunctionCall<String> getter)
-      throws IOException {
-    try {
-      return Optional.ofNullable(chain.call(contract, getter.encodeFunctionCall()))
-          .filter(answer -> answer.matches(ADDRESS_WORD))
-          .map(answer -> "0x" + answer.substring(answer.length() - 40));
-    } catch (RefusedException noSuchGetter) {
-      return Optional.empty();
-    }
   }
 
   private Digests digests(String address) throws IOException {
@@ -168,7 +156,7 @@ public final class KeyReuse {
     Outbox outbox = ChainContracts.outbox(address, chain);
     List<BigInteger> remotes = Destinations.of(outbox);
     for (BigInteger remote : remotes) {
-      if (!ChainContracts.isSomewhere(ChainContracts.ask(outbox.outboxAt(remote)))) {
+      if (!ChainContracts.isSomewhere(ask(outbox.outboxAt(remote)))) {
         return Digests.UNNAMED;
       }
     }

@@ -1,5 +1,8 @@
 package dev.mallard.evm.validator;
 
+import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ChainContracts.isSomewhere;
+
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.chain.evm.KeyProof;
@@ -108,7 +111,7 @@ public final class Registration {
     boolean isNew = outlook.epoch() > 0 && !own.isListed() && own.stakeBehind().signum() == 0;
     if (isNew
         && outlook.limits().filter(StakeLimits::needsAdmission).isPresent()
-        && !ChainContracts.ask(registry.isAdmitted(owner.address()))) {
+        && !ask(registry.isAdmitted(owner.address()))) {
       throw new IOException(
           "chain "
               + chain.chainId()
@@ -117,7 +120,7 @@ public final class Registration {
               + owner.address()
               + " true`, and repeat this command once that is carried out");
     }
-    long places = ChainContracts.ask(registry.validatorsMax()).longValueExact();
+    long places = ask(registry.validatorsMax()).longValueExact();
     return BondPlan.of(outlook, own, bond, bondMin(), places);
   }
 
@@ -184,8 +187,7 @@ public final class Registration {
             100_000,
             () -> !isRegistered(),
             transaction(BigInteger.ZERO, registry.withdraw(key.toHex())));
-    Step block =
-        ChainTime.reaching(chain, owner, ChainContracts.ask(registry.bondFreeAt(key.toHex())));
+    Step block = ChainTime.reaching(chain, owner, ask(registry.bondFreeAt(key.toHex())));
     return new TransactionPlan(chain, owner, BigInteger.ZERO, List.of(block, withdraw));
   }
 
@@ -216,36 +218,34 @@ public final class Registration {
 
   /** The least bond, in wei. */
   public BigInteger bondMin() throws IOException {
-    return ChainContracts.ask(registry.bondMin());
+    return ask(registry.bondMin());
   }
 
   /** Whether a staking module holds the stake: then nobody bonds here. */
   public boolean isStakeElsewhere() throws IOException {
-    return ChainContracts.isSomewhere(ChainContracts.ask(registry.stakeModule()));
+    return isSomewhere(ask(registry.stakeModule()));
   }
 
   /** What the staking module has for the owner, in wei. */
   private BigInteger stakeElsewhere() throws IOException {
-    String module = ChainContracts.ask(registry.stakeModule());
-    return ChainContracts.ask(
-        CosmosStaking.load(module, chain.web3j(), chain.reader(), ChainContracts.UNUSED)
-            .stakeOf(owner.address()));
+    String module = ask(registry.stakeModule());
+    return ask(chain.load(CosmosStaking::load, module).stakeOf(owner.address()));
   }
 
   private boolean isReplaced() throws IOException {
     return isStakeElsewhere()
-        ? !ChainContracts.isSame(ChainContracts.ask(registry.keyOf(owner.address())), key.toHex())
+        ? !ChainContracts.isSame(ask(registry.keyOf(owner.address())), key.toHex())
         : bonded().signum() == 0;
   }
 
   /** Wei that are bonded for the key or noted from the staking module, also after it has left. */
   public BigInteger bonded() throws IOException {
-    return ChainContracts.ask(registry.links(key.toHex())).component2();
+    return ask(registry.links(key.toHex())).component2();
   }
 
   /** Whether the key will be in the epochs to come. */
   private boolean isListed() throws IOException {
-    return ChainContracts.isSomewhere(ChainContracts.ask(registry.links(key.toHex())).component1());
+    return isSomewhere(ask(registry.links(key.toHex())).component1());
   }
 
   private byte[] proof(BridgeSigner signer) {
@@ -264,8 +264,7 @@ public final class Registration {
    * @throws IOException if somebody else has
    */
   public boolean isRegistered() throws IOException {
-    BridgeAddress registrant =
-        BridgeAddress.fromHex(ChainContracts.ask(registry.ownerOf(key.toHex())));
+    BridgeAddress registrant = BridgeAddress.fromHex(ask(registry.ownerOf(key.toHex())));
     if (registrant.equals(BridgeAddress.ZERO)) {
       return false;
     }
@@ -295,7 +294,7 @@ public final class Registration {
   }
 
   private boolean isKnownAt(Endpoint endpoint) throws IOException {
-    List<?> listed = ChainContracts.ask(registry.candidates());
+    List<?> listed = ask(registry.candidates());
     return listed.stream()
         .map(StakeRegistry.Validator.class::cast)
         .anyMatch(validator ->

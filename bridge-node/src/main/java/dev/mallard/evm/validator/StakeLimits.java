@@ -1,7 +1,8 @@
 package dev.mallard.evm.validator;
 
+import static dev.mallard.evm.client.ChainContracts.ask;
+
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.ChainContracts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -41,17 +42,14 @@ public record StakeLimits(BigInteger floor, Optional<Cap> cap, boolean needsAdmi
    * @param total stake of the present epoch
    */
   static StakeLimits read(StakeRegistry registry, BigInteger total) throws IOException {
-    BigInteger room = ChainContracts.ask(registry.bondRoom());
+    BigInteger room = ask(registry.bondRoom());
     Optional<Cap> cap = Optional.empty();
     if (!room.equals(UNCAPPED) && total.signum() > 0) {
-      BigInteger seconds = ChainContracts.ask(registry.growthSeconds()).min(PERIOD_SECONDS_MAX);
-      BigInteger allowance = ceilDiv(total, ChainContracts.ask(registry.GROWTH_PARTS()));
+      BigInteger seconds = ask(registry.growthSeconds()).min(PERIOD_SECONDS_MAX);
+      BigInteger allowance = ceilDiv(total, ask(registry.GROWTH_PARTS()));
       cap = Optional.of(new Cap(room, allowance, Duration.ofSeconds(seconds.longValueExact())));
     }
-    return new StakeLimits(
-        ChainContracts.ask(registry.stakeFloor()),
-        cap,
-        ChainContracts.ask(registry.needsAdmission()));
+    return new StakeLimits(ask(registry.stakeFloor()), cap, ask(registry.needsAdmission()));
   }
 
   private static BigInteger ceilDiv(BigInteger dividend, BigInteger divisor) {

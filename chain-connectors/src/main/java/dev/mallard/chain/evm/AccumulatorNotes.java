@@ -1,8 +1,9 @@
 package dev.mallard.chain.evm;
 
-import static dev.mallard.chain.evm.BridgeAbi.unsigned;
-import static dev.mallard.chain.evm.BridgeAbi.id;
 import static dev.mallard.chain.evm.BridgeAbi.REGISTRY;
+import static dev.mallard.chain.evm.BridgeAbi.id;
+import static dev.mallard.chain.evm.BridgeAbi.unsigned;
+
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SubmissionStatus;
@@ -72,7 +73,11 @@ final class AccumulatorNotes {
     OutboxPast.Way way = past.back(from, next, block);
     hopes = List.of(next, from.count());
     List<byte[]> hashes = way.entryHashes().stream().map(Hash32::toBytes).toList();
-return Optional.of(REGISTRY.noteFormerAcc(id(destination), unsigned(way.to().count()), way.to().acc().toBytes(), hashes).encodeFunctionCall());
+    return Optional.of(
+        REGISTRY
+            .noteFormerAcc(
+                id(destination), unsigned(way.to().count()), way.to().acc().toBytes(), hashes)
+            .encodeFunctionCall());
   }
 
   private Optional<OutboxLogs.Tally> lowest(
@@ -81,7 +86,8 @@ return Optional.of(REGISTRY.noteFormerAcc(id(destination), unsigned(way.to().cou
     List<RpcAnswer> answers =
         endpoint.ask(
             counts.stream()
-                .map(at -> RpcCall.view(registry, REGISTRY.accAt(id(destination), unsigned(at)), "latest"))
+                .map(at ->
+                    RpcCall.view(registry, REGISTRY.accAt(id(destination), unsigned(at)), "latest"))
                 .toList());
     for (int i = 0; i < counts.size(); i++) {
       Hash32 acc = new AbiReader(answers.get(i).object("what is noted").asData()).hash(0);

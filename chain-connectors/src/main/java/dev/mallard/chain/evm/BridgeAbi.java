@@ -1,52 +1,41 @@
 package dev.mallard.chain.evm;
 
-import org.web3j.protocol.core.RemoteFunctionCall;
-import org.web3j.tx.gas.DefaultGasProvider;
-import org.web3j.tx.ReadonlyTransactionManager;
-import org.web3j.tx.TransactionManager;
-import org.web3j.abi.datatypes.Event;
-import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.chain.Delivery;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.chain.Delivery;
-import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
-import org.apache.tuweni.bytes.Bytes;
 import org.web3j.abi.EventEncoder;
-import org.web3j.abi.FunctionEncoder;
-import org.web3j.abi.datatypes.Address;
-import org.web3j.abi.datatypes.DynamicArray;
-import org.web3j.abi.datatypes.DynamicBytes;
-import org.web3j.abi.datatypes.DynamicStruct;
-import org.web3j.abi.datatypes.Function;
-import org.web3j.abi.datatypes.Type;
-import org.web3j.abi.datatypes.generated.Bytes32;
-import org.web3j.abi.datatypes.generated.Uint32;
-import org.web3j.abi.datatypes.generated.Uint64;
-import org.web3j.abi.datatypes.generated.Uint8;
-import org.web3j.abi.datatypes.generated.Uint96;
+import org.web3j.abi.datatypes.Event;
 import org.web3j.crypto.Hash;
-import org.web3j.utils.Numeric;
+import org.web3j.protocol.Web3j;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.tx.ReadonlyTransactionManager;
+import org.web3j.tx.TransactionManager;
+import org.web3j.tx.gas.DefaultGasProvider;
 
-/** The calls and events that the connector speaks, from the generated wrappers ([OUT-1], [DLV-1]). */
+/**
+ * The calls and events that the connector speaks, from the generated wrappers ([OUT-1], [DLV-1]).
+ */
 final class BridgeAbi {
+  @SuppressWarnings("NullAway") // encoding needs no connection
+  private static final Web3j OFFLINE = null;
+
   private static final String NOWHERE = BridgeAddress.ZERO.toHex();
-  private static final TransactionManager NO_SENDER = new ReadonlyTransactionManager(null, NOWHERE);
+  private static final TransactionManager NO_SENDER =
+      new ReadonlyTransactionManager(OFFLINE, NOWHERE);
   private static final DefaultGasProvider NO_GAS = new DefaultGasProvider();
 
   /** {@code Sent}: an entry left this chain ([OUT-1]). */
-  static final Hash32 SENT =
-      topic(Outbox.SENT_EVENT);
+  static final Hash32 SENT = topic(Outbox.SENT_EVENT);
 
   /** {@code Delivered}: entries were accepted here ([DLV-1]). */
-  static final Hash32 DELIVERED =
-      topic(Inbox.DELIVERED_EVENT);
+  static final Hash32 DELIVERED = topic(Inbox.DELIVERED_EVENT);
 
   /** {@code EntryFailed}: why an entry failed. */
   static final Hash32 ENTRY_FAILED = topic(Inbox.ENTRYFAILED_EVENT);
@@ -58,13 +47,12 @@ final class BridgeAbi {
   static final Hash32 RECEIPT_RECEIVED = topic(Inbox.RECEIPTRECEIVED_EVENT);
 
   /** {@code AnswerReceived}: the sender of an entry was told what became of it. */
-  static final Hash32 ANSWER_RECEIVED =
-      topic(Inbox.ANSWERRECEIVED_EVENT);
+  static final Hash32 ANSWER_RECEIVED = topic(Inbox.ANSWERRECEIVED_EVENT);
 
   // These only encode calls: responses are untrusted, and go through AbiReader.
-  static final Outbox OUTBOX = Outbox.load(NOWHERE, null, NO_SENDER, NO_GAS);
-  static final Inbox INBOX = Inbox.load(NOWHERE, null, NO_SENDER, NO_GAS);
-  static final StakeRegistry REGISTRY = StakeRegistry.load(NOWHERE, null, NO_SENDER, NO_GAS);
+  static final Outbox OUTBOX = Outbox.load(NOWHERE, OFFLINE, NO_SENDER, NO_GAS);
+  static final Inbox INBOX = Inbox.load(NOWHERE, OFFLINE, NO_SENDER, NO_GAS);
+  static final StakeRegistry REGISTRY = StakeRegistry.load(NOWHERE, OFFLINE, NO_SENDER, NO_GAS);
 
   private BridgeAbi() {}
 
@@ -73,13 +61,15 @@ final class BridgeAbi {
     return OUTBOX.stream(id(other)).encodeFunctionCall();
   }
 
-
-
-
-
   static String deliver(Delivery delivery) {
     CertificateCallData signed = CertificateCallData.of(delivery.signers(), delivery.signatures());
-    Inbox.Certificate certificate = new Inbox.Certificate(unsigned(delivery.epoch().number()), unsigned(delivery.sequence()), delivery.header().toBytes(), signed.signers().toArrayUnsafe(), signed.signatures().toArrayUnsafe());
+    Inbox.Certificate certificate =
+        new Inbox.Certificate(
+            unsigned(delivery.epoch().number()),
+            unsigned(delivery.sequence()),
+            delivery.header().toBytes(),
+            signed.signers().toArrayUnsafe(),
+            signed.signatures().toArrayUnsafe());
     List<Inbox.Entry> entries = delivery.entries().stream().map(InboxCalls::entry).toList();
     return INBOX.deliver(id(delivery.stream().source()), entries, certificate).encodeFunctionCall();
   }
@@ -100,8 +90,8 @@ final class BridgeAbi {
   }
 
   static Hash32 topic(Event event) {
- return Hash32.fromHex(EventEncoder.encode(event));
- }
+    return Hash32.fromHex(EventEncoder.encode(event));
+  }
 
   /** The four bytes that name a function or an error, {@code 0x} and eight digits. */
   static String selector(String signature) {
@@ -109,11 +99,9 @@ final class BridgeAbi {
   }
 
   /** Reads an unsigned 64-bit value whose top bit may be set. */
-  static BigInteger unsigned(long value) { return new BigInteger(Long.toUnsignedString(value)); }
-
-
-
-
+  static BigInteger unsigned(long value) {
+    return new BigInteger(Long.toUnsignedString(value));
+  }
 
   /** A chain's id as the wrappers take it. */
   static BigInteger id(RsmId chain) {
@@ -123,6 +111,7 @@ final class BridgeAbi {
   /** Whether deployed code, in hex, pushes a function's selector, as its dispatcher does. */
   static boolean dispatches(String code, RemoteFunctionCall<?> call) {
     String push4 = "63";
-    return code.toLowerCase(Locale.ROOT).contains(push4 + call.encodeFunctionCall().substring(2, 10));
+    return code.toLowerCase(Locale.ROOT)
+        .contains(push4 + call.encodeFunctionCall().substring(2, 10));
   }
 }

@@ -1,14 +1,15 @@
 package dev.mallard.chain.evm;
 
-import java.math.BigInteger;
-import static dev.mallard.chain.evm.BridgeAbi.id;
 import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
+import static dev.mallard.chain.evm.BridgeAbi.id;
+
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
 import java.util.Optional;
 import org.web3j.utils.Numeric;
 
@@ -48,7 +49,7 @@ public final class BundleLimitsReader {
       return Optional.of(BundleLimits.V1);
     }
     RpcCall call = RpcCall.view(outbox, OUTBOX.limits(id(destination)), finalized);
-AbiReader fields = new AbiReader(endpoint.ask(call).object("the bundle limits").asData());
+    AbiReader fields = new AbiReader(endpoint.ask(call).object("the bundle limits").asData());
     long gas = limit(fields.number(0), BundleLimits.V1.gasMax());
     int entries = (int) limit(fields.number(1), BundleLimits.V1.entriesMax());
     int payloadBytes = (int) limit(fields.number(2), BundleLimits.V1.payloadBytesMax());

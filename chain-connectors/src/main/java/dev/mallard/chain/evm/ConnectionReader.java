@@ -1,8 +1,8 @@
 package dev.mallard.chain.evm;
 
-import static dev.mallard.chain.evm.BridgeAbi.id;
 import static dev.mallard.chain.evm.BridgeAbi.INBOX;
 import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
+import static dev.mallard.chain.evm.BridgeAbi.id;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 
@@ -12,11 +12,9 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.web3j.utils.Numeric;
 
 /** Reads what contracts version 2 record about a connection. Thread-safe. */
 final class ConnectionReader {
@@ -83,7 +81,6 @@ final class ConnectionReader {
         },
         outbox);
   }
-
 
   private static AbiReader words(RpcEndpoint endpoint, RpcCall call) throws EndpointFaultException {
     return new AbiReader(endpoint.ask(call).object("the contract's answer").asData());

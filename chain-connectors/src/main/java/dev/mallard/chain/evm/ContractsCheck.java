@@ -2,6 +2,7 @@ package dev.mallard.chain.evm;
 
 import static dev.mallard.chain.evm.BridgeAbi.INBOX;
 import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
+
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Mistake;
 import dev.mallard.stake.BridgeAddress;

@@ -1,6 +1,7 @@
 package dev.mallard.chain.evm;
 
 import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
+
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.List;
@@ -23,7 +24,6 @@ public record ContractsVersion(long major, long minor) {
 
   /** What this program deploys. */
   public static final ContractsVersion CURRENT = new ContractsVersion(2, 0);
-
 
   /** Sends one request. */
   @FunctionalInterface

@@ -1,8 +1,9 @@
 package dev.mallard.chain.evm;
 
-import static dev.mallard.chain.evm.BridgeAbi.id;
 import static dev.mallard.chain.evm.BridgeAbi.INBOX;
 import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
+import static dev.mallard.chain.evm.BridgeAbi.id;
+
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;

@@ -1,10 +1,10 @@
 package dev.mallard.chain.evm;
 
-import dev.mallard.stake.BridgeAddress;
-import java.math.BigInteger;
+import dev.mallard.chain.Delivery;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.chain.Delivery;
+import dev.mallard.stake.BridgeAddress;
+import java.math.BigInteger;
 
 /** Call data for the Inbox, for programs that send their own transactions. */
 public final class InboxCalls {
@@ -17,6 +17,14 @@ public final class InboxCalls {
 
   /** An entry as the Inbox's functions take it. */
   public static Inbox.Entry entry(OutboxEntry entry) {
-    return new Inbox.Entry(BigInteger.valueOf(entry.index()), BridgeAddress.of(entry.sender().toArrayUnsafe()).toHex(), BridgeAddress.of(entry.recipient().toArrayUnsafe()).toHex(), BigInteger.valueOf(entry.gasLimit()), BigInteger.valueOf(entry.flags()), BridgeAbi.unsigned(entry.deadlineSeconds()), entry.fee(), entry.payload().toArrayUnsafe());
+    return new Inbox.Entry(
+        BigInteger.valueOf(entry.index()),
+        BridgeAddress.of(entry.sender().toArrayUnsafe()).toHex(),
+        BridgeAddress.of(entry.recipient().toArrayUnsafe()).toHex(),
+        BigInteger.valueOf(entry.gasLimit()),
+        BigInteger.valueOf(entry.flags()),
+        BridgeAbi.unsigned(entry.deadlineSeconds()),
+        entry.fee(),
+        entry.payload().toArrayUnsafe());
   }
 }

@@ -1,8 +1,9 @@
 package dev.mallard.chain.evm;
 
-import static dev.mallard.chain.evm.BridgeAbi.unsigned;
-import static dev.mallard.chain.evm.BridgeAbi.id;
 import static dev.mallard.chain.evm.BridgeAbi.INBOX;
+import static dev.mallard.chain.evm.BridgeAbi.id;
+import static dev.mallard.chain.evm.BridgeAbi.unsigned;
+
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
@@ -89,7 +90,8 @@ final class InboxReader {
 
   /** As ChainConnector.remoteStakeTable; at a finalized block, where an epoch never changes. */
   StakeTable stakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
-    RpcCall call = RpcCall.view(inbox, INBOX.stakeTable(id(source), unsigned(epoch.number())), "finalized");
+    RpcCall call =
+        RpcCall.view(inbox, INBOX.stakeTable(id(source), unsigned(epoch.number())), "finalized");
     return pool.read(
         "the validator set of chain " + source + ", epoch " + epoch,
         endpoint -> stakeTable(source, epoch, endpoint.ask(call)));

@@ -1,9 +1,9 @@
 package dev.mallard.chain.evm;
 
-import dev.mallard.contracts.TokenBridge;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.util.List;
@@ -16,12 +16,9 @@ import java.util.concurrent.TimeUnit;
  * @param bridge its address
  */
 record PayoutEvents(BridgeAddress bridge) {
-  private static final Hash32 DELAYED =
-      BridgeAbi.topic(TokenBridge.TRANSFERDELAYED_EVENT);
-  private static final Hash32 RELEASED =
-      BridgeAbi.topic(TokenBridge.DELAYEDRELEASED_EVENT);
-  private static final Hash32 CANCELLED =
-      BridgeAbi.topic(TokenBridge.DELAYEDCANCELLED_EVENT);
+  private static final Hash32 DELAYED = BridgeAbi.topic(TokenBridge.TRANSFERDELAYED_EVENT);
+  private static final Hash32 RELEASED = BridgeAbi.topic(TokenBridge.DELAYEDRELEASED_EVENT);
+  private static final Hash32 CANCELLED = BridgeAbi.topic(TokenBridge.DELAYEDCANCELLED_EVENT);
   private static final List<Hash32> EVENTS = List.of(DELAYED, RELEASED, CANCELLED);
 
   /** Of all streams: a payment that ends does not say from where it came. */

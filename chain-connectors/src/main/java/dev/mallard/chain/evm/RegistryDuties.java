@@ -1,22 +1,18 @@
 package dev.mallard.chain.evm;
 
-import static dev.mallard.chain.evm.BridgeAbi.unsigned;
 import static dev.mallard.chain.evm.BridgeAbi.REGISTRY;
+import static dev.mallard.chain.evm.BridgeAbi.unsigned;
+
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.stake.BridgeAddress;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.web3j.abi.FunctionEncoder;
-import org.web3j.abi.datatypes.Address;
-import org.web3j.abi.datatypes.Function;
-import org.web3j.utils.Numeric;
 
 /**
  * Says that the node runs, ends epochs, and has a chain's staking module looked at.
@@ -172,7 +168,9 @@ final class RegistryDuties implements ValidatorDuties {
     }
     lastPart = minute;
     long place = (minute + before) % PARTS * PART;
-    return calls.send(REGISTRY.noteLosses(unsigned(place)).encodeFunctionCall(), "that some validators have lost stake");
+    return calls.send(
+        REGISTRY.noteLosses(unsigned(place)).encodeFunctionCall(),
+        "that some validators have lost stake");
   }
 
   private Look look(RpcEndpoint endpoint) throws EndpointFaultException {
@@ -199,5 +197,4 @@ final class RegistryDuties implements ValidatorDuties {
   private static AbiReader words(RpcAnswer answer) throws EndpointFaultException {
     return new AbiReader(answer.object("the StakeRegistry's answer").asData());
   }
-
 }

@@ -1,8 +1,8 @@
 package dev.mallard.chain.evm;
 
-import org.web3j.protocol.core.RemoteFunctionCall;
-import static dev.mallard.chain.evm.BridgeAbi.unsigned;
 import static dev.mallard.chain.evm.BridgeAbi.REGISTRY;
+import static dev.mallard.chain.evm.BridgeAbi.unsigned;
+
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.ValidatorList;
@@ -18,10 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.web3j.abi.FunctionEncoder;
-import org.web3j.abi.datatypes.Address;
-import org.web3j.abi.datatypes.Function;
-import org.web3j.abi.datatypes.generated.Uint64;
+import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * Reads the StakeRegistry contract of a chain, always at a finalized block: what it tells cannot be
@@ -108,12 +105,14 @@ public final class RegistryReader implements ValidatorList {
         "the bond of " + key,
         endpoint -> {
           AbiReader link =
-              answer(endpoint, RpcCall.view(contract, REGISTRY.links(key.toHex()), "latest"), "the newest block");
+              answer(
+                  endpoint,
+                  RpcCall.view(contract, REGISTRY.links(key.toHex()), "latest"),
+                  "the newest block");
           return !link.address(0).equals(BridgeAddress.ZERO)
               || link.unsigned(1, STAKE_BITS).signum() > 0;
         });
   }
-
 
   private String noEpoch() {
     return "StakeRegistry " + contract + " of chain " + chain + " has no epoch yet";
@@ -148,9 +147,7 @@ public final class RegistryReader implements ValidatorList {
   private AbiReader call(RpcEndpoint endpoint, RemoteFunctionCall<?> function, BlockRef at)
       throws EndpointFaultException {
     return answer(
-        endpoint,
-        RpcCall.view(contract, function, at),
-        "the finalized block " + at.number());
+        endpoint, RpcCall.view(contract, function, at), "the finalized block " + at.number());
   }
 
   private AbiReader answer(RpcEndpoint endpoint, RpcCall call, String block)

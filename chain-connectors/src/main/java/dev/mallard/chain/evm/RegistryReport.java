@@ -1,16 +1,17 @@
 package dev.mallard.chain.evm;
 
-import dev.mallard.contracts.StakeRegistry;
-import static dev.mallard.chain.evm.BridgeAbi.unsigned;
-import static dev.mallard.chain.evm.BridgeAbi.id;
-import static dev.mallard.chain.evm.BridgeAbi.REGISTRY;
 import static dev.mallard.chain.evm.BridgeAbi.OUTBOX;
+import static dev.mallard.chain.evm.BridgeAbi.REGISTRY;
+import static dev.mallard.chain.evm.BridgeAbi.id;
+import static dev.mallard.chain.evm.BridgeAbi.unsigned;
+
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.LieReport;
 import dev.mallard.chain.SignedStatement;
+import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -188,8 +189,16 @@ final class RegistryReport implements LieReport {
 
   private Stage show(SignedStatement lie, ChainHeads now) throws ChainUnavailableException {
     // A Byzantine validator may sign any 64 bits.
-    StakeRegistry.Attestation attestation = new StakeRegistry.Attestation(id(lie.stream().destination()), unsigned(lie.epoch().number()), unsigned(lie.sequence()), unsigned(lie.count()), lie.acc().toBytes(), lie.header().toBytes());
-    String report = REGISTRY.report(attestation, lie.signature().toArrayUnsafe()).encodeFunctionCall();
+    StakeRegistry.Attestation attestation =
+        new StakeRegistry.Attestation(
+            id(lie.stream().destination()),
+            unsigned(lie.epoch().number()),
+            unsigned(lie.sequence()),
+            unsigned(lie.count()),
+            lie.acc().toBytes(),
+            lie.header().toBytes());
+    String report =
+        REGISTRY.report(attestation, lie.signature().toArrayUnsafe()).encodeFunctionCall();
     Optional<String> refusal = calls.refusal(report, "latest");
     if (refusal.isEmpty()) {
       return tell(report, "that " + signer + " has signed what was never sent");

@@ -1,11 +1,11 @@
 package dev.mallard.chain.evm;
 
-import org.web3j.protocol.core.RemoteFunctionCall;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.util.List;
 import java.util.Map;
+import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * One JSON-RPC call.

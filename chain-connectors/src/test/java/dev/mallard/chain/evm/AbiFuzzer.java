@@ -1,10 +1,10 @@
 package dev.mallard.chain.evm;
 
-import dev.mallard.contracts.TokenBridge;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
+import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.Hash32;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -16,8 +16,7 @@ public final class AbiFuzzer {
   private static final int WORD_BYTES = 32;
   private static final BlockHead HEAD = new BlockHead(new BlockRef(1, Hash32.ZERO), Hash32.ZERO, 1);
   private static final Hash32 ONE = Hash32.of(words(1));
-  private static final Hash32 DELAYED =
-      BridgeAbi.topic(TokenBridge.TRANSFERDELAYED_EVENT);
+  private static final Hash32 DELAYED = BridgeAbi.topic(TokenBridge.TRANSFERDELAYED_EVENT);
   private static final ContractErrors ERRORS = new ContractErrors();
 
   private interface Reading {

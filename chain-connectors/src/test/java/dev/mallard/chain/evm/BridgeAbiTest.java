@@ -25,24 +25,40 @@ final class BridgeAbiTest {
 
   @Test
   void eventsHaveTheTopicsOfVersion1() {
-    assertTopic("Sent(uint64,uint64,address,address,uint32,uint8,uint64,uint96,bytes,bytes32)", BridgeAbi.SENT);
-    assertTopic("Delivered(uint64,uint64,uint64,uint64,bytes32,address,bytes)", BridgeAbi.DELIVERED);
+    assertTopic(
+        "Sent(uint64,uint64,address,address,uint32,uint8,uint64,uint96,bytes,bytes32)",
+        BridgeAbi.SENT);
+    assertTopic(
+        "Delivered(uint64,uint64,uint64,uint64,bytes32,address,bytes)", BridgeAbi.DELIVERED);
     assertTopic("EntryFailed(uint64,uint64,bytes)", BridgeAbi.ENTRY_FAILED);
     assertTopic("Retried(uint64,uint64)", BridgeAbi.RETRIED);
     assertTopic("ReceiptReceived(uint64,uint64,bytes,uint256)", BridgeAbi.RECEIPT_RECEIVED);
     assertTopic("AnswerReceived(uint64,uint64,uint8,bytes,bool,uint64)", BridgeAbi.ANSWER_RECEIVED);
-    assertTopic("TransferDelayed(uint64,uint64,uint256,uint256)", BridgeAbi.topic(TokenBridge.TRANSFERDELAYED_EVENT));
-    assertTopic("DelayedReleased(uint256,address,address,uint256)", BridgeAbi.topic(TokenBridge.DELAYEDRELEASED_EVENT));
-    assertTopic("DelayedCancelled(uint256,address,address,uint256)", BridgeAbi.topic(TokenBridge.DELAYEDCANCELLED_EVENT));
+    assertTopic(
+        "TransferDelayed(uint64,uint64,uint256,uint256)",
+        BridgeAbi.topic(TokenBridge.TRANSFERDELAYED_EVENT));
+    assertTopic(
+        "DelayedReleased(uint256,address,address,uint256)",
+        BridgeAbi.topic(TokenBridge.DELAYEDRELEASED_EVENT));
+    assertTopic(
+        "DelayedCancelled(uint256,address,address,uint256)",
+        BridgeAbi.topic(TokenBridge.DELAYEDCANCELLED_EVENT));
   }
 
   @Test
   void callsHaveTheSelectorsOfVersion1() {
     Bytes party = Bytes.wrap(BridgeAddress.ZERO.toBytes());
-    Inbox.Entry entry = InboxCalls.entry(new OutboxEntry(1, party, party, 0, 0, -1, ONE, Bytes.EMPTY));
-    assertSelector("deliver(uint64,(uint64,address,address,uint32,uint8,uint64,uint96,bytes)[],(uint64,uint64,bytes32,bytes,bytes))", INBOX.deliver(ONE, List.of(entry), new Inbox.Certificate(ONE, ONE, WORD, WORD, WORD)));
-    assertSelector("report((uint64,uint64,uint64,uint64,bytes32,bytes32),bytes)", REGISTRY.report(new StakeRegistry.Attestation(ONE, ONE, ONE, ONE, WORD, WORD), WORD));
-    assertSelector("noteFormerAcc(uint64,uint64,bytes32,bytes32[])", REGISTRY.noteFormerAcc(ONE, ONE, WORD, List.of(WORD)));
+    Inbox.Entry entry =
+        InboxCalls.entry(new OutboxEntry(1, party, party, 0, 0, -1, ONE, Bytes.EMPTY));
+    assertSelector(
+        "deliver(uint64,(uint64,address,address,uint32,uint8,uint64,uint96,bytes)[],(uint64,uint64,bytes32,bytes,bytes))",
+        INBOX.deliver(ONE, List.of(entry), new Inbox.Certificate(ONE, ONE, WORD, WORD, WORD)));
+    assertSelector(
+        "report((uint64,uint64,uint64,uint64,bytes32,bytes32),bytes)",
+        REGISTRY.report(new StakeRegistry.Attestation(ONE, ONE, ONE, ONE, WORD, WORD), WORD));
+    assertSelector(
+        "noteFormerAcc(uint64,uint64,bytes32,bytes32[])",
+        REGISTRY.noteFormerAcc(ONE, ONE, WORD, List.of(WORD)));
     assertSelector("stream(uint64)", OUTBOX.stream(ONE));
     assertSelector("feesHeld(uint64)", OUTBOX.feesHeld(ONE));
     assertSelector("firstEpoch(uint64)", OUTBOX.firstEpoch(ONE));
@@ -74,6 +90,7 @@ final class BridgeAbiTest {
   }
 
   private static void assertSelector(String signature, RemoteFunctionCall<?> call) {
-    assertEquals(BridgeAbi.selector(signature), call.encodeFunctionCall().substring(0, 10), signature);
+    assertEquals(
+        BridgeAbi.selector(signature), call.encodeFunctionCall().substring(0, 10), signature);
   }
 }

@@ -222,7 +222,10 @@ final class RealContracts {
 
   /** The accumulator that the registry has for a count of the stream to the other chain. */
   Hash32 noted(long count) {
-    String data = BridgeAbi.REGISTRY.accAt(BridgeAbi.id(source), BridgeAbi.unsigned(count)).encodeFunctionCall();
+    String data =
+        BridgeAbi.REGISTRY
+            .accAt(BridgeAbi.id(source), BridgeAbi.unsigned(count))
+            .encodeFunctionCall();
     return Hash32.fromHex(
         anvil
             .rpc("eth_call", Map.of("to", registry.toHex(), "data", data), "latest")

@@ -17,6 +17,7 @@ import dev.mallard.evm.deploy.ConnectionComparison.Severity;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.deploy.RegistryRules;
+import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -201,7 +202,10 @@ final class DeployCommandTest {
   private List<Step> steps(ChainFile file) throws IOException {
     Wallet admin = chain.admin();
     RegistryRules rules = RegistryRules.usual(BigInteger.ONE);
-    return new ContractDeployment(file, chain.client, admin, admin.address(), rules).work().steps();
+    return new ContractDeployment(
+            file, chain.client, admin, admin.address(), rules, Safeguards.DEFAULT)
+        .work()
+        .steps();
   }
 
   /** Of a deployment that must be complete. */

@@ -16,6 +16,7 @@ import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.RegistryRules;
+import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -163,7 +164,7 @@ final class ChainConnectionTest {
     Wallet admin = Wallet.open(client, 0);
     ChainFile file = ContractDeployment.plan(client, chain.rpcUrl(), admin, List.of());
     RegistryRules rules = RegistryRules.usual(BigInteger.ONE);
-    new ContractDeployment(file, client, admin, admin.address(), rules)
+    new ContractDeployment(file, client, admin, admin.address(), rules, Safeguards.DEFAULT)
         .work()
         .open()
         .carryOut(step -> {});

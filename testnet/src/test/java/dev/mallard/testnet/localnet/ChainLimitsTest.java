@@ -126,7 +126,7 @@ final class ChainLimitsTest {
       carryOut(council.proposing(validator, open, open.encode(places, new byte[0])));
       assertRefused(
           "Outbox.setBundleLimits 62 4587344 64 65536",
-          () -> council.checkTable(1, id -> b.end.file()));
+          () -> council.checkTable(1, id -> b.end.file(), warning -> {}));
       CouncilCall set = CouncilCall.named("Outbox.setBundleLimits").orElseThrow();
       carryOut(
           council.proposing(
@@ -134,16 +134,16 @@ final class ChainLimitsTest {
       a.rpc.order("evm_increaseTime", 11);
       a.rpc.order("anvil_mine", 1);
       carryOut(council.making(validator, 2));
-      council.checkTable(1, id -> b.end.file());
+      council.checkTable(1, id -> b.end.file(), warning -> {});
       carryOut(council.making(validator, 1));
       assertEquals(new BundleLimits(32, 20_000, 4_587_344), limitsAtNode(a, b));
 
       CouncilCall add = CouncilCall.named("Inbox.addSource").orElseThrow();
-      byte[] validators = CouncilClient.validatorsOf(b.end.file(), b.end.chain());
+      byte[] validators = b.end.deployed().tableUpdate(b.end.deployed().finalEpoch());
       carryOut(council.proposing(validator, add, add.encode(List.of("62"), validators)));
       a.rpc.order("evm_increaseTime", 11);
       a.rpc.order("anvil_mine", 1);
-      council.checkTable(3, id -> b.end.file());
+      council.checkTable(3, id -> b.end.file(), warning -> {});
       carryOut(council.making(validator, 3));
       carryOut(b.connection(a));
       carryOut(b.connection(a));

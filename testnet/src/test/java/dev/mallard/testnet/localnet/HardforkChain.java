@@ -29,6 +29,7 @@ import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.RegistryRules;
+import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.registry.Endpoint;
@@ -106,7 +107,9 @@ final class HardforkChain implements AutoCloseable {
     if (isVersion1) {
       ReleasedContracts.deploy(1, file, client, admin, rules, 4);
     }
-    carryOut(new ContractDeployment(file, client, admin, admin.address(), rules).work());
+    carryOut(
+        new ContractDeployment(file, client, admin, admin.address(), rules, Safeguards.DEFAULT)
+            .work());
     BridgeKey key = validatorKey();
     rpc.order("anvil_setBalance", key.address().toHex(), "0x3635c9adc5dea00000");
     carryOut(

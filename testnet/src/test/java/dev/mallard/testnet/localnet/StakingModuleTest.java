@@ -12,6 +12,7 @@ import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.RegistryRules;
+import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.stake.RsmId;
@@ -82,7 +83,9 @@ final class StakingModuleTest {
   private static void follow(ChainClient client, BftChain chain, Path homes) throws IOException {
     Wallet admin = Wallet.open(client, 0);
     ChainFile file = ContractDeployment.plan(client, chain.rpcUrl(), admin, List.of());
-    carryOut(new ContractDeployment(file, client, admin, admin.address(), RULES).work());
+    carryOut(
+        new ContractDeployment(file, client, admin, admin.address(), RULES, Safeguards.DEFAULT)
+            .work());
     StakeRegistry registry =
         StakeRegistry.load(
             file.registry().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
