@@ -19,8 +19,9 @@ record ServicesView(List<NodeService> services) implements MetricSource {
   public void writeTo(PrometheusText text) {
     for (NodeService service : services) {
       for (NodeService.Gauge gauge : service.metrics()) {
-        text.gauge(
-            gauge.name(), gauge.help(), gauge.value(), gauge.labels().toArray(String[]::new));
+        String name =
+            gauge.name().startsWith("mallard_") ? gauge.name() : "mallard_" + gauge.name();
+        text.gauge(name, gauge.help(), gauge.value(), gauge.labels().toArray(String[]::new));
       }
     }
   }

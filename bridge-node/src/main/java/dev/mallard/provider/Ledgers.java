@@ -30,7 +30,7 @@ public final class Ledgers {
     Optional<URI> parsed;
     try {
       parsed = provider.parse(url);
-    } catch (IllegalArgumentException malformed) {
+    } catch (RuntimeException malformed) { // its message may quote the URL
       parsed = Optional.empty();
     }
     if (parsed.isEmpty()) {

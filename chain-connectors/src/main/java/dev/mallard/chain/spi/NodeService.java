@@ -7,6 +7,7 @@ public interface NodeService extends AutoCloseable {
   /**
    * One sample of a Prometheus gauge.
    *
+   * @param name gets the prefix {@code mallard_} if it lacks it
    * @param labels name, value, name, value …
    */
   record Gauge(String name, String help, double value, List<String> labels) {}
