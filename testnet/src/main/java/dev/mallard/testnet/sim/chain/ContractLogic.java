@@ -14,10 +14,6 @@ import dev.mallard.stake.StakeTables;
  * @param accumulator of Outbox and Inbox; best one {@link RememberedAccumulator} for a whole run
  */
 public record ContractLogic(InboxRules rules, Application application, Accumulator accumulator) {
-  /** With an accumulator that nobody shares. */
-  public ContractLogic(InboxRules rules, Application application) {
-    this(rules, application, new RememberedAccumulator());
-  }
 
   /** As they should be, for the chain {@code id} with an Inbox there. */
   public static ContractLogic of(

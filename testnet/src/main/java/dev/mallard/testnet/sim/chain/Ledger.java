@@ -1,7 +1,6 @@
 package dev.mallard.testnet.sim.chain;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -55,11 +54,6 @@ public final class Ledger {
   /** What was minted here. */
   public long minted() {
     return minted;
-  }
-
-  /** Everything that holds now, oldest first; a view. */
-  public List<Posting> postings() {
-    return Collections.unmodifiableList(postings);
   }
 
   /** Locks value for an outgoing entry. */

@@ -52,7 +52,12 @@ public final class VirtualJournal implements Journal {
     CRASHED
   }
 
-  private VirtualJournal(
+  /**
+   * Begins a life over what earlier ones left on the disk.
+   *
+   * @param syncMillis how long the next fsync takes
+   */
+  public VirtualJournal(
       VirtualDisk disk,
       StoreIdentity identity,
       StoreLimits limits,
@@ -65,20 +70,6 @@ public final class VirtualJournal implements Journal {
     this.queue = new CommitQueue(disk.name(), limits, metrics);
     this.steps =
         new JournalSteps(disk, identity, limits, metrics, () -> timeline.now() * NANOS_PER_MILLI);
-  }
-
-  /**
-   * Begins a life over what earlier ones left on the disk.
-   *
-   * @param syncMillis how long the next fsync takes
-   */
-  public static VirtualJournal open(
-      VirtualDisk disk,
-      StoreIdentity identity,
-      StoreLimits limits,
-      Timeline timeline,
-      LongSupplier syncMillis) {
-    return new VirtualJournal(disk, identity, limits, timeline, syncMillis);
   }
 
   @Override

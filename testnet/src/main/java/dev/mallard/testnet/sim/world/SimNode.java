@@ -83,7 +83,7 @@ public final class SimNode {
 
   private void startProcess() throws StoreException {
     VirtualJournal opened =
-        VirtualJournal.open(
+        new VirtualJournal(
             disk,
             new StoreIdentity(
                 table().rsm(),

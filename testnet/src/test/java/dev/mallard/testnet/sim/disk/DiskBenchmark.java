@@ -36,7 +36,7 @@ final class DiskBenchmark {
       VirtualDisk disk = new VirtualDisk("benchmark");
       long begun = System.nanoTime();
       VirtualJournal journal =
-          VirtualJournal.open(disk, Records.identity(), StoreLimits.defaults(), timeline, () -> 1);
+          new VirtualJournal(disk, Records.identity(), StoreLimits.defaults(), timeline, () -> 1);
       for (List<StoreWrite> commit : commits) {
         var _ = journal.commit(commit);
         while (timeline.advance(timeline.now() + 2)) {

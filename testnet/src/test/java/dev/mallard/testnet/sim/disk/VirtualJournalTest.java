@@ -46,7 +46,7 @@ final class VirtualJournalTest {
   }
 
   private VirtualJournal open() {
-    return VirtualJournal.open(
+    return new VirtualJournal(
         disk, Records.identity(), StoreLimits.defaults(), timeline, () -> SYNC_MILLIS);
   }
 
@@ -137,7 +137,7 @@ final class VirtualJournalTest {
   }
 
   private VirtualJournal open(VirtualDisk fresh) {
-    return VirtualJournal.open(
+    return new VirtualJournal(
         fresh, Records.identity(), StoreLimits.defaults(), timeline, () -> SYNC_MILLIS);
   }
 
@@ -246,7 +246,7 @@ final class VirtualJournalTest {
       long durable = 0;
       for (int life = 0; life < LIVES; life++) {
         VirtualJournal living =
-            VirtualJournal.open(
+            new VirtualJournal(
                 fresh,
                 Records.identity(),
                 StoreLimits.defaults(),
