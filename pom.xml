@@ -68,6 +68,7 @@
     <jackson-annotations.version>2.21</jackson-annotations.version>
     <kotlin.version>2.3.10</kotlin.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <prometheus.version>1.4.3</prometheus.version>
     <logback.version>1.5.18</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -164,6 +165,16 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-model</artifactId>
+        <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>

@@ -1,7 +1,4 @@
-/**
- * REST: OpenAPI first, one handler an operation; reads what the runtime publishes, never blocks an
- * event loop.
- */
+/** REST: wires the operations of the OpenAPI document to the HTTP server. */
 @NullMarked
 package dev.mallard.api;
 

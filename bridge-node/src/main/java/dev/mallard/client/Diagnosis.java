@@ -1,21 +1,23 @@
 package dev.mallard.client;
 
+import dev.mallard.api.json.Json;
+import dev.mallard.api.json.PeersJson;
+import dev.mallard.api.json.StatusJson;
+import dev.mallard.api.json.StreamJson;
+import dev.mallard.status.NodeStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** A running node in sentences: what is wrong and what to do first, then how all else is. */
 public final class Diagnosis {
-  private final JsonNode status;
-  private final JsonNode peers;
   private final List<String> lines = new ArrayList<>();
 
-  private Diagnosis(JsonNode status, JsonNode peers) {
-    this.status = status;
-    this.peers = peers;
-  }
+  private Diagnosis() {}
 
   /**
    * Puts it together.
@@ -24,118 +26,100 @@ public final class Diagnosis {
    * @param peers answer of {@code /v1/peers}
    */
   public static List<String> of(JsonNode status, JsonNode peers) {
-    Diagnosis diagnosis = new Diagnosis(status, peers);
-    diagnosis.tellWho();
-    diagnosis.tellTroubles();
-    diagnosis.tellChain();
-    diagnosis.status.path("streams").forEach(diagnosis::tellStream);
-    diagnosis.tellPeers();
+    Diagnosis diagnosis = new Diagnosis();
+    Json.read(status, StatusJson.class)
+        .ifPresentOrElse(
+            diagnosis::tellStatus, () -> diagnosis.tell("The response is no node's status."));
+    Json.read(peers, PeersJson.class).ifPresent(diagnosis::tellPeers);
     return diagnosis.lines;
   }
 
-  private void tellWho() {
-    JsonNode node = status.path("node");
-    String stake = node.path("stake").asString("0");
+  private void tell(Object... parts) {
+    lines.add(Arrays.stream(parts).map(String::valueOf).collect(Collectors.joining()));
+  }
+
+  private void tellStatus(StatusJson status) {
+    StatusJson.Node node = status.node();
     String place =
-        "0".equals(stake)
+        node.stake().isEmpty() || node.stake().equals("0")
             ? "It does not validate now: `mallard validator status` says whether it may be stopped."
             : String.format(
                 Locale.ROOT,
                 "It validates chain %d in epoch %d, with %s of %s stake.",
-                node.path("rsm").asLong(),
-                node.path("epoch").asLong(),
-                stake,
-                node.path("totalStake").asString());
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "Node %s has run for %s. %s",
-            node.path("id").asString(),
-            time(status.path("uptimeSeconds").asLong()),
-            place));
-  }
-
-  private void tellTroubles() {
+                node.rsm(),
+                node.epoch(),
+                node.stake(),
+                node.totalStake());
+    tell("Node ", node.id(), " has run for ", time(status.uptimeSeconds()), ". ", place);
     int number = 0;
-    for (JsonNode row : status.path("health")) {
-      if (!row.path("ok").asBoolean()) {
+    for (NodeStatus.Health row : status.health()) {
+      if (!row.ok()) {
         number++;
-        lines.add("");
-        lines.add(
-            number
-                + ". "
-                + row.path("component").asString()
-                + ": "
-                + row.path("detail").asString());
-        lines.add("   What to do: " + row.path("remedy").asString());
+        tell("");
+        tell(number, ". ", row.component(), ": ", row.detail());
+        tell("   What to do: ", row.remedy());
       }
     }
-    lines.add(number == 0 ? "All is well." : "");
-  }
-
-  private void tellChain() {
-    JsonNode chain = status.path("chain");
-    JsonNode latest = chain.path("latest");
-    if (latest.has("number")) {
-      lines.add(
+    tell(number == 0 ? "All is well." : "");
+    StatusJson.Chain chain = status.chain();
+    if (chain.latest().isPresent()) {
+      StatusJson.Head latest = chain.latest().get();
+      tell(
           String.format(
               Locale.ROOT,
               "Chain %d is at block %d, %s old; final is %d.",
-              chain.path("id").asLong(),
-              latest.path("number").asLong(),
-              time(latest.path("ageSeconds").asLong()),
-              chain.path("finalized").path("number").asLong()));
+              chain.id(),
+              latest.number(),
+              time(latest.ageSeconds()),
+              chain.finalized().map(StatusJson.Head::number).orElse(0L)));
     }
+    status.streams().forEach(this::tellStream);
   }
 
-  private void tellStream(JsonNode stream) {
-    boolean isLeaving = "source".equals(stream.path("side").asString());
-    String way =
-        isLeaving
-            ? "To chain " + stream.path("destination").asLong()
-            : "From chain " + stream.path("source").asLong();
-    long oldest = stream.path("oldestSeconds").asLong();
-    String reason = stream.path("waitsOn").asString("");
+  private void tellStream(StreamJson stream) {
+    boolean isLeaving = stream.side().equals("source");
+    String way = isLeaving ? "To chain " + stream.destination() : "From chain " + stream.source();
+    long oldest = stream.oldestSeconds().orElse(0L);
     String waits =
         oldest == 0
             ? "nothing waits"
-            : "the oldest message has waited for "
-                + time(oldest)
-                + (reason.isEmpty() ? "" : ": " + reason);
+            : "the oldest message has waited for " + time(oldest) + because(stream.waitsOn());
     String quiet =
-        stream.has("quietSeconds")
-            ? "; the last one was executed " + time(stream.path("quietSeconds").asLong()) + " ago"
-            : "";
-    String halted = stream.path("halted").asString("");
-    lines.add(way + (halted.isEmpty() ? " " + waits + quiet + "." : " all stands: " + halted));
+        stream
+            .quietSeconds()
+            .map(s -> "; the last one was executed " + time(s) + " ago")
+            .orElse("");
+    String halted = stream.halted();
+    tell(way, halted.isEmpty() ? " " + waits + quiet + "." : " all stands: " + halted);
   }
 
-  private void tellPeers() {
-    int away = 0;
-    for (JsonNode peer : peers.path("peers")) {
-      if (!peer.path("connected").asBoolean()) {
-        away++;
-        String error = peer.path("lastError").asString("");
-        lines.add(
-            String.format(
-                Locale.ROOT,
-                "Peer %s (%s) is unreachable%s.",
-                peer.path("id").asString(),
-                peer.path("endpoint").asString(),
-                error.isEmpty() ? "" : ": " + error));
+  private void tellPeers(PeersJson peers) {
+    List<PeersJson.Peer> away = peers.peers().stream().filter(peer -> !peer.connected()).toList();
+    for (PeersJson.Peer peer : away) {
+      tell(
+          "Peer ",
+          peer.id(),
+          " (",
+          peer.endpoint(),
+          ") is unreachable",
+          because(peer.lastError()),
+          ".");
+    }
+    if (away.isEmpty()) {
+      tell("All ", peers.peers().size(), " peers are connected.");
+    }
+    for (PeersJson.Side side : peers.sides()) {
+      if (!side.isEnough().orElse(true)) {
+        tell(
+            "Too few validators of chain ",
+            side.rsm(),
+            " are connected to sign what leaves it: messages from there wait until they are back.");
       }
     }
-    if (away == 0) {
-      lines.add("All " + peers.path("peers").size() + " peers are connected.");
-    }
-    for (JsonNode side : peers.path("sides")) {
-      if (!side.path("isEnough").asBoolean(true)) {
-        lines.add(
-            "Too few validators of chain "
-                + side.path("rsm").asLong()
-                + " are connected to sign what leaves it: messages from there wait until they are back.");
-      }
-    }
+  }
+
+  private static String because(String reason) {
+    return reason.isEmpty() ? "" : ": " + reason;
   }
 
   private static String time(long seconds) {

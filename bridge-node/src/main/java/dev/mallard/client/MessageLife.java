@@ -1,6 +1,6 @@
 package dev.mallard.client;
 
-import dev.mallard.api.TextTable;
+import dev.mallard.text.TextTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

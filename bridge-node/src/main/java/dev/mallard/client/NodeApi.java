@@ -1,5 +1,9 @@
 package dev.mallard.client;
 
+import dev.mallard.api.json.BundlesJson;
+import dev.mallard.api.json.Json;
+import dev.mallard.api.json.PeersJson;
+import dev.mallard.api.json.StatusJson;
 import dev.mallard.bundle.BundlePage;
 import dev.mallard.bundle.BundleSource;
 import dev.mallard.config.ApiToken;
@@ -80,9 +84,7 @@ public final class NodeApi implements BundleSource {
 
   /** {@code /v1/status} for a person's eye; empty while the node is away. */
   public Optional<String> statusText() {
-    return get("/v1/status", "text/plain")
-        .filter(answer -> answer.statusCode() == OK)
-        .map(HttpResponse::body);
+    return body("/v1/status", "text/plain");
   }
 
   /** A client that suits many nodes on this machine. */
@@ -105,12 +107,12 @@ public final class NodeApi implements BundleSource {
 
   /** The status as figures. */
   public Optional<NodeFigures> figures() {
-    return status().map(NodeFigures::of);
+    return status().flatMap(tree -> Json.read(tree, StatusJson.class)).map(NodeFigures::of);
   }
 
   /** What stands in the way of being ready, one line; empty if the node is ready. */
   public String unready() {
-    Optional<HttpResponse<String>> answer = get("/health/ready");
+    Optional<HttpResponse<String>> answer = get("/health/ready", ANY_JSON);
     if (answer.isEmpty()) {
       return "does not answer";
     }
@@ -132,25 +134,19 @@ public final class NodeApi implements BundleSource {
 
   /** Whether the process answers at all. */
   public boolean isLive() {
-    return get("/health/live").filter(answer -> answer.statusCode() == OK).isPresent();
+    return body("/health/live", ANY_JSON).isPresent();
   }
 
   /** Whether {@code /health/ready} says 200. */
   public boolean isReady() {
-    return get("/health/ready").filter(answer -> answer.statusCode() == OK).isPresent();
+    return body("/health/ready", ANY_JSON).isPresent();
   }
 
   /** With how many peers it is connected; empty if it does not answer. */
   public Optional<Integer> peersConnected() {
-    return json("/v1/peers").map(NodeApi::connected);
-  }
-
-  private static int connected(JsonNode peers) {
-    int count = 0;
-    for (JsonNode peer : peers.path("peers")) {
-      count += peer.path("connected").asBoolean() ? 1 : 0;
-    }
-    return count;
+    return json("/v1/peers")
+        .flatMap(tree -> Json.read(tree, PeersJson.class))
+        .map(all -> (int) all.peers().stream().filter(PeersJson.Peer::connected).count());
   }
 
   /** {@code /v1/messages/{id}}; empty also if the node does not know it. */
@@ -190,8 +186,7 @@ public final class NodeApi implements BundleSource {
     HttpResponse<String> answer = getBounded("/v1/bundles?stream=" + stream + "&from=" + from);
     return switch (answer.statusCode()) {
       case OK ->
-          parse(answer.body())
-              .flatMap(json -> BundleJson.page(stream, json))
+          BundlesJson.read(stream, answer.body())
               .orElseThrow(() -> new IOException("sends a malformed response"));
       case UNAUTHORIZED -> throw new IOException("needs a token: it does not set api.public");
       case NOT_FOUND ->
@@ -227,9 +222,7 @@ public final class NodeApi implements BundleSource {
   }
 
   private Optional<JsonNode> json(String path) {
-    return get(path)
-        .filter(answer -> answer.statusCode() == OK)
-        .flatMap(answer -> parse(answer.body()));
+    return body(path, ANY_JSON).flatMap(NodeApi::parse);
   }
 
   private static Optional<JsonNode> parse(String text) {
@@ -240,8 +233,8 @@ public final class NodeApi implements BundleSource {
     }
   }
 
-  private Optional<HttpResponse<String>> get(String path) {
-    return get(path, ANY_JSON);
+  private Optional<String> body(String path, String accept) {
+    return get(path, accept).filter(answer -> answer.statusCode() == OK).map(HttpResponse::body);
   }
 
   private HttpRequest request(String path, String accept) {

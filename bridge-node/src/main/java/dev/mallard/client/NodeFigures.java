@@ -1,9 +1,10 @@
 package dev.mallard.client;
 
+import dev.mallard.api.json.StatusJson;
+import dev.mallard.api.json.StreamJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The figures of a node's status that networks and scripts look at.
@@ -50,33 +51,25 @@ public record NodeFigures(
       String waitsOn,
       String halted) {}
 
-  /** Reads {@code /v1/status}. */
-  public static NodeFigures of(JsonNode status) {
+  static NodeFigures of(StatusJson status) {
     List<Source> sources = new ArrayList<>();
     List<Destination> destinations = new ArrayList<>();
-    for (JsonNode stream : status.path("streams")) {
-      if (stream.has("sourceSide")) {
-        sources.add(source(stream, stream.path("sourceSide")));
-      } else {
-        destinations.add(destination(stream, stream.path("destinationSide")));
-      }
+    for (StreamJson stream : status.streams()) {
+      stream.sourceSide().ifPresent(side -> sources.add(source(stream, side)));
+      stream.destinationSide().ifPresent(side -> destinations.add(destination(stream, side)));
     }
-    List<String> complaints = new ArrayList<>();
-    for (JsonNode row : status.path("health")) {
-      if (!row.path("ok").asBoolean()) {
-        complaints.add(row.path("component").asString() + ": " + row.path("detail").asString());
-      }
-    }
-    JsonNode chain = status.path("chain");
     return new NodeFigures(
-        status.path("startedMillis").asLong(0),
-        status.path("ready").asBoolean(false),
-        status.path("node").path("stake").asString(""),
-        chain.path("latest").path("number").asLong(0),
-        chain.path("finalized").path("number").asLong(0),
+        status.startedMillis(),
+        status.ready(),
+        status.node().stake(),
+        status.chain().latest().map(StatusJson.Head::number).orElse(0L),
+        status.chain().finalized().map(StatusJson.Head::number).orElse(0L),
         sources,
         destinations,
-        complaints);
+        status.health().stream()
+            .filter(row -> !row.ok())
+            .map(row -> row.component() + ": " + row.detail())
+            .toList());
   }
 
   /** The source side of a stream; empty if the stream starts elsewhere. */
@@ -89,28 +82,28 @@ public record NodeFigures(
     return destinations.stream().filter(d -> d.stream().equals(stream)).findFirst();
   }
 
-  private static Source source(JsonNode stream, JsonNode side) {
+  private static Source source(StreamJson stream, StreamJson.Source side) {
     return new Source(
-        stream.path("id").asString(""),
-        side.path("entries").asLong(0),
-        side.path("built").asLong(0),
-        side.path("certified").asLong(0),
-        side.path("quacked").asLong(0),
-        side.path("crossings").asLong(0),
-        side.path("resends").asLong(0),
-        stream.path("waitsOn").asString(""),
-        stream.path("halted").asString(""));
+        stream.id(),
+        side.entries(),
+        side.built(),
+        side.certified(),
+        side.quacked(),
+        side.crossings(),
+        side.resends(),
+        stream.waitsOn(),
+        stream.halted());
   }
 
-  private static Destination destination(JsonNode stream, JsonNode side) {
+  private static Destination destination(StreamJson stream, StreamJson.Destination side) {
     return new Destination(
-        stream.path("id").asString(""),
-        side.path("announced").asLong(0),
-        side.path("held").asLong(0),
-        side.path("executed").asLong(0),
-        side.path("executedFinal").asLong(0),
-        side.path("executedEntries").asLong(0),
-        stream.path("waitsOn").asString(""),
-        stream.path("halted").asString(""));
+        stream.id(),
+        side.announced(),
+        side.held(),
+        side.executed(),
+        side.executedFinal(),
+        side.executedEntries(),
+        stream.waitsOn(),
+        stream.halted());
   }
 }

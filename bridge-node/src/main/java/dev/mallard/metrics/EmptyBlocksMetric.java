@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 /** Tells alerts whether the age of the newest block is a sign of trouble on this chain. */
 public record EmptyBlocksMetric(BooleanSupplier hasEmptyBlocks) implements MetricSource {
   @Override
-  public void writeTo(PrometheusText text) {
+  public void writeTo(Samples text) {
     text.gauge(
         "mallard_chain_empty_blocks",
         "0 if the chain produces blocks only for transactions, else 1.",

@@ -4,5 +4,5 @@ package dev.mallard.metrics;
 @FunctionalInterface
 public interface MetricSource {
   /** Writes the samples; every name is this source's alone. */
-  void writeTo(PrometheusText text);
+  void writeTo(Samples text);
 }

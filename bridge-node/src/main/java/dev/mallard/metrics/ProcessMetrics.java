@@ -17,7 +17,7 @@ final class ProcessMetrics {
 
   private ProcessMetrics() {}
 
-  static void write(PrometheusText text) {
+  static void write(Samples text) {
     long resident = residentBytes();
     if (resident > 0) {
       text.gauge("mallard_process_resident_memory_bytes", "Memory of the process.", resident);

@@ -13,7 +13,7 @@ public final class StoreSamples implements MetricSource {
   }
 
   @Override
-  public void writeTo(PrometheusText text) {
+  public void writeTo(Samples text) {
     StoreMetrics.Snapshot now = store.get();
     text.counter("mallard_store_commits_total", "Commits made durable.", now.commits())
         .counter("mallard_store_syncs_total", "Synced writes that carried them.", now.batches())

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 /** Samples of the traffic with all peers. */
 public record TrafficMetrics(Supplier<PeerTraffic> traffic) implements MetricSource {
   @Override
-  public void writeTo(PrometheusText text) {
+  public void writeTo(Samples text) {
     PeerTraffic now = traffic.get();
     now.received()
         .forEach((kind, count) ->

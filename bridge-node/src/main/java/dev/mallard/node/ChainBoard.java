@@ -1,6 +1,5 @@
 package dev.mallard.node;
 
-import dev.mallard.api.NodeStatus;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
@@ -8,6 +7,7 @@ import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.Funds;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.mallard.node;
 
 import dev.mallard.config.NodeConfig;
-import dev.mallard.setup.BridgeGuide;
-import dev.mallard.setup.Governance;
+import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.Governance;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.mallard.node;
 
-import dev.mallard.api.GovernanceStatus;
-import dev.mallard.api.NodeStatus;
+import dev.mallard.guide.Governance;
 import dev.mallard.node.ContractServices.GovernanceFeed;
 import dev.mallard.node.ContractServices.Reading;
-import dev.mallard.setup.Governance;
 import dev.mallard.stake.RsmId;
+import dev.mallard.status.GovernanceStatus;
+import dev.mallard.status.NodeStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

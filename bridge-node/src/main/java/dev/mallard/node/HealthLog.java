@@ -1,6 +1,6 @@
 package dev.mallard.node;
 
-import dev.mallard.api.NodeStatus;
+import dev.mallard.status.NodeStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package dev.mallard.node;
 
-import dev.mallard.api.NodeStatus;
-import dev.mallard.api.NodeView;
 import dev.mallard.replica.DestinationStatus;
 import dev.mallard.replica.SourceStatus;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeView;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

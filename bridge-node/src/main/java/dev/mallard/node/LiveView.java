@@ -1,8 +1,5 @@
 package dev.mallard.node;
 
-import dev.mallard.api.GovernanceStatus;
-import dev.mallard.api.NodeStatus;
-import dev.mallard.api.NodeView;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.TransferDelay;
@@ -13,6 +10,9 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.GovernanceStatus;
+import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeView;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageOutcome;

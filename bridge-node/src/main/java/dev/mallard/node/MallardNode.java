@@ -1,22 +1,22 @@
 package dev.mallard.node;
 
 import dev.mallard.api.ApiServer;
-import dev.mallard.api.NodeView;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.spi.NodeService;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.guide.BridgeGuide;
 import dev.mallard.metrics.EmptyBlocksMetric;
 import dev.mallard.metrics.NodeMetrics;
 import dev.mallard.metrics.StoreSamples;
 import dev.mallard.metrics.TrafficMetrics;
 import dev.mallard.net.PeerNetwork;
 import dev.mallard.net.PeerTraffic;
-import dev.mallard.setup.BridgeGuide;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
+import dev.mallard.status.NodeView;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.kv.RecordStore;

@@ -1,6 +1,5 @@
 package dev.mallard.node;
 
-import dev.mallard.api.NodeStatus;
 import dev.mallard.chain.SendingProblem;
 import dev.mallard.net.PeerStatus;
 import dev.mallard.replica.DestinationStream;
@@ -10,6 +9,7 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
+import dev.mallard.status.NodeStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

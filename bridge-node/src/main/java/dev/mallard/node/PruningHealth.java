@@ -1,8 +1,8 @@
 package dev.mallard.node;
 
-import dev.mallard.api.NodeStatus;
 import dev.mallard.replica.CheckpointSync;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus;
 import java.util.Optional;
 
 /** Health checks for state and logs that the streams with one chain cannot read. Any thread. */

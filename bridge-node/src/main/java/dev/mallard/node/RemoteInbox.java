@@ -1,6 +1,5 @@
 package dev.mallard.node;
 
-import dev.mallard.api.NodeStatus;
 import dev.mallard.certify.Protection;
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.net.PeerStatus;
@@ -9,6 +8,7 @@ import dev.mallard.stake.Quorum;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
+import dev.mallard.status.NodeStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.mallard.node;
 
-import dev.mallard.api.NodeStatus;
 import dev.mallard.stake.RsmId;
+import dev.mallard.status.NodeStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

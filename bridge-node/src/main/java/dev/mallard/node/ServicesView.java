@@ -1,9 +1,9 @@
 package dev.mallard.node;
 
-import dev.mallard.api.NodeStatus;
 import dev.mallard.chain.spi.NodeService;
 import dev.mallard.metrics.MetricSource;
-import dev.mallard.metrics.PrometheusText;
+import dev.mallard.metrics.Samples;
+import dev.mallard.status.NodeStatus;
 import java.util.List;
 
 /** Health checks and metrics of the services that the chain's provider runs. Any thread. */
@@ -16,7 +16,7 @@ record ServicesView(List<NodeService> services) implements MetricSource {
   }
 
   @Override
-  public void writeTo(PrometheusText text) {
+  public void writeTo(Samples text) {
     for (NodeService service : services) {
       for (NodeService.Gauge gauge : service.metrics()) {
         String name =

@@ -5,6 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.api.events.EventStream;
+import dev.mallard.api.events.Watcher;
+import dev.mallard.api.http.Answer;
+import dev.mallard.api.http.ApiLimits;
+import dev.mallard.api.http.EventLimits;
+import dev.mallard.api.http.Outlet;
+import dev.mallard.api.json.MessageJson;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.store.index.MessageStage;
@@ -263,9 +270,9 @@ final class EventRoutesTest {
   void afterTheLastEventABrowserIsToldToStayAway() throws Exception {
     FakeOutlet outlet = new FakeOutlet();
     EventStream stream = EventStream.of(outlet, new MessageId(FakeNodeView.OUT, 1), QUICK);
-    JsonObject json = new JsonObject().put("isFinal", true);
     put(1, MessageStage.RECEIPT);
     var message = rest.view().index().find(FakeNodeView.OUT, 1).orElseThrow();
+    MessageJson json = MessageJson.of(message, rest.view(), new FakeGuide());
     stream.onLook(Optional.of(new Watcher.Look(message, json, Bytes.of(1))));
     assertTrue(outlet.hasEnded);
     assertFalse(stream.isWaiting());

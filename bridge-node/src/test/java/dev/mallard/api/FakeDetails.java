@@ -2,7 +2,7 @@ package dev.mallard.api;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.setup.MessageDetails;
+import dev.mallard.guide.MessageDetails;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -11,16 +11,16 @@ import java.util.OptionalLong;
 import org.apache.tuweni.bytes.Bytes;
 
 /** The chains' view of {@link FakeMessageIndex}'s messages; the index decides what they say. */
-final class FakeDetails implements MessageDetails.Source {
+final class FakeDetails {
   /** The chain has another transfer under that number. */
   static final long REORGED = 2;
 
   static final long UNKNOWN = 3;
   static final long CHAIN_AWAY = 4;
 
-  @Override
-  public Optional<MessageDetails> read(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
-      throws IOException {
+  private FakeDetails() {}
+
+  static Optional<MessageDetails> read(MessageId id) throws IOException {
     if (id.index() == CHAIN_AWAY) {
       throw new IOException("http://secret:8545 is unreachable");
     }

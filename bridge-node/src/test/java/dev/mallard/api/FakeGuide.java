@@ -1,12 +1,16 @@
 package dev.mallard.api;
 
+import dev.mallard.chain.MessageId;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainListing;
-import dev.mallard.setup.BridgeDirectory;
-import dev.mallard.setup.BridgeGuide;
-import dev.mallard.setup.Quote;
-import dev.mallard.setup.QuoteRequest;
+import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.guide.BridgeDirectory;
+import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.MessageDetails;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -16,11 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import org.apache.tuweni.bytes.Bytes;
 
 /** Two chains with a coin each, that count what they are asked and can be away. */
 final class FakeGuide implements BridgeGuide {
   static final BridgeAddress CONTRACT =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000000c1");
+
+  private static final BridgeGuide EVM = QuoteService.open(List.of());
 
   private static final ChainListing LISTED =
       new ChainListing(
@@ -71,8 +78,19 @@ final class FakeGuide implements BridgeGuide {
   }
 
   @Override
-  public List<ChainFile> chains() {
-    return List.of(chain(FakeNodeView.LOCAL), chain(FakeNodeView.REMOTE));
+  public List<RsmId> chains() {
+    return List.of(FakeNodeView.LOCAL, FakeNodeView.REMOTE);
+  }
+
+  @Override
+  public Optional<MessageDetails> details(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
+      throws IOException {
+    return FakeDetails.read(id);
+  }
+
+  @Override
+  public Revert explain(Bytes data) {
+    return EVM.explain(data);
   }
 
   @Override
@@ -80,9 +98,11 @@ final class FakeGuide implements BridgeGuide {
     deployments++;
     BridgeDirectory.Place home = new BridgeDirectory.Place(FakeNodeView.LOCAL, BridgeAddress.ZERO);
     BridgeDirectory.Place there = new BridgeDirectory.Place(FakeNodeView.REMOTE, CONTRACT);
+    List<BridgeDirectory.Token> tokens =
+        List.of(new BridgeDirectory.Token("C1", "Coin of chain 1", 18, home, List.of(home, there)));
     return new BridgeDirectory(
-        chains(),
-        List.of(new BridgeDirectory.Token("C1", "Coin of chain 1", 18, home, List.of(home, there))),
+        chains().stream().map(id -> QuoteService.describe(chain(id), tokens)).toList(),
+        tokens,
         !isAway,
         Map.of("outbox", "[]", "inbox", "[]", "bridge", "[{\"type\":\"error\"}]"));
   }

@@ -8,10 +8,10 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.guide.Governance;
 import dev.mallard.net.PeerStatus;
 import dev.mallard.replica.DestinationStatus;
 import dev.mallard.replica.SourceStatus;
-import dev.mallard.setup.Governance;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
@@ -19,6 +19,9 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.GovernanceStatus;
+import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeView;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.MessageStage;
@@ -102,7 +105,7 @@ public final class FakeNodeView implements NodeView {
             Optional.of(REMOTE),
             Optional.of(Instant.ofEpochSecond(1_800_000_000L)),
             "the administrator can replace the validator set");
-    Governance read = new Governance(ContractsVersion.CURRENT, List.of(replacement));
+    Governance read = new Governance(ContractsVersion.CURRENT.toString(), List.of(replacement));
     return List.of(
         new GovernanceStatus(LOCAL, Optional.of(read), 1_000, ""),
         new GovernanceStatus(REMOTE, Optional.empty(), 0, "http://secret.example is down"));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.api.http.ApiLimits;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.store.index.MessageStage;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.mallard.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.api.route.NodeRoutes;
 import dev.mallard.chain.Outcome;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.buffer.Buffer;
@@ -66,7 +67,8 @@ final class OpenApiContractTest {
 
   /** The library knows few media types and refuses a document with others. */
   private static JsonObject document() {
-    return new JsonObject(new Yaml().<Map<String, Object>>load(known(OpenApiHandler.document())));
+    return new JsonObject(
+        new Yaml().<Map<String, Object>>load(known(NodeRoutes.openApiDocument())));
   }
 
   private static String known(String text) {

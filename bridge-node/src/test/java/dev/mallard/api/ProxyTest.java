@@ -3,6 +3,9 @@ package dev.mallard.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.mallard.api.http.ApiLimits;
+import dev.mallard.api.http.Client;
+import dev.mallard.api.http.EventLimits;
 import dev.mallard.config.NodeConfig;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;

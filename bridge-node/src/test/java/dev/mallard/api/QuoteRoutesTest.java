@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.api.http.ApiLimits;
 import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.transfer.QuoteService;
-import dev.mallard.setup.QuoteRequest;
+import dev.mallard.guide.QuoteRequest;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.api.http.Client;
+import dev.mallard.limit.TokenBuckets;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,7 +14,7 @@ final class RateLimitTest {
   private static final long SECOND = 1_000_000_000;
 
   private final AtomicLong clock = new AtomicLong(-5 * SECOND);
-  private final RateLimit limit = new RateLimit(2, 3, 2, clock::get);
+  private final TokenBuckets<Client> limit = new TokenBuckets<>(2, 3, 2, clock::get);
 
   @Test
   void aBurstIsServedAndThenTheRate() {
@@ -48,6 +50,6 @@ final class RateLimitTest {
     for (int i = 0; i < 100; i++) {
       limit.isWithin(client(i));
     }
-    assertEquals(2, limit.clients());
+    assertEquals(2, limit.size());
   }
 }

@@ -1,7 +1,9 @@
 package dev.mallard.api;
 
+import dev.mallard.api.http.ApiLimits;
+import dev.mallard.api.http.Page;
 import dev.mallard.config.NodeConfig;
-import dev.mallard.setup.BridgeGuide;
+import dev.mallard.guide.BridgeGuide;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -45,15 +47,7 @@ final class RestFixture implements AutoCloseable {
   }
 
   RestFixture(ApiLimits limits, NodeConfig.Api config, BridgeGuide guide) throws IOException {
-    server =
-        new ApiServer(
-            config,
-            limits,
-            view,
-            () -> "mallard_up 1\n",
-            guide,
-            new FakeDetails(),
-            Page.read(PAGE));
+    server = new ApiServer(config, limits, view, () -> "mallard_up 1\n", guide, Page.read(PAGE));
     port = server.start();
   }
 

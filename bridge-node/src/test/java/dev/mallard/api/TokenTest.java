@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.api.http.ApiLimits;
 import dev.mallard.evm.transfer.QuoteService;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -41,38 +41,41 @@ final class NodeMetricsTest {
   @Test
   void pendingGovernanceIsPublishedAndAnUnreadChainHasNoCounts() {
     String text = metrics.scrape();
-    assertHas(text, "mallard_governance_notices{rsm=\"1\",kind=\"replacement\"} 1");
-    assertHas(text, "mallard_governance_notices{rsm=\"1\",kind=\"proposal\"} 0");
-    assertHas(
-        text, "mallard_governance_replacement_time_seconds{rsm=\"1\",remote=\"2\"} 1800000000");
-    assertHas(text, "mallard_governance_current{rsm=\"2\"} 0");
-    assertFalse(text.contains("mallard_governance_notices{rsm=\"2\""), text);
+    assertHas(text, "mallard_governance_notices{kind=\"replacement\",rsm=\"1\"} 1.0");
+    assertHas(text, "mallard_governance_notices{kind=\"proposal\",rsm=\"1\"} 0.0");
+    assertHas(text, "mallard_governance_replacement_time_seconds{remote=\"2\",rsm=\"1\"} 1.8E9");
+    assertHas(text, "mallard_governance_current{rsm=\"2\"} 0.0");
+    assertFalse(
+        text.lines().anyMatch(line -> line.matches("mallard_governance_notices.*rsm=\"2\".*")),
+        text);
   }
 
   @Test
   void theSamplesAreWhatTheNodePublishes() {
     String text = metrics.scrape();
     assertHas(text, "mallard_chain_head_age_seconds 7.0");
-    assertHas(text, "mallard_chain_finalized_block 96");
-    assertHas(text, "mallard_source_resends_total{stream=\"1-2\"} 1");
+    assertHas(text, "mallard_chain_finalized_block 96.0");
+    assertHas(text, "mallard_source_resends_total{stream=\"1-2\"} 1.0");
     assertHas(text, "mallard_peers_connected_stake_ratio{rsm=\"1\"} 0.75");
-    assertHas(text, "mallard_peer_faults_total{peer=\"1/2\",fault=\"BAD_FRAME\"} 3");
+    assertHas(text, "mallard_peer_faults_total{fault=\"BAD_FRAME\",peer=\"1/2\"} 3.0");
     assertHas(text, "mallard_oldest_message_seconds{stream=\"1-2\"} 4.0");
     assertHas(text, "mallard_destination_quiet_seconds{stream=\"2-1\"} 90.0");
-    assertHas(text, "mallard_ready 1");
-    assertHas(text, "mallard_epoch 1");
+    assertHas(text, "mallard_ready 1.0");
+    assertHas(text, "mallard_epoch 1.0");
+    assertTrue(text.contains("\n# TYPE mallard_build_info gauge\n"), text);
+    assertTrue(text.contains("\n# TYPE mallard_source_resends_total counter\n"), text);
     view.becomeSick();
-    assertHas(metrics.scrape(), "mallard_ready 0");
-    assertHas(metrics.scrape(), "mallard_health_ok{component=\"chain\"} 0");
+    assertHas(metrics.scrape(), "mallard_ready 0.0");
+    assertHas(metrics.scrape(), "mallard_health_ok{component=\"chain\"} 0.0");
   }
 
   @Test
   @Tag("G-7")
   void heldQuackedAndExecutedAreDifferentSeries() {
     String text = metrics.scrape();
-    assertHas(text, "mallard_source_bundles_quacked_total{stream=\"1-2\"} 9");
-    assertHas(text, "mallard_destination_bundles_held_total{stream=\"2-1\"} 7");
-    assertHas(text, "mallard_destination_bundles_executed{stream=\"2-1\"} 6");
+    assertHas(text, "mallard_source_bundles_quacked_total{stream=\"1-2\"} 9.0");
+    assertHas(text, "mallard_destination_bundles_held_total{stream=\"2-1\"} 7.0");
+    assertHas(text, "mallard_destination_bundles_executed{stream=\"2-1\"} 6.0");
   }
 
   private static void assertHas(String text, String line) {
@@ -82,7 +85,7 @@ final class NodeMetricsTest {
   @Test
   void labelsCannotBreakOutOfTheirQuotes() {
     String text =
-        new PrometheusText().gauge("mallard_x", "x", 1, "url", "a\"} 1\nmallard_y 2\\").toString();
+        new Samples().gauge("mallard_x", "x", 1, "url", "a\"} 1\nmallard_y 2\\").toString();
     assertFalse(text.contains("\nmallard_y"), text);
     assertTrue(text.contains("url=\"a\\\"} 1\\nmallard_y 2\\\\\""), text);
   }
@@ -90,19 +93,27 @@ final class NodeMetricsTest {
   @Test
   @Tag("G-4")
   void aScrapeIsBoundedWhateverTheLabels() {
-    PrometheusText text = new PrometheusText();
-    for (int i = 0; i < 2 * PrometheusText.SAMPLES_MAX; i++) {
+    Samples text = new Samples();
+    for (int i = 0; i < 2 * Samples.SAMPLES_MAX; i++) {
       text.gauge("mallard_x", "x", i, "label", "v" + i);
     }
-    assertEquals(PrometheusText.SAMPLES_MAX + 3, text.toString().split("\n", -1).length);
+    assertEquals(Samples.SAMPLES_MAX + 3, text.toString().split("\n", -1).length);
   }
 
   @Test
   void wrongNamesAreBugs() {
-    PrometheusText text = new PrometheusText();
+    Samples text = new Samples();
     assertThrows(IllegalArgumentException.class, () -> text.counter("mallard_x", "x", 1));
     assertThrows(IllegalArgumentException.class, () -> text.gauge("other_x", "x", 1));
-    text.gauge("mallard_a", "a", 1).gauge("mallard_b", "b", 1);
-    assertThrows(IllegalArgumentException.class, () -> text.gauge("mallard_a", "a", 1));
+    assertThrows(IllegalArgumentException.class, () -> text.gauge("mallard_x_total", "x", 1));
+  }
+
+  @Test
+  void samplesMayComeInAnyOrderAndARepeatedOneIsDropped() {
+    Samples samples = new Samples().gauge("mallard_a", "a", 1, "n", "1").gauge("mallard_b", "b", 2);
+    samples.gauge("mallard_a", "a", 3, "n", "2").gauge("mallard_a", "a", 4, "n", "2");
+    assertEquals(
+        List.of("mallard_a{n=\"1\"} 1.0", "mallard_a{n=\"2\"} 3.0", "mallard_b 2.0"),
+        samples.toString().lines().filter(line -> !line.startsWith("#")).toList());
   }
 }

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.api.GovernanceStatus;
-import dev.mallard.api.NodeStatus;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.setup.Governance;
-import dev.mallard.setup.Governance.Kind;
-import dev.mallard.setup.Governance.Notice;
+import dev.mallard.guide.Governance;
+import dev.mallard.guide.Governance.Kind;
+import dev.mallard.guide.Governance.Notice;
 import dev.mallard.stake.RsmId;
+import dev.mallard.status.GovernanceStatus;
+import dev.mallard.status.NodeStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ final class GovernanceWatchTest {
   }
 
   private NodeStatus.Health poll(Notice... notices) {
-    return poll(() -> new Governance(ContractsVersion.CURRENT, List.of(notices)));
+    return poll(() -> new Governance(ContractsVersion.CURRENT.toString(), List.of(notices)));
   }
 
   private NodeStatus.Health poll(ContractServices.Reading reading) {

@@ -3,8 +3,8 @@ package dev.mallard.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.api.NodeStatus;
 import dev.mallard.net.LogLines;
+import dev.mallard.status.NodeStatus;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

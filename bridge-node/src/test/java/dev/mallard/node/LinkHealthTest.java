@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.api.NodeStatus;
 import dev.mallard.bundle.Blocks;
 import dev.mallard.chain.Funds;
 import dev.mallard.replica.DestinationStatus;
 import dev.mallard.replica.SourceStatus;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.status.NodeStatus;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

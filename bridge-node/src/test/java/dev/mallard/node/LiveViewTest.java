@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.api.NodeStatus;
 import dev.mallard.bundle.Blocks;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
+import dev.mallard.status.NodeStatus;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.kv.StoreLimits;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.api.NodeStatus;
 import dev.mallard.bundle.Blocks;
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.net.PeerStatus;
@@ -15,6 +14,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
+import dev.mallard.status.NodeStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

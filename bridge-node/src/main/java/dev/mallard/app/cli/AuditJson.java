@@ -2,7 +2,8 @@ package dev.mallard.app.cli;
 
 import static dev.mallard.app.cli.JsonOption.array;
 
-import dev.mallard.api.NoticeJson;
+import dev.mallard.api.json.GovernanceJson;
+import dev.mallard.api.json.Json;
 import dev.mallard.evm.audit.AuditReport;
 import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.message.StreamProgress;
@@ -30,14 +31,16 @@ final class AuditJson {
             .put("chain", chain.id().value())
             .put("block", chain.block())
             .put("blockAt", chain.time().toString())
-            .put("contractsVersion", chain.governance().version().toString())
+            .put("contractsVersion", chain.governance().version())
             .put("epoch", chain.epoch())
             .put("validators", chain.validators())
             .put("stake", chain.stake().toString());
     chain.stakeFloor().ifPresent(floor -> json.put("stakeFloor", floor.toString()));
     chain.remoteSetExpiry().ifPresent(end -> json.put("remoteSetExpiresAt", end.toString()));
     return json.put("roles", array(chain.roles(), AuditJson::roles))
-        .put("notices", NoticeJson.of(chain.governance().notices()));
+        .put(
+            "notices",
+            new JsonArray(Json.write(GovernanceJson.notices(chain.governance().notices()))));
   }
 
   private static JsonObject roles(AuditReport.Roles roles) {

@@ -1,14 +1,14 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.api.TextTable;
 import dev.mallard.evm.audit.AuditReport;
 import dev.mallard.evm.audit.AuditReport.InFlight;
 import dev.mallard.evm.audit.AuditReport.Token;
 import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.message.StreamProgress;
-import dev.mallard.setup.Governance;
+import dev.mallard.guide.Governance;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.text.TextTable;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.api.TextTable;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.text.TextTable;
 import java.math.BigInteger;
 import java.util.List;
 

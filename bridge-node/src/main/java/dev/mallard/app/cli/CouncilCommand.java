@@ -1,6 +1,5 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.api.TextTable;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.evm.admin.AdminCalls;
 import dev.mallard.evm.admin.CouncilCall;
@@ -11,6 +10,7 @@ import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.text.TextTable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;

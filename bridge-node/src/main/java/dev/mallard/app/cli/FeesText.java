@@ -1,8 +1,8 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.api.TextTable;
 import dev.mallard.config.Amounts;
 import dev.mallard.evm.validator.EpochFees;
+import dev.mallard.text.TextTable;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;

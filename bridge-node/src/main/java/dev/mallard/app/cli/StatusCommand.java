@@ -1,9 +1,9 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.api.TextTable;
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.message.BridgeRecords;
+import dev.mallard.text.TextTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

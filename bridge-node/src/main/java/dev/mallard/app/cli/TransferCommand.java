@@ -15,7 +15,7 @@ import dev.mallard.evm.transfer.TransferCalls;
 import dev.mallard.evm.transfer.TransferCalls.Call;
 import dev.mallard.evm.transfer.TransferRequest;
 import dev.mallard.evm.transfer.TransferSent;
-import dev.mallard.setup.Quote;
+import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

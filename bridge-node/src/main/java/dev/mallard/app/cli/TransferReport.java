@@ -4,7 +4,7 @@ import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.transfer.TransferCalls.Call;
 import dev.mallard.evm.transfer.TransferSent;
-import dev.mallard.setup.Quote;
+import dev.mallard.guide.Quote;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;

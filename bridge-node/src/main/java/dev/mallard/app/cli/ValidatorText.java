@@ -1,9 +1,9 @@
 package dev.mallard.app.cli;
 
-import dev.mallard.api.TextTable;
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.evm.validator.EpochOutlook.Member;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.text.TextTable;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.mallard.evm.audit;
 
 import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.message.StreamProgress;
-import dev.mallard.setup.Governance;
+import dev.mallard.guide.Governance;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigDecimal;

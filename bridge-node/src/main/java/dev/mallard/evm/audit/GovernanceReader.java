@@ -7,9 +7,9 @@ import dev.mallard.contracts.Council;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.setup.Governance;
-import dev.mallard.setup.Governance.Kind;
-import dev.mallard.setup.Governance.Notice;
+import dev.mallard.guide.Governance;
+import dev.mallard.guide.Governance.Kind;
+import dev.mallard.guide.Governance.Notice;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -60,7 +60,7 @@ final class GovernanceReader {
     }
     reader.noteWeaknesses();
     reader.notices.sort(Comparator.comparing(Notice::kind));
-    return new Governance(at.version(), reader.notices);
+    return new Governance(at.version().toString(), reader.notices);
   }
 
   /** The administrator, if it is a council of this chain's validators. */

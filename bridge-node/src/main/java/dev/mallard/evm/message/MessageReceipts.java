@@ -15,7 +15,7 @@ import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.ReadChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.setup.MessageDetails;
+import dev.mallard.guide.MessageDetails;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -40,8 +40,7 @@ import org.web3j.utils.Numeric;
  * Reads a message's details from the receipts of its transactions, with at most four RPC requests.
  * The node therefore stores no payloads.
  */
-public final class MessageReceipts implements MessageDetails.Source {
-
+public final class MessageReceipts implements AutoCloseable {
   private static final BigInteger NEVER = BigInteger.valueOf(Long.MAX_VALUE);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -63,7 +62,7 @@ public final class MessageReceipts implements MessageDetails.Source {
     this.files = List.copyOf(files);
   }
 
-  @Override
+  /** Empty if the source chain does not show the message in that transaction. */
   public Optional<MessageDetails> read(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
       throws IOException {
     try {

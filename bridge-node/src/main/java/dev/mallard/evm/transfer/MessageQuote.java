@@ -2,9 +2,9 @@ package dev.mallard.evm.transfer;
 
 import dev.mallard.evm.client.Later;
 import dev.mallard.evm.client.ReadChain;
-import dev.mallard.setup.Quote;
-import dev.mallard.setup.Quote.Price;
-import dev.mallard.setup.QuoteRequest;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.Quote.Price;
+import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,24 +1,34 @@
 package dev.mallard.evm.transfer;
 
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ExpiringCache;
+import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.ReadChain;
 import dev.mallard.evm.client.TokenMetadata;
-import dev.mallard.setup.BridgeDirectory;
-import dev.mallard.setup.BridgeGuide;
-import dev.mallard.setup.Quote;
-import dev.mallard.setup.QuoteRequest;
+import dev.mallard.evm.message.MessageReceipts;
+import dev.mallard.guide.BridgeDirectory;
+import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.MessageDetails;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.QuoteRequest;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
 
 /** Asks the chains themselves, by way of the nodes that the chain files name. */
 public final class QuoteService implements BridgeGuide {
@@ -33,7 +43,10 @@ public final class QuoteService implements BridgeGuide {
   /** How long a request waits for the logs; what takes longer shows in a later one. */
   private static final Duration SCAN_TIMEOUT = Duration.ofSeconds(4);
 
+  private static final ContractErrors ERRORS = new ContractErrors();
+
   private final List<ReadChain> chains;
+  private final MessageReceipts receipts;
   private final List<TokenScan> scans;
   private final ExpiringCache<BridgeDirectory.Place, TokenMetadata> names =
       new ExpiringCache<>(NAME_GOOD, NAMES_MAX, System::nanoTime);
@@ -45,6 +58,7 @@ public final class QuoteService implements BridgeGuide {
     this.chains = chains;
     this.scans = chains.stream().map(chain -> new TokenScan(chain.file())).toList();
     this.abis = abis;
+    this.receipts = new MessageReceipts(files());
   }
 
   /** Asks nothing yet. */
@@ -70,7 +84,11 @@ public final class QuoteService implements BridgeGuide {
   }
 
   @Override
-  public List<ChainFile> chains() {
+  public List<RsmId> chains() {
+    return files().stream().map(ChainFile::id).toList();
+  }
+
+  private List<ChainFile> files() {
     return chains.stream().map(ReadChain::file).toList();
   }
 
@@ -86,7 +104,45 @@ public final class QuoteService implements BridgeGuide {
     for (int i = 0; i < chains.size(); i++) {
       listed.addAll(tokens.read(chains.get(i), scans.get(i).tokens()));
     }
-    return new BridgeDirectory(chains(), listed, isScanned && tokens.isComplete(), abis);
+    return new BridgeDirectory(
+        files().stream().map(file -> describe(file, listed)).toList(),
+        listed,
+        isScanned && tokens.isComplete(),
+        abis);
+  }
+
+  /** A chain as dapps see it. Its file names its native token, or else its wrapped token does. */
+  public static BridgeDirectory.Chain describe(ChainFile file, List<BridgeDirectory.Token> tokens) {
+    BridgeDirectory.Place place = new BridgeDirectory.Place(file.id(), BridgeAddress.ZERO);
+    TokenMetadata coin = NativeToken.declared(file);
+    for (BridgeDirectory.Token token : tokens) {
+      if (token.home().equals(place)) {
+        coin = coin.or(new TokenMetadata(token.name(), token.symbol(), coin.decimals()));
+      }
+    }
+    coin = coin.or(NativeToken.orPlaceholder(file));
+    return new BridgeDirectory.Chain(
+        file.id(),
+        file.name(),
+        file.publicRpc().toString(),
+        file.outbox(),
+        file.inbox(),
+        file.registry(),
+        file.bridge(),
+        new BridgeDirectory.Currency(coin.symbol(), coin.name(), coin.decimals().orElseThrow()),
+        file.listing().explorer().map(URI::toString),
+        file.gateway());
+  }
+
+  @Override
+  public Optional<MessageDetails> details(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
+      throws IOException {
+    return receipts.read(id, sentIn, deliveredIn);
+  }
+
+  @Override
+  public Revert explain(Bytes data) {
+    return new Revert(ERRORS.nameOf(data.toArrayUnsafe()), ERRORS.explain(data.toArrayUnsafe()));
   }
 
   @Override
@@ -112,6 +168,7 @@ public final class QuoteService implements BridgeGuide {
   @Override
   public void close() {
     scans.forEach(TokenScan::close);
+    receipts.close();
     chains.forEach(chain -> chain.chain().close());
   }
 }

@@ -3,7 +3,7 @@ package dev.mallard.evm.transfer;
 import dev.mallard.evm.client.Later;
 import dev.mallard.evm.client.ReadChain;
 import dev.mallard.evm.client.RefusedException;
-import dev.mallard.setup.Quote.Warning;
+import dev.mallard.guide.Quote.Warning;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -4,7 +4,7 @@ import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.Later;
 import dev.mallard.evm.client.ReadChain;
 import dev.mallard.evm.client.SetStanding;
-import dev.mallard.setup.Quote;
+import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.SetStanding;
 import dev.mallard.evm.client.TokenMetadata;
-import dev.mallard.setup.Quote;
+import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

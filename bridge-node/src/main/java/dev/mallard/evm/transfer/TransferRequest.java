@@ -1,6 +1,6 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.setup.QuoteRequest;
+import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;

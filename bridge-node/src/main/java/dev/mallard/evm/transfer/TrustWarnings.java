@@ -1,7 +1,7 @@
 package dev.mallard.evm.transfer;
 
 import dev.mallard.evm.client.SetStanding;
-import dev.mallard.setup.Quote;
+import dev.mallard.guide.Quote;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

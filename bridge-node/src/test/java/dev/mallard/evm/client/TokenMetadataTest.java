@@ -2,7 +2,8 @@ package dev.mallard.evm.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.setup.BridgeDirectory;
+import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
@@ -99,8 +100,8 @@ final class TokenMetadataTest {
     var home = new BridgeDirectory.Place(chain.id(), BridgeAddress.ZERO);
     var token = new BridgeDirectory.Token("DUCK", "Duck", 18, home, List.of(home));
     assertEquals(
-        new TokenMetadata("Duck", "DUCK", OptionalInt.of(18)),
-        new BridgeDirectory(List.of(chain), List.of(token), true, Map.of()).nativeToken(chain));
+        new BridgeDirectory.Currency("DUCK", "Duck", 18),
+        QuoteService.describe(chain, List.of(token)).nativeToken());
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.api.TextTable;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.client.NodeFigures;
 import dev.mallard.testnet.demo.NodeWatch;
@@ -9,6 +8,7 @@ import dev.mallard.testnet.localnet.ChainNodeSight;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.text.TextTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.attack;
 
-import dev.mallard.api.TextTable;
 import dev.mallard.testnet.attack.NodeMeter.Harm;
+import dev.mallard.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.api.TextTable;
 import dev.mallard.testnet.demo.DemoTransfer.Phase;
 import dev.mallard.testnet.demo.Settled.Stage;
 import dev.mallard.testnet.epochs.EpochChange;
+import dev.mallard.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

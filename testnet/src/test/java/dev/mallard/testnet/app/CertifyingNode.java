@@ -1,9 +1,6 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.api.ApiServer;
-import dev.mallard.api.GovernanceStatus;
-import dev.mallard.api.NodeStatus;
-import dev.mallard.api.NodeView;
 import dev.mallard.bundle.BuiltBundle;
 import dev.mallard.bundle.BundleBuilder;
 import dev.mallard.c3b.stream.Attestation;
@@ -29,6 +26,9 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.GovernanceStatus;
+import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeView;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.testnet.app.HolderBridge.Side;

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.ledger;
 
-import dev.mallard.api.NodeView;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Protection;
 import dev.mallard.chain.ChainConnector;
@@ -19,6 +18,7 @@ import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.status.NodeView;
 import dev.mallard.testnet.localnet.FreePorts;
 import dev.mallard.testnet.localnet.ValidatorKeys;
 import java.io.IOException;

@@ -3,7 +3,6 @@ package dev.mallard.testnet.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.api.NodeStatus;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LedgerMessage;
 import dev.mallard.chain.ledger.LinkState;
@@ -11,6 +10,7 @@ import dev.mallard.chain.log.LogLedger;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus;
 import dev.mallard.testnet.localnet.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -13,9 +13,9 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.evm.transfer.Transfer;
 import dev.mallard.evm.transfer.TransferRequest;
-import dev.mallard.setup.BridgeDirectory.Token;
-import dev.mallard.setup.Quote;
-import dev.mallard.setup.QuoteRequest;
+import dev.mallard.guide.BridgeDirectory.Token;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
@@ -116,7 +116,7 @@ final class ChainGuideTest {
 
   private static void checkTokens(QuoteService guide) {
     assertTrue(Await.until(Duration.ofMinutes(1), () -> guide.deployment().isComplete()));
-    dev.mallard.setup.BridgeDirectory deployment = guide.deployment();
+    dev.mallard.guide.BridgeDirectory deployment = guide.deployment();
     assertEquals(
         List.of("C81", "T81", "C82", "T82"),
         deployment.tokens().stream().map(Token::symbol).toList());
@@ -190,7 +190,7 @@ final class ChainGuideTest {
     try (QuoteService guide = QuoteService.open(List.of(here, away))) {
       assertThrows(
           IOException.class, () -> guide.quote(message(Optional.empty(), Optional.empty())));
-      dev.mallard.setup.BridgeDirectory deployment = guide.deployment();
+      dev.mallard.guide.BridgeDirectory deployment = guide.deployment();
       assertFalse(deployment.isComplete());
       assertEquals(2, deployment.chains().size());
       assertEquals(

@@ -121,10 +121,8 @@ final class ArchitectureTest {
             not(
                 resideInAnyPackage(
                     "dev.mallard.net..",
-                    "dev.mallard.api..",
                     "dev.mallard.app..",
                     "dev.mallard.node..",
-                    "dev.mallard.metrics..",
                     "dev.mallard.testnet.bench..")))
         .and()
         .haveNameNotMatching("dev\\.mallard\\.chain\\.etcd\\.Grpc(Connection|Loop|Stream)(\\$.*)?")

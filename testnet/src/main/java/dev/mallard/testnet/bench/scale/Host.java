@@ -1,12 +1,12 @@
 package dev.mallard.testnet.bench.scale;
 
-import dev.mallard.api.NodeStatus;
-import dev.mallard.api.NodeView;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.net.PeerTraffic;
 import dev.mallard.node.MallardNode;
 import dev.mallard.replica.DestinationStatus;
 import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeView;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageStage;
 import dev.mallard.store.kv.StoreException;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.bench.scale;
 
-import dev.mallard.api.TextTable;
+import dev.mallard.text.TextTable;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.scale;
 
-import dev.mallard.api.TextTable;
 import dev.mallard.testnet.sim.trace.Trace;
+import dev.mallard.text.TextTable;
 import java.util.List;
 import java.util.Locale;
 import tools.jackson.databind.SerializationFeature;

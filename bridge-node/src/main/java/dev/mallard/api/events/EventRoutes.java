@@ -1,0 +1,105 @@
+package dev.mallard.api.events;
+
+import dev.mallard.api.http.Answer;
+import dev.mallard.api.http.EventLimits;
+import dev.mallard.api.http.Exchange;
+import dev.mallard.api.http.Operation;
+import dev.mallard.api.http.Parameters;
+import dev.mallard.api.http.Problem;
+import dev.mallard.api.json.MessageJson;
+import dev.mallard.api.query.IndexReads;
+import dev.mallard.chain.MessageId;
+import dev.mallard.config.Eip55;
+import dev.mallard.guide.BridgeGuide;
+import dev.mallard.status.NodeView;
+import dev.mallard.store.index.MessageRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The operations with which a client can wait for messages to change. */
+public final class EventRoutes {
+  private final NodeView view;
+  private final IndexReads reads;
+  private final Function<MessageRecord, MessageJson> json;
+  private final MessageWatch watch;
+  private final EventLimits limits;
+
+  /** Subscribes to the changes of the message index. */
+  public EventRoutes(
+      NodeView view,
+      IndexReads reads,
+      BridgeGuide guide,
+      ScheduledExecutorService eventLoop,
+      EventLimits limits) {
+    this.view = view;
+    this.reads = reads;
+    this.json = message -> MessageJson.of(message, view, guide);
+    this.watch = new MessageWatch(view, reads, json, eventLoop, limits);
+    this.limits = limits;
+    view.messages().tellChangesTo(watch::onChanges);
+  }
+
+  /** One message with a long poll, its events, and the events of all messages. */
+  public List<Operation> operations() {
+    return List.of(
+        Operation.get("/v1/messages/:id", this::message, "while"),
+        Operation.get("/v1/messages/:id/events", this::ofOne).producing(EventStream.MEDIA_TYPE),
+        Operation.get("/v1/events", this::ofAll, "account", "stream")
+            .producing(EventStream.MEDIA_TYPE));
+  }
+
+  private void message(Exchange exchange) {
+    Optional<MessageId> id = exchange.messageId();
+    String remedy = "write the state in which the message was, or unknown";
+    Optional<String> state = exchange.parameters().optional("while", remedy, LongPoll::state);
+    if (!exchange.checkParameters() || id.isEmpty()) {
+      return;
+    }
+    Consumer<Optional<MessageRecord>> answer =
+        found ->
+            found
+                .map(json)
+                .ifPresentOrElse(
+                    exchange::sendJson, () -> exchange.sendProblem(Problem.NO_SUCH_MESSAGE));
+    reads.read(
+        exchange,
+        () -> view.messages().find(id.get().stream(), id.get().index()),
+        found -> {
+          if (state.isPresent() && LongPoll.isToWait(found, state.get())) {
+            watch.add(
+                new LongPoll(exchange.outlet(), id.get(), state.get(), found, answer, limits));
+          } else {
+            answer.accept(found);
+          }
+        });
+  }
+
+  private void ofOne(Exchange exchange) {
+    Optional<MessageId> id = exchange.messageId();
+    if (!exchange.checkParameters() || id.isEmpty()) {
+      return;
+    }
+    if (EventStream.FINAL.equals(exchange.request().headers().get("Last-Event-ID"))) {
+      exchange.outlet().send(Answer.empty(204, "")); // which tells a browser not to come back
+    } else {
+      watch.add(EventStream.of(exchange.outlet(), id.get(), limits));
+    }
+  }
+
+  private void ofAll(Exchange exchange) {
+    Parameters parameters = exchange.parameters();
+    var stream = parameters.optional("stream", Parameters.STREAM_REMEDY, Parameters::stream);
+    var account = parameters.optional("account", Parameters.ACCOUNT_REMEDY, Eip55::read);
+    if (exchange.checkParameters()) {
+      watch.add(
+          EventStream.of(
+              exchange.outlet(),
+              any -> stream.isEmpty() || stream.get().equals(any),
+              look -> account.isEmpty() || look.json().concerns(account.get()),
+              limits));
+    }
+  }
+}

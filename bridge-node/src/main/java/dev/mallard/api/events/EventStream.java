@@ -1,0 +1,107 @@
+package dev.mallard.api.events;
+
+import dev.mallard.api.http.Answer;
+import dev.mallard.api.http.EventLimits;
+import dev.mallard.api.http.Outlet;
+import dev.mallard.chain.MessageId;
+import dev.mallard.stake.StreamId;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.tuweni.bytes.Bytes;
+
+/** A client who is told of one message until nothing more happens to it, or of many for a while. */
+public final class EventStream implements Watcher {
+  static final String MEDIA_TYPE = "text/event-stream";
+
+  /** Event id of a message's last event: a browser that comes back with it has all. */
+  public static final String FINAL = "final";
+
+  private static final Bytes BEGIN = bytes("retry: 2000\n\n");
+  private static final Bytes ALIVE = bytes(":\n\n");
+  private static final Bytes UNKNOWN = bytes("event: unknown\ndata: {}\n\n");
+
+  private final Outlet outlet;
+  private final Optional<MessageId> message;
+  private final Predicate<StreamId> streams;
+  private final Predicate<Look> messages;
+  private final long quietNanosMax;
+  private Bytes last = Bytes.EMPTY;
+  private long toldAtNanos;
+
+  private EventStream(
+      Outlet outlet,
+      Optional<MessageId> message,
+      Predicate<StreamId> streams,
+      Predicate<Look> messages,
+      EventLimits limits) {
+    this.outlet = outlet;
+    this.message = message;
+    this.streams = streams;
+    this.messages = messages;
+    this.quietNanosMax = Duration.ofSeconds(limits.quietSecondsMax()).toNanos();
+    outlet.send(Answer.EVENTS);
+    tell(BEGIN);
+  }
+
+  /** Begins to tell of one message. */
+  public static EventStream of(Outlet outlet, MessageId message, EventLimits limits) {
+    return new EventStream(outlet, Optional.of(message), stream -> false, any -> true, limits);
+  }
+
+  /** Begins to tell of all that fit. */
+  static EventStream of(
+      Outlet outlet, Predicate<StreamId> streams, Predicate<Look> messages, EventLimits limits) {
+    return new EventStream(outlet, Optional.empty(), streams, messages, limits);
+  }
+
+  private static Bytes bytes(String text) {
+    return Bytes.wrap(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private void tell(Bytes event) {
+    toldAtNanos = System.nanoTime();
+    outlet.tell(event);
+  }
+
+  @Override
+  public Optional<MessageId> message() {
+    return message;
+  }
+
+  @Override
+  public boolean isFor(StreamId stream) {
+    return streams.test(stream);
+  }
+
+  @Override
+  public void onLook(Optional<Look> look) {
+    Bytes event = look.map(Look::event).orElse(UNKNOWN);
+    if (look.isPresent() && !messages.test(look.get())) {
+      return;
+    }
+    if (message.isEmpty()) {
+      tell(event);
+    } else if (!event.equals(last)) {
+      last = event;
+      tell(event);
+      if (look.map(known -> known.json().isFinal()).orElse(false)) {
+        outlet.end();
+      }
+    }
+  }
+
+  @Override
+  public void onSkipped(long count) {
+    tell(bytes("event: skipped\ndata: {\"messages\":" + count + "}\n\n"));
+  }
+
+  @Override
+  public boolean isWaiting() {
+    if (System.nanoTime() - toldAtNanos > quietNanosMax) {
+      tell(ALIVE);
+    }
+    return outlet.isOpen();
+  }
+}

@@ -1,0 +1,200 @@
+package dev.mallard.api.events;
+
+import dev.mallard.api.http.EventLimits;
+import dev.mallard.api.json.Json;
+import dev.mallard.api.json.MessageJson;
+import dev.mallard.api.query.IndexReads;
+import dev.mallard.chain.MessageId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeView;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.kv.StoreException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Tells those who wait of messages that change ([G-4]). A few times a second it reads what the
+ * index said has changed, each message once for all; while nobody waits it does nothing. The event
+ * loop only, but for {@link #onChanges}.
+ */
+final class MessageWatch {
+  private static final int RANGES_MAX = 1_024;
+
+  /** Messages of which is remembered how they were told last. */
+  private static final int TOLD_MAX = 512;
+
+  /**
+   * A message that somebody waits for is looked at so often in any case: on whom it waits changes
+   * without the index, and what the other chain knows is only asked for those that are looked at.
+   */
+  private static final int LOOKS_BETWEEN = 8;
+
+  /** Events that one look sends to those who wait for any message, all together, roughly. */
+  private static final int EVENTS_MAX = 8_192;
+
+  private final NodeView view;
+  private final IndexReads reads;
+  private final Function<MessageRecord, MessageJson> toJson;
+  private final ScheduledExecutorService eventLoop;
+  private final EventLimits limits;
+  private final List<Watcher> watchers = new ArrayList<>();
+  private final Set<MessageId> begun = new LinkedHashSet<>();
+  private final Map<MessageId, Bytes> told = new LinkedHashMap<>();
+  private List<MessageIndex.Change> changes = new ArrayList<>();
+  private volatile boolean isWatched;
+  private boolean isReading;
+  private int looks;
+
+  MessageWatch(
+      NodeView view,
+      IndexReads reads,
+      Function<MessageRecord, MessageJson> toJson,
+      ScheduledExecutorService eventLoop,
+      EventLimits limits) {
+    this.view = view;
+    this.reads = reads;
+    this.toJson = toJson;
+    this.eventLoop = eventLoop;
+    this.limits = limits;
+  }
+
+  /** Begins to tell somebody; the only message that he waits for is looked at soon. */
+  void add(Watcher watcher) {
+    watchers.add(watcher);
+    watcher.message().ifPresent(begun::add);
+    if (!isWatched) {
+      isWatched = true;
+      lookLater();
+    }
+  }
+
+  /** Any thread. Ranges that find no room are left out: only a flood of changes is so long. */
+  synchronized void onChanges(List<MessageIndex.Change> more) {
+    if (isWatched) {
+      changes.addAll(more.subList(0, Math.min(more.size(), RANGES_MAX - changes.size())));
+    }
+  }
+
+  private synchronized List<MessageIndex.Change> takeChanges() {
+    List<MessageIndex.Change> taken = changes;
+    changes = new ArrayList<>();
+    return taken;
+  }
+
+  private void lookLater() {
+    var _ = eventLoop.schedule(this::look, limits.lookMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void look() {
+    watchers.removeIf(watcher -> !watcher.isWaiting());
+    if (watchers.isEmpty()) {
+      isWatched = false;
+      begun.clear();
+      told.clear();
+      takeChanges();
+      return;
+    }
+    lookLater();
+    if (!isReading) {
+      Set<MessageId> wanted = wanted();
+      if (!wanted.isEmpty()) {
+        isReading = reads.read(() -> read(wanted), this::onRead, () -> isReading = false);
+        if (!isReading) {
+          begun.addAll(wanted);
+        }
+      }
+    }
+  }
+
+  private Set<MessageId> wanted() {
+    Set<MessageId> wanted = new LinkedHashSet<>(begun);
+    begun.clear();
+    List<MessageIndex.Change> taken = takeChanges();
+    boolean isDue = looks++ % LOOKS_BETWEEN == 0;
+    for (Watcher watcher : watchers) {
+      watcher
+          .message()
+          .filter(id -> isDue || taken.stream().anyMatch(change -> change.has(id)))
+          .ifPresent(wanted::add);
+    }
+    List<Watcher> ofAny = watchers.stream().filter(w -> w.message().isEmpty()).toList();
+    int most =
+        wanted.size() + Math.min(limits.messagesMax(), EVENTS_MAX / Math.max(1, ofAny.size()));
+    Map<StreamId, Long> skipped = new HashMap<>();
+    for (MessageIndex.Change change : taken) {
+      if (ofAny.stream().anyMatch(watcher -> watcher.isFor(change.stream()))) {
+        long index = change.first();
+        while (index <= change.last() && wanted.size() < most) {
+          wanted.add(new MessageId(change.stream(), index++));
+        }
+        skipped.merge(change.stream(), change.last() - index + 1, Long::sum);
+      }
+    }
+    ofAny.forEach(watcher -> tellSkipped(watcher, skipped));
+    return wanted;
+  }
+
+  /** Once, however many they are: one thread serves all. */
+  private static void tellSkipped(Watcher watcher, Map<StreamId, Long> skipped) {
+    long count = 0;
+    for (Map.Entry<StreamId, Long> each : skipped.entrySet()) {
+      count += watcher.isFor(each.getKey()) ? each.getValue() : 0;
+    }
+    if (count > 0) {
+      watcher.onSkipped(count);
+    }
+  }
+
+  private Map<MessageId, Optional<MessageRecord>> read(Set<MessageId> wanted)
+      throws StoreException {
+    Map<MessageId, Optional<MessageRecord>> found = new LinkedHashMap<>();
+    for (MessageId id : wanted) {
+      found.put(id, view.messages().find(id.stream(), id.index()));
+    }
+    return found;
+  }
+
+  private void onRead(Map<MessageId, Optional<MessageRecord>> found) {
+    isReading = false;
+    found.forEach((id, message) -> {
+      Optional<Watcher.Look> look = message.map(this::shown);
+      boolean isNews = look.isPresent() && isNews(id, look.get().event());
+      for (Watcher watcher : List.copyOf(watchers)) {
+        boolean isOne = watcher.message().equals(Optional.of(id));
+        boolean isAny = watcher.message().isEmpty() && watcher.isFor(id.stream());
+        if (isOne || (isAny && isNews)) {
+          watcher.onLook(look);
+        }
+      }
+    });
+  }
+
+  /** The index also tells of what it was told twice, and somebody may wait for this very one. */
+  private boolean isNews(MessageId id, Bytes event) {
+    Bytes before = told.remove(id);
+    told.put(id, event);
+    if (told.size() > TOLD_MAX) {
+      told.remove(told.keySet().iterator().next());
+    }
+    return !event.equals(before);
+  }
+
+  private Watcher.Look shown(MessageRecord message) {
+    MessageJson json = toJson.apply(message);
+    String id = json.isFinal() ? "id: " + EventStream.FINAL + "\n" : "";
+    String event = "event: message\n" + id + "data: " + Json.write(json) + "\n\n";
+    return new Watcher.Look(message, json, Bytes.wrap(event.getBytes(StandardCharsets.UTF_8)));
+  }
+}

@@ -1,0 +1,5 @@
+/** Event streams and long polls. */
+@NullMarked
+package dev.mallard.api.events;
+
+import org.jspecify.annotations.NullMarked;

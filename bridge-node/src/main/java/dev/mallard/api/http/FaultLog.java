@@ -1,0 +1,20 @@
+package dev.mallard.api.http;
+
+import dev.mallard.limit.LogThrottle;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The node's own faults that requests bring to light, throttled however many clients ask. */
+public final class FaultLog {
+  private static final Logger LOG = LoggerFactory.getLogger(FaultLog.class);
+
+  private final LogThrottle<String> throttle = new LogThrottle<>();
+
+  /** Logs an error, unless the same message was logged lately. */
+  public void log(String message, Throwable fault) {
+    long times = throttle.due(message, System.nanoTime() / 1_000_000);
+    if (times > 0) {
+      LOG.error("{} ({} such lines left out before)", message, times - 1, fault);
+    }
+  }
+}

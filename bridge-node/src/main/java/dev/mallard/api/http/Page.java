@@ -1,0 +1,183 @@
+package dev.mallard.api.http;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.JarURLConnection;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Enumeration;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The web page that this node shows at {@code /}: all files of a folder of the class path, read and
+ * made into answers once. {@code NAME.gz} goes to browsers that take it in place of {@code NAME}.
+ */
+public final class Page {
+  /** Where the build puts the page. */
+  public static final String FOLDER = "dev/mallard/page/";
+
+  private static final String INDEX = "index.html";
+  private static final String PACKED = ".gz";
+
+  /**
+   * The page asks this node and the user's wallet, and nobody else; and a site that has opened it
+   * can't put another one in its place later.
+   */
+  private static final String HEADERS =
+      """
+      Content-Security-Policy: default-src 'self'; connect-src 'self'; img-src 'self' data:; style-src 'self'; frame-ancestors 'none'
+      Cross-Origin-Opener-Policy: same-origin-allow-popups
+      X-Content-Type-Options: nosniff
+      Referrer-Policy: no-referrer
+      Cache-Control: no-cache
+      Vary: Accept-Encoding
+      """
+          .replace("\n", "\r\n");
+
+  private static final Map<String, String> MEDIA_TYPES =
+      Map.ofEntries(
+          Map.entry("html", "text/html; charset=utf-8"),
+          Map.entry("js", "text/javascript; charset=utf-8"),
+          Map.entry("css", "text/css; charset=utf-8"),
+          Map.entry("json", "application/json"),
+          Map.entry("webmanifest", "application/manifest+json"),
+          Map.entry("txt", "text/plain; charset=utf-8"),
+          Map.entry("svg", "image/svg+xml"),
+          Map.entry("png", "image/png"),
+          Map.entry("ico", "image/x-icon"),
+          Map.entry("woff2", "font/woff2"));
+
+  private final Map<String, Served> files = new HashMap<>();
+
+  /** A file in every form that it goes out in. */
+  private record Served(String tag, Answer whole, Answer packed, Answer unchanged) {}
+
+  private Page(Map<String, byte[]> contents) {
+    contents.forEach((name, bytes) -> {
+      if (!name.endsWith(PACKED)) {
+        files.put(
+            name.equals(INDEX) ? "/" : "/" + name,
+            served(name, bytes, contents.getOrDefault(name + PACKED, bytes)));
+      }
+    });
+  }
+
+  private static Served served(String name, byte[] bytes, byte[] packed) {
+    String tag = "\"" + digest(bytes) + "\"";
+    String headers = "ETag: W/" + tag + "\r\n" + HEADERS;
+    String type = "Content-Type: " + mediaType(name) + "\r\n";
+    boolean isPacked = packed.length != bytes.length;
+    return new Served(
+        tag,
+        whole(type + headers, bytes),
+        whole(type + headers + (isPacked ? "Content-Encoding: gzip\r\n" : ""), packed),
+        Answer.empty(304, headers));
+  }
+
+  private static Answer whole(String headers, byte[] body) {
+    return new Answer(
+        200,
+        headers + "Content-Length: " + body.length + "\r\n",
+        Bytes.wrap(body),
+        Answer.Body.SHARED);
+  }
+
+  private static String mediaType(String name) {
+    String ending = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+    return MEDIA_TYPES.getOrDefault(ending, "application/octet-stream");
+  }
+
+  private static String digest(byte[] bytes) {
+    try {
+      return HexFormat.of()
+          .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes))
+          .substring(0, 32);
+    } catch (NoSuchAlgorithmException never) {
+      throw new IllegalStateException(never);
+    }
+  }
+
+  /**
+   * Reads a folder of the class path; a page without files if there is no {@code index.html} in it.
+   *
+   * @param folder ends with a slash
+   */
+  public static Page read(String folder) {
+    URL index = Page.class.getClassLoader().getResource(folder + INDEX);
+    try {
+      return new Page(
+          index == null
+              ? Map.of()
+              : index.openConnection() instanceof JarURLConnection jar
+                  ? inJar(jar, folder)
+                  : inFolder(Path.of(index.toURI()).resolveSibling(".").normalize()));
+    } catch (IOException | URISyntaxException broken) {
+      throw new IllegalStateException("the page in " + index + " cannot be read", broken);
+    }
+  }
+
+  private static Map<String, byte[]> inFolder(Path folder) throws IOException {
+    Map<String, byte[]> contents = new TreeMap<>();
+    List<Path> found;
+    try (var files = Files.walk(folder)) {
+      found = files.filter(Files::isRegularFile).toList();
+    }
+    for (Path file : found) {
+      URI name = folder.toUri().relativize(file.toUri());
+      contents.put(name.getPath(), Files.readAllBytes(file));
+    }
+    return contents;
+  }
+
+  private static Map<String, byte[]> inJar(JarURLConnection connection, String folder)
+      throws IOException {
+    Map<String, byte[]> contents = new TreeMap<>();
+    connection.setUseCaches(false);
+    try (JarFile jar = connection.getJarFile()) {
+      for (Enumeration<JarEntry> all = jar.entries(); all.hasMoreElements(); ) {
+        JarEntry entry = all.nextElement();
+        if (entry.getName().startsWith(folder) && !entry.isDirectory()) {
+          try (InputStream in = jar.getInputStream(entry)) {
+            contents.put(entry.getName().substring(folder.length()), in.readAllBytes());
+          }
+        }
+      }
+    }
+    return contents;
+  }
+
+  /** Whether a path is one of its files, or the place where it would be. */
+  public boolean has(String path) {
+    return path.equals("/") || files.containsKey(path);
+  }
+
+  /** The file that a request names, or the error. */
+  public Answer answer(Request request) {
+    Served file = files.get(request.path());
+    if (file == null) {
+      return Answer.of(has(request.path()) ? Problem.NO_PAGE : Problem.NO_SUCH_PATH);
+    }
+    if (!request.isReading()) {
+      return Answer.of(Problem.WRONG_METHOD);
+    }
+    if (request.headers().get("If-None-Match", "").contains(file.tag())) {
+      return file.unchanged();
+    }
+    return request.headers().get("Accept-Encoding", "").contains("gzip")
+        ? file.packed()
+        : file.whole();
+  }
+}

@@ -1,0 +1,64 @@
+package dev.mallard.api.json;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.MessageDetails;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.math.BigInteger;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.apache.tuweni.bytes.Bytes;
+
+/** The response of {@code /v1/messages/{id}/details}. */
+public record DetailsJson(
+    Bytes payload,
+    long gasLimit,
+    long flags,
+    long deadline,
+    BigInteger fee,
+    Cost source,
+    Optional<BridgeAddress> transferSender,
+    Optional<Cost> delivery,
+    Optional<Bytes> result,
+    Optional<Retry> retry,
+    Optional<GatewayFailure> gatewayFailure) {
+
+  record Cost(long gasUsed, int messages, Optional<BigInteger> gasFee) {}
+
+  /** Empty for a message that is kept without a deadline. */
+  record Retry(Optional<String> untilAt, Optional<Long> untilMillis) {}
+
+  record GatewayFailure(String name, String text, Bytes data, Hash32 entryHash) {}
+
+  /** The guide explains revert data. */
+  public static DetailsJson of(MessageDetails details, BridgeGuide guide) {
+    OutboxEntry entry = details.entry();
+    return new DetailsJson(
+        entry.payload(),
+        entry.gasLimit(),
+        entry.flags(),
+        entry.deadlineSeconds(),
+        entry.fee(),
+        cost(details.source()),
+        details.transferSender(),
+        details.delivery().map(DetailsJson::cost),
+        details.result(),
+        details.keptUntilSeconds().stream().mapToObj(DetailsJson::retryUntil).findAny(),
+        details.gatewayFailure().map(failure -> failure(failure, guide.explain(failure.reason()))));
+  }
+
+  private static Cost cost(MessageDetails.Cost cost) {
+    BigInteger gas = BigInteger.valueOf(cost.gasUsed());
+    return new Cost(cost.gasUsed(), cost.messages(), cost.weiPerGas().map(gas::multiply));
+  }
+
+  private static Retry retryUntil(long seconds) {
+    Optional<Long> until = Optional.of(seconds).filter(end -> end != Long.MAX_VALUE);
+    return new Retry(until.map(Json::timeOfSeconds), until.map(TimeUnit.SECONDS::toMillis));
+  }
+
+  private static GatewayFailure failure(MessageDetails.GatewayFailure at, BridgeGuide.Revert why) {
+    return new GatewayFailure(why.name(), why.text(), at.reason(), at.entryHash());
+  }
+}

@@ -1,0 +1,101 @@
+package dev.mallard.api.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.Stake;
+import java.math.BigInteger;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.tuweni.bytes.Bytes;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.MutableConfigOverride;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
+
+/** Writes and reads the documents of the REST interface. An empty Optional is an absent field. */
+public final class Json {
+  /** Reads leniently: a node of another version may have more fields, or fewer. */
+  private static final JsonMapper MAPPER =
+      JsonMapper.builder()
+          .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
+          .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .changeDefaultPropertyInclusion(
+              all -> all.withValueInclusion(JsonInclude.Include.NON_ABSENT))
+          .withConfigOverride(String.class, Json::absentIsEmpty)
+          .withConfigOverride(List.class, Json::absentIsEmpty)
+          .addModule(
+              new SimpleModule()
+                  .addSerializer(BigInteger.class, ToStringSerializer.instance)
+                  .addSerializer(Stake.class, ToStringSerializer.instance)
+                  .addSerializer(RsmId.class, writtenAs(RsmId::value))
+                  .addSerializer(BridgeAddress.class, writtenAs(BridgeAddress::toHex))
+                  .addSerializer(Hash32.class, writtenAs(Hash32::toHex))
+                  .addSerializer(Bytes.class, writtenAs(Bytes::toHexString)))
+          .build();
+
+  private Json() {}
+
+  private static void absentIsEmpty(MutableConfigOverride type) {
+    type.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
+  }
+
+  private static <T> ValueSerializer<T> writtenAs(Function<T, Object> form) {
+    return new ValueSerializer<T>() {
+      @Override
+      public void serialize(T value, JsonGenerator out, SerializationContext context) {
+        context.writeValue(out, form.apply(value));
+      }
+    };
+  }
+
+  /** A record, list or map as text; amounts are decimal strings. */
+  public static String write(Object document) {
+    return MAPPER.writeValueAsString(document);
+  }
+
+  /** Empty if the tree is no such document. */
+  public static <T> Optional<T> read(JsonNode tree, Class<T> type) {
+    try {
+      return Optional.ofNullable(MAPPER.treeToValue(tree, type));
+    } catch (JacksonException another) {
+      return Optional.empty();
+    }
+  }
+
+  /** For numbers whose 0 means never, or unknown. */
+  static Optional<Long> unlessZero(long number) {
+    return number == 0 ? Optional.empty() : Optional.of(number);
+  }
+
+  static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+
+  static String timeOfMillis(long millis) {
+    return Instant.ofEpochMilli(millis).toString();
+  }
+
+  /** A chain's or a third party's seconds: any number may stand there. */
+  static String timeOfSeconds(long seconds) {
+    try {
+      return Instant.ofEpochSecond(seconds).toString();
+    } catch (DateTimeException beyondAllCalendars) {
+      return Instant.MAX.toString();
+    }
+  }
+}

@@ -1,0 +1,149 @@
+package dev.mallard.api.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.TokenTransfer;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.guide.BridgeGuide;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.status.MessageState;
+import dev.mallard.status.NodeView;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.index.MessageStage;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.tuweni.bytes.Bytes;
+
+/** A message as the document's schema {@code Message} says. */
+public record MessageJson(
+    String id,
+    String stream,
+    long index,
+    String state,
+    boolean isFinal,
+    Optional<String> outcome,
+    Optional<String> reason,
+    Optional<Failure> error,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String waitsOn,
+    List<Stage> stages,
+    long bundle,
+    long epoch,
+    Bytes sender,
+    Bytes recipient,
+    boolean wantsReceipt,
+    boolean isSystem,
+    Optional<String> deadlineAt,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isRetryable,
+    long payloadBytes,
+    Optional<Transfer> transfer,
+    Optional<Hash32> sourceTransaction,
+    Optional<Hash32> deliveryTransaction,
+    Optional<Hash32> receiptTransaction,
+    Optional<String> untakenAnswer) {
+
+  private static final Failure CANCELLED =
+      new Failure(
+          "Cancelled",
+          "the tokens were held back, found to be forged, and not paid",
+          Optional.empty());
+
+  record Failure(String name, String text, Optional<Bytes> data) {}
+
+  record Stage(String stage, String at, long millis) {}
+
+  record Transfer(
+      Token token,
+      BigInteger amount,
+      BridgeAddress sender,
+      BridgeAddress recipient,
+      BridgeAddress refundTo,
+      boolean hasCall,
+      Optional<Delay> waits) {}
+
+  record Token(long homeChain, BridgeAddress homeToken) {}
+
+  record Delay(
+      RsmId chain, Optional<String> until, Optional<Long> untilMillis, String why, String id) {}
+
+  /** A message as the node sees it now; the guide explains revert data. */
+  public static MessageJson of(MessageRecord message, NodeView view, BridgeGuide guide) {
+    var fate = message.fate();
+    Optional<Failure> error = error(message, guide);
+    return new MessageJson(
+        message.id(),
+        message.stream().toString(),
+        message.index(),
+        MessageState.of(message).word(),
+        MessageState.isFinal(message),
+        fate.outcome().map(Json::word),
+        error.map(Failure::text),
+        error,
+        view.waitsOn(message),
+        stages(fate.times()),
+        message.sequence(),
+        message.epoch(),
+        message.sender(),
+        message.recipient(),
+        message.has(OutboxEntry.RECEIPT),
+        message.has(OutboxEntry.SYSTEM),
+        Json.unlessZero(message.deadlineSeconds()).map(Json::timeOfSeconds),
+        message.mayRunAgain(),
+        message.payloadBytes(),
+        message.transfer().map(transfer -> transferOf(transfer, message)),
+        message.sourceTransaction(),
+        fate.deliveryTransaction(),
+        fate.receiptTransaction(),
+        fate.untakenAnswer().map(Object::toString));
+  }
+
+  /** Whether an account sends the message, or sends or gets the tokens in it. */
+  public boolean concerns(BridgeAddress account) {
+    return sender.equals(Bytes.wrap(account.toBytes()))
+        || transfer
+            .filter(t -> List.of(t.sender(), t.recipient(), t.refundTo()).contains(account))
+            .isPresent();
+  }
+
+  private static Optional<Failure> error(MessageRecord message, BridgeGuide guide) {
+    var fate = message.fate();
+    if (fate.delay().filter(d -> d.state() == TransferDelay.State.CANCELLED).isPresent()) {
+      return Optional.of(CANCELLED);
+    }
+    return fate.reason()
+        .filter(data -> !fate.isExecuted())
+        .map(data -> {
+          BridgeGuide.Revert revert = guide.explain(data);
+          return new Failure(revert.name(), revert.text(), Optional.of(data));
+        });
+  }
+
+  private static Transfer transferOf(TokenTransfer transfer, MessageRecord message) {
+    return new Transfer(
+        new Token(transfer.homeChain(), transfer.homeToken()),
+        transfer.amount(),
+        transfer.sender(),
+        transfer.recipient(),
+        transfer.refundTo(),
+        transfer.hasCall(),
+        message.waitsAt().flatMap(chain -> message.fate().delay().map(d -> delay(chain, d))));
+  }
+
+  private static Delay delay(RsmId chain, TransferDelay delay) {
+    Optional<Long> until = Json.unlessZero(delay.untilMillis());
+    String id = Long.toString(delay.id());
+    return new Delay(chain, until.map(Json::timeOfMillis), until, Json.word(delay.state()), id);
+  }
+
+  private static List<Stage> stages(Map<MessageStage, Long> times) {
+    List<Stage> rows = new ArrayList<>();
+    new TreeMap<>(times)
+        .forEach((stage, at) -> rows.add(new Stage(Json.word(stage), Json.timeOfMillis(at), at)));
+    return rows;
+  }
+}

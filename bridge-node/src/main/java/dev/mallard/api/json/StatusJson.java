@@ -1,0 +1,92 @@
+package dev.mallard.api.json;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.ChainHealth;
+import dev.mallard.stake.RsmId;
+import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeView;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/** A node as the document's schema {@code Status} says. */
+public record StatusJson(
+    @JsonProperty(required = true) Node node,
+    String version,
+    String startedAt,
+    long startedMillis,
+    long uptimeSeconds,
+    boolean ready,
+    @JsonProperty(required = true) Chain chain,
+    List<StreamJson> streams,
+    List<NodeStatus.Health> health) {
+
+  /** Who the node is. */
+  public record Node(
+      String id, long rsm, int index, String key, String stake, String totalStake, long epoch) {}
+
+  /** The chain that it runs beside. */
+  public record Chain(
+      long id,
+      Optional<Head> latest,
+      Optional<Head> finalized,
+      Optional<String> seenAt,
+      Optional<Long> seenMillis,
+      Optional<Long> seenSecondsAgo,
+      Optional<Submitter> submitter,
+      long suspectReads,
+      List<ChainHealth.Endpoint> endpoints) {}
+
+  /** The account that pays for deliveries. */
+  public record Submitter(String account, BigInteger balanceWei, BigInteger deliveryWei) {}
+
+  /** A block; its age is by the chain's clock, which may be ahead of the node's. */
+  public record Head(long number, String hash, String at, long ageSeconds) {
+    static Head of(BlockHead head, long nowMillis) {
+      long seconds = head.timestampSeconds();
+      long age = Math.max(0, nowMillis / 1_000 - seconds);
+      return new Head(
+          head.ref().number(), head.ref().hash().toHex(), Json.timeOfSeconds(seconds), age);
+    }
+  }
+
+  /** The node now. */
+  public static StatusJson of(NodeView view, long nowMillis) {
+    NodeStatus status = view.status();
+    NodeStatus.Identity self = status.identity();
+    return new StatusJson(
+        new Node(
+            self.name(),
+            self.rsm().value(),
+            self.index(),
+            self.key().toHex(),
+            self.stake().toString(),
+            self.total().toString(),
+            self.epoch().number()),
+        status.version(),
+        Json.timeOfMillis(status.startedMillis()),
+        status.startedMillis(),
+        Math.max(0, nowMillis - status.startedMillis()) / 1_000,
+        view.unhealthy().isEmpty(),
+        chain(self.rsm(), status.chain(), nowMillis),
+        StreamJson.all(status, view.waits()),
+        status.health());
+  }
+
+  private static Chain chain(RsmId id, NodeStatus.Chain chain, long nowMillis) {
+    Optional<Long> seen = Json.unlessZero(chain.seenMillis());
+    return new Chain(
+        id.value(),
+        chain.latest().map(head -> Head.of(head, nowMillis)),
+        chain.finalized().map(head -> Head.of(head, nowMillis)),
+        seen.map(Json::timeOfMillis),
+        seen,
+        seen.map(millis -> Math.max(0, nowMillis - millis) / 1_000),
+        chain
+            .funds()
+            .map(own -> new Submitter(own.account().toHex(), own.balance(), own.delivery())),
+        chain.health().suspectReads(),
+        chain.health().endpoints());
+  }
+}

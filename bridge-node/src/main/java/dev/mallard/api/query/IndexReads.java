@@ -1,0 +1,134 @@
+package dev.mallard.api.query;
+
+import dev.mallard.api.http.ApiLimits;
+import dev.mallard.api.http.Client;
+import dev.mallard.api.http.Exchange;
+import dev.mallard.api.http.FaultLog;
+import dev.mallard.api.http.Problem;
+import dev.mallard.store.kv.StoreException;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Reads of the message index, which block: one at a time for each client, so that nobody's slow
+ * ones hold up the rest ([G-4]).
+ */
+public final class IndexReads implements AutoCloseable {
+  /** So many times as long as a read took its client then waits: no address takes a whole core. */
+  public static final int PAUSE_FACTOR = 3;
+
+  public static final String BEFORE_REMEDY =
+      "pass the page's next as it was, with the same other parameters; or leave it out to start at the newest";
+
+  /** But no longer than this: the disk may have been slow, and not what was asked. */
+  private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final ScheduledExecutorService eventLoop;
+  private final BlockingExecutor executor;
+  private final FaultLog faults;
+  private final int waitingMax;
+
+  /** What waits behind the read that runs for a client. */
+  private final Map<Client, Queue<Runnable>> clients = new HashMap<>();
+
+  /** Results are handled on the event loop. */
+  public IndexReads(ScheduledExecutorService eventLoop, ApiLimits limits, FaultLog faults) {
+    this.eventLoop = eventLoop;
+    this.waitingMax = limits.readsWaitingMax();
+    this.executor =
+        new BlockingExecutor(
+            Thread.ofPlatform().daemon().name("api-index-", 0).factory(),
+            limits.readThreads(),
+            limits.readsWaitingMax(),
+            eventLoop);
+    this.faults = faults;
+  }
+
+  /**
+   * Runs {@code read} on a worker and answers on the event loop.
+   *
+   * @param read throws IllegalArgumentException for a {@code before} that no page returned
+   */
+  public <T> void read(Exchange exchange, Callable<T> read, Consumer<T> answer) {
+    Client client = exchange.request().client();
+    Queue<Runnable> waiting = clients.get(client);
+    if (waiting == null) {
+      clients.put(client, new ArrayDeque<>());
+      begin(exchange, read, answer);
+    } else if (waiting.size() + 1 < waitingMax) {
+      waiting.add(() -> begin(exchange, read, answer));
+    } else {
+      exchange.sendProblem(Problem.BUSY);
+    }
+  }
+
+  private <T> void begin(Exchange exchange, Callable<T> read, Consumer<T> answer) {
+    Client client = exchange.request().client();
+    Callable<T> readAndGoOn =
+        () -> {
+          long began = System.nanoTime();
+          try {
+            return read.call();
+          } finally {
+            long pause = Math.min(PAUSE_NANOS_MAX, PAUSE_FACTOR * (System.nanoTime() - began));
+            var _ = eventLoop.schedule(() -> beginNext(client), pause, TimeUnit.NANOSECONDS);
+          }
+        };
+    if (!executor.run(readAndGoOn, answer, cause -> onFailure(exchange, cause))) {
+      exchange.sendProblem(Problem.BUSY);
+      beginNext(client);
+    }
+  }
+
+  private void beginNext(Client client) {
+    Queue<Runnable> waiting = clients.get(client);
+    Runnable next = waiting == null ? null : waiting.poll();
+    if (next == null) {
+      clients.remove(client);
+    } else {
+      next.run();
+    }
+  }
+
+  /** For nobody in particular; false if it must be tried again later. */
+  public <T> boolean read(Callable<T> read, Consumer<T> then, Runnable onFailure) {
+    return executor.run(
+        read,
+        then,
+        cause -> {
+          log(cause);
+          onFailure.run();
+        });
+  }
+
+  private void onFailure(Exchange exchange, Exception cause) {
+    if (cause instanceof IllegalArgumentException) { // not from a page
+      exchange.parameters().note("before", BEFORE_REMEDY);
+      exchange.checkParameters();
+    } else {
+      log(cause);
+      exchange.sendProblem(
+          cause instanceof StoreException ? Problem.INDEX_UNREADABLE : Problem.INTERNAL);
+    }
+  }
+
+  private void log(Exception cause) {
+    faults.log(
+        cause instanceof StoreException
+            ? "The message index cannot be read; look at the disk"
+            : "Reading the message index failed; please report this",
+        cause);
+  }
+
+  /** Returns when nothing reads any more. */
+  @Override
+  public void close() {
+    executor.close();
+  }
+}

@@ -1,0 +1,88 @@
+package dev.mallard.api.route;
+
+import dev.mallard.api.http.Exchange;
+import dev.mallard.api.http.Operation;
+import dev.mallard.api.http.Parameters;
+import dev.mallard.api.http.Problem;
+import dev.mallard.api.json.BundlesJson;
+import dev.mallard.api.json.Json;
+import dev.mallard.api.query.IndexReads;
+import dev.mallard.bundle.BundlePage;
+import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.c3b.stream.Signature;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeView;
+import dev.mallard.store.kv.StoreException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** {@code GET /v1/bundles}: certified bundles, with which any account can call the Inbox. */
+public record BundleRoutes(NodeView view, IndexReads reads) {
+  private static final String FROM_REMEDY =
+      "write a bundle's sequence number, from 1: the Inbox's sequence plus one";
+
+  /** The only one. */
+  public List<Operation> operations() {
+    return List.of(Operation.get("/v1/bundles", this::bundles, "stream", "from"));
+  }
+
+  private void bundles(Exchange exchange) {
+    if (view.hasPrivatePayloads()) {
+      exchange.sendProblem(Problem.PRIVATE_PAYLOADS);
+      return;
+    }
+    Parameters parameters = exchange.parameters();
+    Optional<StreamId> stream =
+        parameters.required("stream", Parameters.STREAM_REMEDY, Parameters::stream);
+    Optional<Long> from =
+        parameters.required(
+            "from",
+            FROM_REMEDY,
+            text ->
+                Optional.of(text).filter(t -> t.matches("[1-9][0-9]{0,17}")).map(Long::valueOf));
+    if (!exchange.checkParameters() || stream.isEmpty() || from.isEmpty()) {
+      return;
+    }
+    Map<StreamId, Long> frontiers = frontiers();
+    Long frontier = frontiers.get(stream.get());
+    if (frontier == null) {
+      exchange.sendProblem(
+          Problem.noSuchStream(frontiers.keySet().stream().map(StreamId::toString).toList()));
+      return;
+    }
+    reads.read(
+        exchange,
+        () -> Json.write(BundlesJson.of(page(stream.get(), from.get(), frontier))),
+        text -> exchange.sendText(Operation.JSON, text));
+  }
+
+  /** For each stream, the bundle up to which the node may have pruned ([GC-1]). */
+  private Map<StreamId, Long> frontiers() {
+    NodeStatus status = view.status();
+    Map<StreamId, Long> frontiers = new LinkedHashMap<>();
+    status.sources().forEach(source -> frontiers.put(source.stream(), source.quacked()));
+    status.destinations().forEach(side -> frontiers.put(side.stream(), side.executedFinal()));
+    return frontiers;
+  }
+
+  private BundlePage page(StreamId stream, long from, long frontier) throws StoreException {
+    List<CertifiedBundle> bundles = new ArrayList<>();
+    long bytes = 0;
+    while (bundles.size() < BundlePage.BUNDLES_MAX && bytes < BundlePage.BYTES_MAX) {
+      long sequence = from + bundles.size();
+      Optional<CertifiedBundle> bundle = view.bundle(stream, sequence);
+      if (bundle.isEmpty()) {
+        return new BundlePage(
+            bundles, sequence <= frontier ? BundlePage.Next.PRUNED : BundlePage.Next.UNCERTIFIED);
+      }
+      bundles.add(bundle.get());
+      bytes += bundle.get().body().sizeBytes();
+      bytes += (long) bundle.get().proof().signatures().size() * Signature.BYTES;
+    }
+    return new BundlePage(bundles, BundlePage.Next.MORE);
+  }
+}

@@ -1,0 +1,142 @@
+package dev.mallard.api.route;
+
+import dev.mallard.api.http.Exchange;
+import dev.mallard.api.http.Operation;
+import dev.mallard.api.http.Problem;
+import dev.mallard.api.json.DetailsJson;
+import dev.mallard.api.query.ChainQueries;
+import dev.mallard.api.query.IndexReads;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.Quote;
+import dev.mallard.guide.QuoteRequest;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeView;
+import dev.mallard.store.index.MessageRecord;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What is read from the chains for a request, through a {@link BridgeGuide}. */
+public final class ChainRoutes {
+  private static final Quote.Warning UNWELL =
+      new Quote.Warning(
+          "node-unwell",
+          "This node is not well at present, and may know less than others.",
+          "Look again later, or ask another node; what is sent is not lost.",
+          false);
+
+  private final NodeView view;
+  private final IndexReads reads;
+  private final BridgeGuide guide;
+  private final ChainQueries queries;
+  private final CrossingTimes times;
+
+  private record QuoteJson(
+      Optional<BigInteger> fee,
+      Optional<BigInteger> value,
+      OptionalLong seconds,
+      Optional<Arrival> arrives,
+      Optional<BigInteger> balance,
+      Optional<BigInteger> allowance,
+      Optional<BigInteger> balanceThere,
+      List<Quote.Warning> warnings) {}
+
+  private record Arrival(RsmId chain, BridgeAddress token) {}
+
+  /** {@code queries} limits what clients make the guide ask. */
+  public ChainRoutes(NodeView view, IndexReads reads, BridgeGuide guide, ChainQueries queries) {
+    this.view = view;
+    this.reads = reads;
+    this.guide = guide;
+    this.queries = queries;
+    this.times = new CrossingTimes(view, System::nanoTime);
+  }
+
+  /** Contracts and tokens, quotes, and the details of a message. */
+  public List<Operation> operations() {
+    return List.of(
+        Operation.get("/v1/deployment", new DeploymentCache(guide, queries)::send),
+        new Operation("/v1/quote", List.of(Operation.JSON), QuoteParameters.NAMES, this::quote),
+        Operation.get("/v1/messages/:id/details", this::details));
+  }
+
+  private void quote(Exchange exchange) {
+    if (queries.checkChains(exchange)) {
+      Optional<QuoteRequest> request =
+          new QuoteParameters(exchange.parameters(), guide.chains()).read();
+      if (exchange.checkParameters() && request.isPresent()) {
+        StreamId stream = new StreamId(request.get().from(), request.get().to());
+        queries.ask(
+            exchange, stream, () -> json(stream, guide.quote(request.get())), exchange::sendJson);
+      }
+    }
+  }
+
+  /** Blocks. */
+  private QuoteJson json(StreamId stream, Quote quote) {
+    List<Quote.Warning> warnings = new ArrayList<>(quote.warnings());
+    if (!view.unhealthy().isEmpty()) {
+      warnings.add(UNWELL);
+    }
+    return new QuoteJson(
+        quote.price().map(Quote.Price::fee),
+        quote.price().map(Quote.Price::value),
+        times.seconds(stream),
+        quote.arrives().map(token -> new Arrival(stream.destination(), token)),
+        quote.balance(),
+        quote.allowance(),
+        quote.balanceThere(),
+        warnings);
+  }
+
+  private void details(Exchange exchange) {
+    Optional<MessageId> id = exchange.messageId();
+    if (exchange.checkParameters() && id.isPresent()) {
+      reads.read(
+          exchange,
+          () -> view.messages().find(id.get().stream(), id.get().index()),
+          found ->
+              found.ifPresentOrElse(
+                  message -> askDetails(exchange, id.get(), message),
+                  () -> exchange.sendProblem(Problem.NO_SUCH_MESSAGE)));
+    }
+  }
+
+  private void askDetails(Exchange exchange, MessageId id, MessageRecord message) {
+    Optional<Hash32> sentIn = message.sourceTransaction();
+    if (!queries.knows(id.stream())) {
+      exchange.sendProblem(Problem.NO_CHAIN_FILES);
+    } else if (sentIn.isEmpty()) {
+      exchange.sendProblem(Problem.NO_DETAILS_YET);
+    } else {
+      queries.ask(
+          exchange,
+          id.stream(),
+          () -> guide.details(id, sentIn.get(), message.fate().deliveryTransaction()),
+          found ->
+              found
+                  .filter(details -> isSame(details.entry(), message))
+                  .ifPresentOrElse(
+                      details -> exchange.sendJson(DetailsJson.of(details, guide)),
+                      () -> exchange.sendProblem(Problem.NO_DETAILS_YET)));
+    }
+  }
+
+  /** A reorg or a forgery may give one number to two messages. */
+  private static boolean isSame(OutboxEntry entry, MessageRecord message) {
+    return entry.sender().equals(message.sender())
+        && entry.recipient().equals(message.recipient())
+        && entry.payload().size() == message.payloadBytes()
+        && message
+            .transfer()
+            .map(t -> entry.payload().slice(0, t.head().size()).equals(t.head()))
+            .orElse(true);
+  }
+}

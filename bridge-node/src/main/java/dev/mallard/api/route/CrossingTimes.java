@@ -1,0 +1,75 @@
+package dev.mallard.api.route;
+
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeView;
+import dev.mallard.store.index.MessageQuery;
+import dev.mallard.store.index.MessageStage;
+import dev.mallard.store.kv.StoreException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+
+/** How long messages took lately, from being sent to being executed. Blocks; any thread. */
+final class CrossingTimes {
+  private static final long GOOD_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final int MESSAGES = 100;
+  private static final long MILLIS = 1_000;
+
+  private final NodeView view;
+  private final LongSupplier nanoClock;
+
+  /** Of streams between known chains only, which bounds it. */
+  private final Map<StreamId, Known> known = new HashMap<>();
+
+  private record Known(OptionalLong seconds, long atNanos) {}
+
+  CrossingTimes(NodeView view, LongSupplier nanoClock) {
+    this.view = view;
+    this.nanoClock = nanoClock;
+  }
+
+  /** As long as half of the last ones; empty if this node knows of none. */
+  synchronized OptionalLong seconds(StreamId stream) {
+    long now = nanoClock.getAsLong();
+    Known last = known.get(stream);
+    if (last == null || now - last.atNanos() > GOOD_NANOS) {
+      last = new Known(read(stream), now);
+      known.put(stream, last);
+    }
+    return last.seconds();
+  }
+
+  private OptionalLong read(StreamId stream) {
+    try {
+      return median(stream);
+    } catch (StoreException unreadable) { // the health of the store says so
+      return OptionalLong.empty();
+    }
+  }
+
+  private OptionalLong median(StreamId stream) throws StoreException {
+    MessageQuery newest =
+        new MessageQuery(
+            Optional.of(stream),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            MESSAGES);
+    List<Long> millis =
+        view.messages().search(newest).messages().stream()
+            .map(message -> message.fate().times())
+            .filter(times ->
+                times.containsKey(MessageStage.SENT) && times.containsKey(MessageStage.EXECUTED))
+            .map(times -> times.get(MessageStage.EXECUTED) - times.get(MessageStage.SENT))
+            .sorted()
+            .toList();
+    return millis.isEmpty()
+        ? OptionalLong.empty()
+        : OptionalLong.of(Math.max(1, Math.ceilDiv(millis.get(millis.size() / 2), MILLIS)));
+  }
+}

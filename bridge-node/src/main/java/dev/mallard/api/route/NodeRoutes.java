@@ -1,0 +1,101 @@
+package dev.mallard.api.route;
+
+import dev.mallard.api.http.Exchange;
+import dev.mallard.api.http.Operation;
+import dev.mallard.api.http.Parameters;
+import dev.mallard.api.http.Problem;
+import dev.mallard.api.json.GovernanceJson;
+import dev.mallard.api.json.PeersJson;
+import dev.mallard.api.json.StatusJson;
+import dev.mallard.api.json.StreamJson;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeView;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The node's own state, from published snapshots: no request costs an RPC call or a disk read. */
+public record NodeRoutes(NodeView view) {
+  private static final String OPENAPI = "/dev/mallard/api/openapi.yaml";
+  private static final String YAML = "application/yaml";
+  private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
+
+  /** {@code metrics} gives the text of one scrape. */
+  public List<Operation> operations(Supplier<String> metrics) {
+    String document = openApiDocument();
+    return List.of(
+        Operation.get("/v1/status", this::status).producing(Operation.JSON, Operation.TEXT),
+        Operation.get("/v1/streams", to -> to.sendJson(Map.of("streams", streams()))),
+        Operation.get("/v1/streams/:id", this::stream),
+        Operation.get("/v1/peers", to -> to.sendJson(PeersJson.of(view.status(), view.peers()))),
+        Operation.get("/v1/governance", this::governance),
+        Operation.get(Operation.LIVE, to -> to.sendJson(Map.of("live", true))),
+        Operation.get(Operation.READY, this::ready),
+        Operation.get("/metrics", to -> to.sendText(METRICS, metrics.get()))
+            .producing(Operation.TEXT),
+        Operation.get("/openapi.yaml", to -> to.sendText(YAML, document)).producing(YAML));
+  }
+
+  /** The text of {@code /openapi.yaml}. */
+  public static String openApiDocument() {
+    try (InputStream in = NodeRoutes.class.getResourceAsStream(OPENAPI)) {
+      if (in == null) {
+        throw new IllegalStateException("the build left out " + OPENAPI);
+      }
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException broken) {
+      throw new IllegalStateException("the jar with " + OPENAPI + " cannot be read", broken);
+    }
+  }
+
+  private void status(Exchange exchange) {
+    StatusJson status = StatusJson.of(view, System.currentTimeMillis());
+    if (exchange.mediaType().equals(Operation.TEXT)) {
+      String text = StatusText.of(status, PeersJson.of(view.status(), view.peers()));
+      exchange.sendText("text/plain; charset=utf-8", text);
+    } else {
+      exchange.sendJson(status);
+    }
+  }
+
+  private List<StreamJson> streams() {
+    return StreamJson.all(view.status(), view.waits());
+  }
+
+  private void stream(Exchange exchange) {
+    Optional<StreamId> id =
+        exchange
+            .parameters()
+            .path("id", exchange.pathText(), Parameters.STREAM_REMEDY, Parameters::stream);
+    if (exchange.checkParameters() && id.isPresent()) {
+      List<StreamJson> streams = streams();
+      List<String> ids = streams.stream().map(StreamJson::id).toList();
+      int place = ids.indexOf(id.get().toString());
+      if (place < 0) {
+        exchange.sendProblem(Problem.noSuchStream(ids));
+      } else {
+        exchange.sendJson(streams.get(place));
+      }
+    }
+  }
+
+  private void governance(Exchange exchange) {
+    exchange.sendJson(
+        Map.of("chains", view.governance().stream().map(GovernanceJson::of).toList()));
+  }
+
+  /** A probe without the token gets the same status code, and nothing about the node. */
+  private void ready(Exchange exchange) {
+    List<NodeStatus.Health> reasons = view.unhealthy();
+    if (reasons.isEmpty()) {
+      exchange.sendJson(Map.of("ready", true));
+    } else {
+      exchange.sendProblem(exchange.isOperator() ? Problem.notReady(reasons) : Problem.NOT_READY);
+    }
+  }
+}

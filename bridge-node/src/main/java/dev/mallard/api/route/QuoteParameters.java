@@ -1,0 +1,149 @@
+package dev.mallard.api.route;
+
+import dev.mallard.api.http.Parameters;
+import dev.mallard.config.Eip55;
+import dev.mallard.guide.QuoteRequest;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads what somebody thinks of sending; what is wrong is noted in the parameters. */
+final class QuoteParameters {
+  private static final List<String> OF_MESSAGES = List.of("gas", "flags", "payloadBytes");
+  private static final List<String> OF_TRANSFERS =
+      List.of("token", "amount", "callGas", "dataBytes");
+
+  /** All of them. */
+  static final Set<String> NAMES =
+      Set.of(
+          "from",
+          "to",
+          "account",
+          "recipient",
+          "gas",
+          "flags",
+          "payloadBytes",
+          "token",
+          "amount",
+          "callGas",
+          "dataBytes");
+
+  private static final int AMOUNT_BITS = 256;
+
+  /** What the Outbox takes (Outbox.sol, IOutbox.sol). */
+  private static final int GAS_MIN = 10_000;
+
+  private static final int GAS_MAX = 2_000_000;
+
+  /** What is left of it for the recipient of tokens (TokenBridge.sol). */
+  private static final int CALL_GAS_MAX = 1_850_000;
+
+  private static final int PAYLOAD_BYTES_MAX = 8_192;
+  private static final int FLAGS_MAX = 16;
+
+  private final Parameters parameters;
+  private final List<RsmId> chains;
+
+  /** {@code chains}: between which something can be sent. */
+  QuoteParameters(Parameters parameters, List<RsmId> chains) {
+    this.parameters = parameters;
+    this.chains = chains;
+  }
+
+  /** Empty if something is wrong. */
+  Optional<QuoteRequest> read() {
+    Optional<RsmId> from = chain("from");
+    Optional<RsmId> to = chain("to");
+    if (from.isPresent() && from.equals(to)) {
+      parameters.note("to", "name another chain than from");
+    }
+    Optional<BridgeAddress> account = account("account");
+    Optional<BridgeAddress> recipient = account("recipient");
+    boolean isMessage = parameters.has("gas");
+    refuse(isMessage ? OF_TRANSFERS : OF_MESSAGES);
+    Optional<BridgeAddress> token = Optional.empty();
+    Optional<BigInteger> amount = Optional.empty();
+    if (!isMessage) {
+      token =
+          parameters.required(
+              "token", "write its address; zero for the coin", QuoteParameters::token);
+      amount =
+          parameters.required(
+              "amount",
+              "write a whole number of the token's smallest unit",
+              QuoteParameters::amount);
+    }
+    long gas = isMessage ? number("gas", GAS_MIN, GAS_MAX) : number("callGas", 0, CALL_GAS_MAX);
+    long bytes = number(isMessage ? "payloadBytes" : "dataBytes", 0, PAYLOAD_BYTES_MAX);
+    long flags = number("flags", 0, FLAGS_MAX);
+    if (!parameters.mistakes().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        isMessage
+            ? new QuoteRequest.OfMessage(
+                from.orElseThrow(), to.orElseThrow(), gas, flags, bytes, account, recipient)
+            : new QuoteRequest.OfTransfer(
+                from.orElseThrow(),
+                to.orElseThrow(),
+                token.orElseThrow(),
+                amount.orElseThrow(),
+                gas,
+                bytes,
+                account,
+                recipient));
+  }
+
+  private void refuse(List<String> names) {
+    names.stream()
+        .filter(parameters::has)
+        .forEach(name ->
+            parameters.note(
+                name,
+                "leave it out: messages have "
+                    + String.join(", ", OF_MESSAGES)
+                    + "; transfers have "
+                    + String.join(", ", OF_TRANSFERS)));
+  }
+
+  private Optional<RsmId> chain(String name) {
+    String remedy =
+        "write the id of a chain: "
+            + chains.stream().map(RsmId::toString).collect(Collectors.joining(" or "));
+    return parameters.required(
+        name, remedy, text -> chains.stream().filter(id -> id.toString().equals(text)).findAny());
+  }
+
+  private Optional<BridgeAddress> account(String name) {
+    return parameters.optional(
+        name, "write an account: 0x and 40 hex digits, with a correct checksum", Eip55::read);
+  }
+
+  private static Optional<BridgeAddress> token(String text) {
+    return Optional.of(Eip55.parseOrZero(text));
+  }
+
+  private static Optional<BigInteger> amount(String text) {
+    return text.matches("[0-9]{1,78}")
+        ? Optional.of(new BigInteger(text)).filter(units -> units.bitLength() <= AMOUNT_BITS)
+        : Optional.empty();
+  }
+
+  /** 0 if it is left out. */
+  private long number(String name, int min, int max) {
+    return parameters
+        .optional(
+            name,
+            "write a whole number from " + min + " to " + max,
+            text ->
+                text.matches("[0-9]{1,9}")
+                    ? Optional.of(Long.valueOf(text))
+                        .filter(number -> number >= min && number <= max)
+                    : Optional.empty())
+        .orElse(0L);
+  }
+}

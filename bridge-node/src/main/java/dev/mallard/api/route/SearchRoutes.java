@@ -1,0 +1,144 @@
+package dev.mallard.api.route;
+
+import dev.mallard.api.http.Exchange;
+import dev.mallard.api.http.Operation;
+import dev.mallard.api.http.Parameters;
+import dev.mallard.api.json.MessageJson;
+import dev.mallard.api.query.IndexReads;
+import dev.mallard.config.Eip55;
+import dev.mallard.guide.BridgeGuide;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.status.MessageState;
+import dev.mallard.status.NodeView;
+import dev.mallard.store.index.MessageParty;
+import dev.mallard.store.index.MessageQuery;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Pages of the message index, the newest first. */
+public record SearchRoutes(NodeView view, IndexReads reads, BridgeGuide guide) {
+  /** Rows of a page when a client does not say. */
+  private static final int PAGE_ROWS = 50;
+
+  private static final String STATES_REMEDY =
+      "write sent, finalized, certified, crossed, held, quacked, executed, delayed, failed, expired or receipt";
+  private static final Pattern ACCOUNT = Pattern.compile("0x([0-9a-fA-F]{2}){1,32}");
+  private static final Pattern BEFORE = Pattern.compile("[A-Za-z0-9._~-]{1,100}");
+  private static final Pattern LIMIT = Pattern.compile("[0-9]{1,4}");
+
+  private record Messages(List<MessageJson> messages, Optional<String> next) {}
+
+  private record Transfers(List<MessageJson> transfers, Optional<String> next) {}
+
+  /** Messages by their properties, messages by party, and an account's token transfers. */
+  public List<Operation> operations() {
+    return List.of(
+        Operation.get(
+            "/v1/messages", this::messages, "tx", "sender", "state", "stream", "limit", "before"),
+        Operation.get("/v1/messages/search", this::search, "account", "role", "limit", "before"),
+        Operation.get("/v1/transfers", this::transfers, "account", "limit", "before"));
+  }
+
+  private void messages(Exchange exchange) {
+    Parameters parameters = exchange.parameters();
+    MessageQuery query =
+        new MessageQuery(
+            parameters.optional("stream", Parameters.STREAM_REMEDY, Parameters::stream),
+            parameters.optional(
+                "tx",
+                "write a transaction's hash: 0x and 64 hex digits",
+                text -> Optional.of(Hash32.fromHex(text))),
+            parameters.optional(
+                "sender",
+                "write an account: 0x and its hex digits",
+                text -> matching(ACCOUNT, text).map(Bytes::fromHexString)),
+            parameters.optional("state", STATES_REMEDY, MessageState::parse).map(is -> is::isOf),
+            before(parameters),
+            limit(parameters));
+    if (exchange.checkParameters()) {
+      send(exchange, query, Messages::new);
+    }
+  }
+
+  private void search(Exchange exchange) {
+    Parameters parameters = exchange.parameters();
+    Optional<Bytes> account =
+        parameters.required(
+            "account",
+            "write 0x and 40 hex digits; mixed case must be an EIP-55 checksum",
+            text -> Optional.of(Bytes.wrap(Eip55.parseOrZero(text).toBytes())));
+    MessageParty.Role role =
+        parameters
+            .optional("role", "write sender, recipient or any", SearchRoutes::role)
+            .orElse(MessageParty.Role.ANY);
+    Optional<String> before = before(parameters);
+    int limit = limit(parameters);
+    if (exchange.checkParameters() && account.isPresent()) {
+      MessageParty party = new MessageParty(account.get(), role);
+      send(exchange, MessageQuery.of(party, before, limit), Messages::new);
+    }
+  }
+
+  private void transfers(Exchange exchange) {
+    Parameters parameters = exchange.parameters();
+    Optional<BridgeAddress> account =
+        parameters.required(
+            "account", Parameters.ACCOUNT_REMEDY, text -> Optional.of(Eip55.parseOrZero(text)));
+    MessageQuery query =
+        new MessageQuery(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            account,
+            Optional.empty(),
+            before(parameters),
+            limit(parameters));
+    if (exchange.checkParameters()) {
+      send(exchange, query, Transfers::new);
+    }
+  }
+
+  private void send(
+      Exchange exchange,
+      MessageQuery query,
+      BiFunction<List<MessageJson>, Optional<String>, Object> document) {
+    reads.read(
+        exchange,
+        () -> view.messages().search(query),
+        page -> {
+          var rows = page.messages().stream().map(row -> MessageJson.of(row, view, guide)).toList();
+          exchange.sendJson(document.apply(rows, page.next()));
+        });
+  }
+
+  /** Where a page goes on. */
+  private static Optional<String> before(Parameters parameters) {
+    return parameters.optional("before", IndexReads.BEFORE_REMEDY, text -> matching(BEFORE, text));
+  }
+
+  private static int limit(Parameters parameters) {
+    int max = MessageQuery.LIMIT_MAX;
+    return parameters
+        .optional(
+            "limit",
+            "write a number from 1 to " + max,
+            text -> matching(LIMIT, text).map(Integer::valueOf).filter(n -> n >= 1 && n <= max))
+        .orElse(PAGE_ROWS);
+  }
+
+  private static Optional<String> matching(Pattern pattern, String text) {
+    return Optional.of(text).filter(pattern.asMatchPredicate());
+  }
+
+  private static Optional<MessageParty.Role> role(String word) {
+    return Arrays.stream(MessageParty.Role.values())
+        .filter(role -> role.name().toLowerCase(Locale.ROOT).equals(word))
+        .findAny();
+  }
+}

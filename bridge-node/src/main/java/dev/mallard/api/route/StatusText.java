@@ -1,0 +1,120 @@
+package dev.mallard.api.route;
+
+import dev.mallard.api.json.PeersJson;
+import dev.mallard.api.json.StatusJson;
+import dev.mallard.api.json.StreamJson;
+import dev.mallard.status.NodeStatus;
+import dev.mallard.text.TextTable;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** A node for a person's eye: what {@code mallard status} prints. */
+final class StatusText {
+  private static final String NOT_READY = "NOT READY: see health below";
+  private static final List<String> OUTGOING =
+      List.of("STREAM", "SENT", "CERTIFIED", "QUACKED", "IN FLIGHT", "CROSSED HERE", "RESENT", "");
+  private static final List<String> INCOMING =
+      List.of("STREAM", "TOLD OF", "HELD", "EXECUTED", "FINAL", "CROSSED HERE", "SUBMITTED", "");
+
+  private StatusText() {}
+
+  static String of(StatusJson status, PeersJson peers) {
+    return String.join(
+        "\n", head(status), chain(status.chain()), streams(status), sides(peers), health(status));
+  }
+
+  private static String head(StatusJson status) {
+    StatusJson.Node node = status.node();
+    if (node.totalStake().equals("0")) {
+      return String.format(
+          Locale.ROOT,
+          "node of chain %d  %s  its place is not known yet  version %s%n%s%n",
+          node.rsm(),
+          node.key(),
+          status.version(),
+          NOT_READY);
+    }
+    return String.format(
+        Locale.ROOT,
+        "node %s  %s  stake %s of %s, epoch %d  version %s  up %s%n%s%n",
+        node.id(),
+        node.key(),
+        node.stake(),
+        node.totalStake(),
+        node.epoch(),
+        status.version(),
+        Duration.ofSeconds(status.uptimeSeconds()).toString().substring(2).toLowerCase(Locale.ROOT),
+        (status.ready() ? "READY" : NOT_READY)
+            + (node.stake().equals("0")
+                ? "\nIt does not validate now: `mallard validator status` says whether it may be stopped"
+                : ""));
+  }
+
+  private static String chain(StatusJson.Chain chain) {
+    return new TextTable(List.of("CHAIN", "LATEST", "FINALIZED", "SUSPECT READS"))
+        .row(chain.id(), block(chain.latest()), block(chain.finalized()), chain.suspectReads())
+        .toString();
+  }
+
+  private static String block(Optional<StatusJson.Head> head) {
+    return head.map(h -> h.number() + " (" + h.ageSeconds() + " s old)").orElse("none yet");
+  }
+
+  private static String streams(StatusJson status) {
+    TextTable out = new TextTable(OUTGOING);
+    TextTable in = new TextTable(INCOMING);
+    for (StreamJson stream : status.streams()) {
+      String remark = stream.halted().isEmpty() ? stream.waitsOn() : "HALTED: " + stream.halted();
+      stream
+          .sourceSide()
+          .ifPresent(s ->
+              out.row(
+                  stream.id() + " out",
+                  s.built(),
+                  s.certified(),
+                  s.quacked(),
+                  stream.inFlight(),
+                  s.crossings(),
+                  s.resends(),
+                  remark));
+      stream
+          .destinationSide()
+          .ifPresent(d ->
+              in.row(
+                  stream.id() + " in",
+                  d.announced(),
+                  d.held(),
+                  d.executed(),
+                  d.executedFinal(),
+                  d.crossed(),
+                  d.submitted(),
+                  remark));
+    }
+    return out + "\n" + in + "(bundles; held and quacked say nothing of execution)\n";
+  }
+
+  private static String sides(PeersJson peers) {
+    TextTable table = new TextTable(List.of("PEERS OF", "CONNECTED", "STAKE CONNECTED"));
+    for (PeersJson.Side side : peers.sides()) {
+      table.row(
+          side.rsm() + (side.isLocal() ? " (own)" : ""),
+          side.connected() + " of " + side.peers(),
+          String.format(Locale.ROOT, "%.1f %%", 100 * side.connectedShare()));
+    }
+    return table.toString();
+  }
+
+  private static String health(StatusJson status) {
+    TextTable table = new TextTable(List.of("HEALTH", "", ""));
+    for (NodeStatus.Health row : status.health()) {
+      String verdict = row.isNotice() ? "NOTE" : "ok";
+      table.row(row.ok() ? verdict : "FAIL", row.component(), row.detail());
+      if (!row.ok()) {
+        table.row("", "", "-> " + row.remedy());
+      }
+    }
+    return table.toString();
+  }
+}

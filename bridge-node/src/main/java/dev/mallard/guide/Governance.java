@@ -1,0 +1,55 @@
+package dev.mallard.guide;
+
+import dev.mallard.stake.RsmId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * What the administrator and the guardian of one chain's contracts have begun.
+ *
+ * @param version of the contracts
+ * @param notices in the order of their kinds
+ */
+public record Governance(String version, List<Notice> notices) {
+  public Governance {
+    notices = List.copyOf(notices);
+  }
+
+  /** What a notice is about, the most urgent first. */
+  public enum Kind {
+    /** The administrator has announced that it will replace a remote validator set. */
+    REPLACEMENT,
+    /** The Inbox is being rewound after a replacement. */
+    REWIND,
+    /** A remote validator set has expired, or is about to. */
+    EXPIRY,
+    /** A contract is paused. */
+    PAUSE,
+    /** A council proposal is open. */
+    PROPOSAL,
+    /** The contracts are of a version with known weaknesses. */
+    WEAKNESS;
+
+    /** As JSON and metrics spell it. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * One thing that holders and operators should know.
+   *
+   * @param remote the other chain of the connection, if it concerns only one
+   * @param time by the chain's clock: when a replacement or an approved proposal becomes possible,
+   *     a set expires, or a pause ends
+   * @param text without control characters; a proposer may have chosen a part of it
+   */
+  public record Notice(Kind kind, Optional<RsmId> remote, Optional<Instant> time, String text) {}
+
+  /** The notices of one kind. */
+  public List<Notice> of(Kind kind) {
+    return notices.stream().filter(notice -> notice.kind() == kind).toList();
+  }
+}

@@ -1,0 +1,81 @@
+package dev.mallard.metrics;
+
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.InfoSnapshot;
+import io.prometheus.metrics.model.snapshots.InfoSnapshot.InfoDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.prometheus.metrics.model.snapshots.PrometheusNaming;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The samples of one scrape, in any order, for the Prometheus client to write. At most {@link
+ * #SAMPLES_MAX} are kept, so that no label can grow a scrape without bound ([G-4]); of two with the
+ * same name and labels, the first. Labels are names and values in turn.
+ */
+public final class Samples {
+  /** Samples of one scrape at the most. */
+  public static final int SAMPLES_MAX = 5_000;
+
+  private static final String TOTAL = "_total";
+  private static final String INFO = "_info";
+
+  private final Map<String, Family> families = new HashMap<>();
+  private int count;
+
+  private record Family(String help, Map<Labels, Double> values) {}
+
+  /** A value that only grows while the process lives; its name ends in {@code _total}. */
+  public Samples counter(String name, String help, Number value, String... labels) {
+    return add(name, name.endsWith(TOTAL), help, value, labels);
+  }
+
+  /** A value that goes up and down. */
+  public Samples gauge(String name, String help, Number value, String... labels) {
+    return add(name, !name.endsWith(TOTAL), help, value, labels);
+  }
+
+  private Samples add(String name, boolean isOfType, String help, Number value, String... labels) {
+    if (!isOfType || !name.startsWith("mallard_")) {
+      throw new IllegalArgumentException("no name for a metric of this type: " + name);
+    }
+    if (count++ < SAMPLES_MAX) {
+      Family family = families.computeIfAbsent(name, any -> new Family(help, new HashMap<>()));
+      family.values().putIfAbsent(Labels.of(labels), value.doubleValue());
+    }
+    return this;
+  }
+
+  private static MetricSnapshot snapshot(String name, Family family) {
+    String base = PrometheusNaming.sanitizeMetricName(name);
+    if (name.endsWith(TOTAL)) {
+      var counter = CounterSnapshot.builder().name(base).help(family.help());
+      family
+          .values()
+          .forEach((at, n) -> counter.dataPoint(new CounterDataPointSnapshot(n, at, null, 0)));
+      return counter.build();
+    }
+    if (name.endsWith(INFO)) {
+      var info = InfoSnapshot.builder().name(base).help(family.help());
+      family.values().keySet().forEach(at -> info.dataPoint(new InfoDataPointSnapshot(at)));
+      return info.build();
+    }
+    var gauge = GaugeSnapshot.builder().name(name).help(family.help());
+    family.values().forEach((at, n) -> gauge.dataPoint(new GaugeDataPointSnapshot(n, at, null)));
+    return gauge.build();
+  }
+
+  /** In Prometheus' text format 0.0.4. */
+  @Override
+  public String toString() {
+    MetricSnapshots.Builder all = MetricSnapshots.builder();
+    families.forEach((name, family) -> all.metricSnapshot(snapshot(name, family)));
+    return PrometheusTextFormatWriter.create().toDebugString(all.build());
+  }
+}

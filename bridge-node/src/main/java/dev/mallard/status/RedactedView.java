@@ -1,0 +1,66 @@
+package dev.mallard.status;
+
+import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.replica.DestinationStatus;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.index.MessageIndex;
+import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.kv.StoreException;
+import java.net.URL;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * For a node that everybody may ask: on whom a message waits is told, and neither where that is nor
+ * what this node has met.
+ */
+public record RedactedView(NodeView view) implements NodeView {
+  private static final Pattern PLACE = Pattern.compile(" \\([^ ()]*:[0-9]{1,5}\\)");
+  private static final Pattern URL = Pattern.compile("[a-z]+://[^ ,;()]+");
+
+  /** What a chain's node said of this node's own deliveries, perhaps of its money. */
+  private static final Pattern OWN_TROUBLE =
+      Pattern.compile(Pattern.quote(DestinationStatus.OWN_TROUBLE) + ".*", Pattern.DOTALL);
+
+  @Override
+  public NodeStatus status() {
+    return view.status();
+  }
+
+  @Override
+  public List<Peer> peers() {
+    return view.peers();
+  }
+
+  @Override
+  public List<StreamWait> waits() {
+    return view.waits();
+  }
+
+  @Override
+  public List<GovernanceStatus> governance() {
+    return view.governance();
+  }
+
+  @Override
+  public MessageIndex messages() {
+    return view.messages();
+  }
+
+  @Override
+  public boolean hasPrivatePayloads() {
+    return view.hasPrivatePayloads();
+  }
+
+  @Override
+  public Optional<CertifiedBundle> bundle(StreamId stream, long sequence) throws StoreException {
+    return view.bundle(stream, sequence);
+  }
+
+  @Override
+  public String waitsOn(MessageRecord message) {
+    String text = OWN_TROUBLE.matcher(view.waitsOn(message)).replaceAll("");
+    return URL.matcher(PLACE.matcher(text).replaceAll("")).replaceAll("a chain's node");
+  }
+}

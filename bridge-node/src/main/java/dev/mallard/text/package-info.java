@@ -1,0 +1,5 @@
+/** Output for terminals. */
+@NullMarked
+package dev.mallard.text;
+
+import org.jspecify.annotations.NullMarked;
