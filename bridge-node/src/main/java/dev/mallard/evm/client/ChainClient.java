@@ -38,7 +38,6 @@ import org.web3j.abi.datatypes.Type;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.Response;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthBlock;
@@ -48,7 +47,6 @@ import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.tx.ReadonlyTransactionManager;
 import org.web3j.tx.TransactionManager;
-import org.web3j.tx.gas.ContractGasProvider;
 import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
@@ -264,28 +262,9 @@ public final class ChainClient implements AutoCloseable {
     return transactions.gasMax();
   }
 
-  /** A generated wrapper's {@code load}. */
-  @FunctionalInterface
-  public interface Loader<T> {
-    /** As web3j generates it. */
-    T load(String address, Web3j web3j, TransactionManager manager, ContractGasProvider gas);
-  }
-
   /** A contract on this chain, as in {@code load(Outbox::load, address)}. It sends nothing. */
-  public <T> T load(Loader<T> wrapper, String address) {
+  public <T> T load(WrapperLoader<T> wrapper, String address) {
     return wrapper.load(address, web3j, reader(), new DefaultGasProvider());
-  }
-
-  /** What a getter of an unverified contract returns; empty unless that is an address. */
-  public Optional<BridgeAddress> address(String contract, RemoteFunctionCall<String> getter)
-      throws IOException {
-    try {
-      return Optional.ofNullable(call(contract, getter.encodeFunctionCall()))
-          .filter(word -> word.matches("0x0{24}\\p{XDigit}{40}"))
-          .map(word -> BridgeAddress.fromHex("0x" + word.substring(word.length() - 40)));
-    } catch (RefusedException noSuchGetter) {
-      return Optional.empty();
-    }
   }
 
   /** Sends native tokens and waits until that is mined; the transaction's hash. */

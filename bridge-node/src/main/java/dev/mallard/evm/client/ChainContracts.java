@@ -7,6 +7,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 
@@ -64,5 +65,17 @@ public record ChainContracts(
   /** Compares addresses in either letter case. */
   public static boolean isSame(String one, String other) {
     return BridgeAddress.fromHex(one).equals(BridgeAddress.fromHex(other));
+  }
+
+  /** What a getter of an unverified contract returns; empty unless that is an address. */
+  public static Optional<BridgeAddress> address(
+      ChainClient chain, String contract, RemoteFunctionCall<String> getter) throws IOException {
+    try {
+      return Optional.ofNullable(chain.call(contract, getter.encodeFunctionCall()))
+          .filter(word -> word.matches("0x0{24}\\p{XDigit}{40}"))
+          .map(word -> BridgeAddress.fromHex("0x" + word.substring(word.length() - 40)));
+    } catch (RefusedException noSuchGetter) {
+      return Optional.empty();
+    }
   }
 }

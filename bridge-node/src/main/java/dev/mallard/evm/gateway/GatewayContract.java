@@ -75,8 +75,10 @@ public final class GatewayContract {
     }
     ChainClient chain = side.chain();
     Gateway contract = chain.load(Gateway::load, address.get().toHex());
-    Optional<BridgeAddress> admin = chain.address(address.get().toHex(), contract.admin());
-    Optional<BridgeAddress> installer = chain.address(address.get().toHex(), contract.installer());
+    Optional<BridgeAddress> admin =
+        ChainContracts.address(chain, address.get().toHex(), contract.admin());
+    Optional<BridgeAddress> installer =
+        ChainContracts.address(chain, address.get().toHex(), contract.installer());
     if (admin.isPresent() && installer.isPresent()) {
       for (EvmVersion build : List.of(EvmVersion.CANCUN, EvmVersion.ISTANBUL)) {
         byte[] code = creationCode(build, side.file(), admin.get().toHex());

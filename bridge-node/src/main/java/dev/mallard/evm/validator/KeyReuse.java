@@ -137,14 +137,14 @@ public final class KeyReuse {
   /** Empty unless the contract names an Outbox that names it as its registry. */
   private Optional<String> outboxOf(BridgeAddress contract) throws IOException {
     Optional<String> outbox =
-        chain
-            .address(contract.toHex(), ChainContracts.registry(contract, chain).outbox())
+        ChainContracts.address(
+                chain, contract.toHex(), ChainContracts.registry(contract, chain).outbox())
             .map(BridgeAddress::toHex);
     if (outbox.isEmpty()) {
       return outbox;
     }
-    return chain
-        .address(outbox.get(), ChainContracts.outbox(outbox.get(), chain).registry())
+    return ChainContracts.address(
+            chain, outbox.get(), ChainContracts.outbox(outbox.get(), chain).registry())
         .filter(contract::equals)
         .flatMap(named -> outbox);
   }
