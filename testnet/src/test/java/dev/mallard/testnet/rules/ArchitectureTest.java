@@ -217,6 +217,31 @@ final class ArchitectureTest {
         .check(all);
   }
 
+  /** They reach a family through the providers of {@code chain.spi}, as they reach a plug-in. */
+  @Test
+  void theNodeItsConfigurationAndRestKnowNoFamilyOfChains() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "dev.mallard.node..",
+            "dev.mallard.config..",
+            "dev.mallard.api..",
+            "dev.mallard.client..",
+            "dev.mallard.guide..",
+            "dev.mallard.metrics..",
+            "dev.mallard.status..")
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(
+                    "dev.mallard.chain.*..",
+                    "dev.mallard.contracts..",
+                    "dev.mallard.evm..",
+                    "dev.mallard.provider..",
+                    "dev.mallard.setup..")
+                .and(not(resideInAnyPackage("dev.mallard.chain.spi", "dev.mallard.chain.http"))))
+        .check(all);
+  }
+
   @Test
   void thePictureShowsEveryTopLevelPackageAndOnlyWhatExists() throws IOException {
     String page = Files.readString(SpecMapTest.ROOT.resolve("docs/ARCHITECTURE.md"));
