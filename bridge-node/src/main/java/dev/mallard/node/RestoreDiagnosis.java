@@ -21,7 +21,7 @@ final class RestoreDiagnosis {
 
   private static final String RESTORED = "restored from a backup";
   private static final String REMEDY =
-      "`mallard mirror status PRIMARY COPY` confirms it; see docs/ETCD.md#failover";
+      "`mallard mirror status PRIMARY COPY` confirms it; see docs/ETCD.md#replace-a-cluster";
   private static final Logger LOG = LoggerFactory.getLogger(RestoreDiagnosis.class);
 
   private final Optional<RsmId> ledger;
