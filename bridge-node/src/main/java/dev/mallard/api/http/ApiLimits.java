@@ -1,6 +1,5 @@
 package dev.mallard.api.http;
 
-import dev.mallard.store.index.MessageQuery;
 import java.util.Locale;
 
 /**
