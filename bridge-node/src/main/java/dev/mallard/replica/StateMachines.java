@@ -9,8 +9,8 @@ import dev.mallard.certify.Certifier;
 import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignerRecovery;
 import dev.mallard.chain.Accumulator;
-import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.NamedOutboxes;
+import dev.mallard.chain.StreamAccumulator;
 import dev.mallard.deliver.DeliveryPlan;
 import dev.mallard.deliver.DeliveryTurns;
 import dev.mallard.net.PeerTransport;
@@ -27,7 +27,7 @@ import java.util.Optional;
 public interface StateMachines {
   /** The hash chain over entries ([OUT-1]). */
   default Accumulator accumulator() {
-    return new KeccakAccumulator();
+    return new StreamAccumulator();
   }
 
   /** What acks of a source's streams are signed over ([ACK-1]). */

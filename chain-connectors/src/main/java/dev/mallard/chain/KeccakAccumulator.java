@@ -9,8 +9,7 @@ import org.bouncycastle.crypto.digests.KeccakDigest;
 /**
  * [OUT-1] as the EVM contracts compute it: {@code entryHash = keccak256(abi.encode(source,
  * destination, index, sender, recipient, gasLimit, flags, deadline, fee, keccak256(payload)))},
- * {@code acc_i = keccak256(acc_(i-1) ‖ entryHash)}. Between ledgers a flag may select another
- * {@link PayloadHash}.
+ * {@code acc_i = keccak256(acc_(i-1) ‖ entryHash)}.
  */
 public final class KeccakAccumulator implements Accumulator {
   private static final int WORD_BYTES = 32;
@@ -35,6 +34,10 @@ public final class KeccakAccumulator implements Accumulator {
 
   /** The hash of one entry within its stream. */
   public Hash32 entryHash(StreamId stream, OutboxEntry entry) {
+    return entryHash(stream, entry, keccak(entry.payload().toArrayUnsafe()));
+  }
+
+  static Hash32 entryHash(StreamId stream, OutboxEntry entry, Hash32 payloadHash) {
     byte[] words = new byte[WORDS * WORD_BYTES];
     putLong(words, 0, stream.source().value());
     putLong(words, 1, stream.destination().value());
@@ -45,7 +48,7 @@ public final class KeccakAccumulator implements Accumulator {
     putLong(words, 6, entry.flags());
     putLong(words, 7, entry.deadlineSeconds());
     putUnsigned(words, 8, entry.fee());
-    PayloadHash.digestOf(entry).copyTo(words, 9 * WORD_BYTES);
+    payloadHash.copyTo(words, 9 * WORD_BYTES);
     return keccak(words);
   }
 

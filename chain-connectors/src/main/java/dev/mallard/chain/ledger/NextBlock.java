@@ -5,9 +5,9 @@ import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.Delivery;
-import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.StreamAccumulator;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.TableUpdate;
 import dev.mallard.stake.BridgeAddress;
@@ -36,7 +36,7 @@ final class NextBlock {
   /** Only a ledger that lies lets so many wait and sends on; it gets no more receipts. */
   private static final int UNCONFIRMED_RECEIPTS_MAX = 8 * UNCONFIRMED_MAX;
 
-  static final Accumulator ACCUMULATOR = new KeccakAccumulator();
+  static final Accumulator ACCUMULATOR = new StreamAccumulator();
 
   private final RsmId own;
   private final LedgerBlock last;
