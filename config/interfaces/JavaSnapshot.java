@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -103,15 +105,35 @@ final class JavaSnapshot {
   private static List<String> configurationKeys() throws ReflectiveOperationException {
     List<String> facts = new ArrayList<>();
     Class<?> keys = type("config.ConfigKey");
-    for (Object key : keys.getEnumConstants()) {
-      facts.add("node.toml " + open(keys.getDeclaredMethod("key")).invoke(key));
-      if (!(boolean) open(keys.getDeclaredMethod("isOfRemote")).invoke(key)) {
-        facts.add("environment " + open(keys.getDeclaredMethod("variable")).invoke(key));
+    if (keys.isEnum()) { // a released build
+      for (Object key : keys.getEnumConstants()) {
+        facts.add("node.toml " + open(keys.getDeclaredMethod("key")).invoke(key));
+        if (!(boolean) open(keys.getDeclaredMethod("isOfRemote")).invoke(key)) {
+          facts.add("environment " + open(keys.getDeclaredMethod("variable")).invoke(key));
+        }
       }
+    } else {
+      addProvidedKeys(keys, facts);
     }
-    Field chainKeys = open(type("setup.ChainFile").getDeclaredField("KEYS"));
+    Class<?> chainFile = type(keys.isEnum() ? "setup.ChainFile" : "evm.client.ChainFile");
+    Field chainKeys = open(chainFile.getDeclaredField("KEYS"));
     ((Collection<?>) chainKeys.get(null)).forEach(key -> facts.add("chain.toml " + key));
     return facts;
+  }
+
+  /** Those of every node, and those of the built-in chain families. */
+  private static void addProvidedKeys(Class<?> keys, List<String> facts)
+      throws ReflectiveOperationException {
+    List<Object> providers = new ArrayList<>();
+    ServiceLoader.load(type("chain.spi.ConnectorProvider")).forEach(providers::add);
+    Object all = open(keys.getDeclaredMethod("all", Collection.class)).invoke(null, providers);
+    Method variableOf = open(keys.getDeclaredMethod("variableOf", String.class));
+    for (Object key : ((Map<?, ?>) all).keySet()) {
+      facts.add("node.toml " + key);
+      if (!key.toString().startsWith("remote.")) {
+        facts.add("environment " + variableOf.invoke(null, key));
+      }
+    }
   }
 
   /** Read from string constants, because no single node publishes every metric. */
