@@ -21,6 +21,7 @@ import picocli.CommandLine.Spec;
     name = "run",
     aliases = "node",
     description = "Run one validator's bridge node until SIGTERM or Ctrl-C.",
+    mixinStandardHelpOptions = true,
     footer = {
       "",
       "mallard init makes node.toml; mallard check --live tells what is not right yet.",
