@@ -84,11 +84,11 @@ final class EtcdAccess {
             AuthenticateRequest.newBuilder().setName(parts[0]).setPassword(password).build());
   }
 
-  /** Whom a client believes, and what it shows. */
+  /** Whom a client trusts, and what it shows. */
   record Tls(TrustManagerFactory trust, KeyManagerFactory keys, SSLContext context) {}
 
   /**
-   * Reads the files anew, so that each connection uses renewed certificates. While they are half
+   * Reads the files again, so that each connection uses renewed certificates. While they are half
    * replaced, those that were read before stay in use.
    */
   synchronized Tls tls() throws IOException {
@@ -107,7 +107,7 @@ final class EtcdAccess {
     return lastGood;
   }
 
-  /** Without {@code cacert} a client believes whom Java believes. */
+  /** Without {@code cacert} a client trusts whom Java trusts. */
   private Tls readTls() throws IOException {
     try {
       KeyStore trusted = emptyStore();
