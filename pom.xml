@@ -603,7 +603,7 @@
             <!-- protoc wrote these. -->
             <exclude>dev/mallard/chain/generated/**</exclude>
             <!-- Alters records for planted faults; no validator runs it. -->
-            <exclude>dev/mallard/testnet/sim/Altered.class</exclude>
+            <exclude>dev/mallard/testnet/sim/plan/Altered.class</exclude>
           </excludes>
         </configuration>
         <executions>
