@@ -32,7 +32,7 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** Asks the chains themselves, by way of the nodes that the chain files name. */
 public final class QuoteService implements BridgeGuide {
-  /** How long the ways of tokens, pauses and limits are believed. */
+  /** How long token routes, pauses and limits are cached. */
   private static final Duration WAY_GOOD = Duration.ofSeconds(5);
 
   private static final int WAYS_MAX = 256;
