@@ -5,8 +5,8 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.message.BridgeRecords;
-import dev.mallard.evm.message.BridgeRecords.Arrival;
+import dev.mallard.evm.message.MessageTracker;
+import dev.mallard.evm.message.MessageTracker.Arrival;
 import dev.mallard.evm.transfer.TransferPayout;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -67,7 +67,7 @@ final class ArrivalWait {
     boolean isTold = false;
     do {
       status = inFlight;
-      try (BridgeRecords records = BridgeRecords.open(chains.getFirst(), chains.getLast())) {
+      try (MessageTracker records = MessageTracker.open(chains.getFirst(), chains.getLast())) {
         Optional<Arrival> arrival = records.arrival(id);
         while (arrival.isEmpty() && waiting.pause(inFlight)) {
           arrival = records.arrival(id);

@@ -4,8 +4,8 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.transfer.HolderDues;
-import dev.mallard.evm.transfer.Owed;
+import dev.mallard.evm.transfer.Claimable;
+import dev.mallard.evm.transfer.Claimables;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -54,13 +54,13 @@ public final class ClaimCommand implements Callable<Integer> {
     List<ChainFile> files = id.isPresent() ? bridge.of(id.get()) : bridge.chains();
     try (ChainEnds chains = new ChainEnds(options.open(terminal, bridge.user()))) {
       List<ChainEnd> ends = chains.open(files);
-      List<Owed> found =
+      List<Claimable> found =
           id.isPresent()
-              ? HolderDues.of(id.get(), ends.getFirst(), ends.getLast())
-              : HolderDues.all(ends);
+              ? Claimables.of(id.get(), ends.getFirst(), ends.getLast())
+              : Claimables.all(ends);
       if (found.isEmpty()) {
         out.println("There is no open claim and no delayed payout.");
-        for (MessageId last : HolderDues.inFlight(ends)) {
+        for (MessageId last : Claimables.inFlight(ends)) {
           out.println("Entries in flight may still bring one:  mallard deliver " + last);
         }
       }
@@ -71,12 +71,12 @@ public final class ClaimCommand implements Callable<Integer> {
   }
 
   /** One that fails does not keep the others from their holders. */
-  private int collect(List<Owed> found, PrintWriter out) throws IOException {
+  private int collect(List<Claimable> found, PrintWriter out) throws IOException {
     int code = ExitCode.OK;
-    for (Owed owed : found) {
+    for (Claimable owed : found) {
       switch (owed) {
-        case Owed.Left left -> out.println(left.why());
-        case Owed.Due due -> {
+        case Claimable.Left left -> out.println(left.why());
+        case Claimable.Due due -> {
           try {
             if (options.carryOut(List.of(due.work()), terminal, out) == WorkOptions.End.REFUSED) {
               code = ExitCode.FAILED;

@@ -6,7 +6,7 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.message.BridgeRecords;
+import dev.mallard.evm.message.MessageTracker;
 import dev.mallard.evm.message.SelfDelivery;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -120,7 +120,7 @@ public final class DeliverCommand implements Callable<Integer> {
 
   /** A delivery does not need the source chain: if that is unreachable, the nodes decide. */
   private static boolean isUnsent(MessageId id, ChainFile source, ChainFile destination) {
-    try (BridgeRecords records = BridgeRecords.open(source, destination)) {
+    try (MessageTracker records = MessageTracker.open(source, destination)) {
       return records.count().sent() < id.index();
     } catch (IOException unreachable) {
       return false;
@@ -128,7 +128,7 @@ public final class DeliverCommand implements Callable<Integer> {
   }
 
   private static String outcome(MessageId id, ChainFile source, ChainFile destination) {
-    try (BridgeRecords records = BridgeRecords.open(source, destination)) {
+    try (MessageTracker records = MessageTracker.open(source, destination)) {
       return records
           .arrival(id)
           .map(arrival ->

@@ -6,9 +6,9 @@ import dev.mallard.client.MessageLife;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.Pasted;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.message.BridgeRecords;
-import dev.mallard.evm.message.BridgeRecords.Arrival;
-import dev.mallard.evm.message.BridgeRecords.Mark;
+import dev.mallard.evm.message.MessageTracker;
+import dev.mallard.evm.message.MessageTracker.Arrival;
+import dev.mallard.evm.message.MessageTracker.Mark;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -130,7 +130,7 @@ public final class MessageCommand implements Callable<Integer> {
     if (source.isEmpty() || destination.isEmpty()) {
       return Optional.empty();
     }
-    try (BridgeRecords records = BridgeRecords.open(source.get(), destination.get())) {
+    try (MessageTracker records = MessageTracker.open(source.get(), destination.get())) {
       Optional<Mark> departure = records.departure(id);
       if (departure.isEmpty()) {
         return Optional.empty();

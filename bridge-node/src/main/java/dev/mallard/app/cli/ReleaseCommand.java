@@ -8,9 +8,9 @@ import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.transfer.Claimables;
 import dev.mallard.evm.transfer.DelayedPayouts;
 import dev.mallard.evm.transfer.DelayedPayouts.Payout;
-import dev.mallard.evm.transfer.HolderDues;
 import dev.mallard.stake.BridgeAddress;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -160,7 +160,7 @@ public final class ReleaseCommand implements Callable<Integer> {
     }
     ChainFile source = bridge.of(transfer.get()).getFirst();
     try (ChainClient client = ChainEnds.connect(source)) {
-      return HolderDues.payouts(transfer.get(), new DeployedChain(source, client), chain);
+      return Claimables.payouts(transfer.get(), new DeployedChain(source, client), chain);
     }
   }
 

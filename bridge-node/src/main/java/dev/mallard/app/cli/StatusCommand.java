@@ -2,7 +2,7 @@ package dev.mallard.app.cli;
 
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.message.BridgeRecords;
+import dev.mallard.evm.message.MessageTracker;
 import dev.mallard.text.TextTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -69,8 +69,8 @@ public final class StatusCommand implements Callable<Integer> {
           List<String> row = new ArrayList<>(List.of("chain " + from.id(), "chain " + to.id()));
           JsonObject stream =
               new JsonObject().put("source", from.id().value()).put("destination", to.id().value());
-          try (BridgeRecords records = BridgeRecords.open(from, to)) {
-            BridgeRecords.Count count = records.count();
+          try (MessageTracker records = MessageTracker.open(from, to)) {
+            MessageTracker.Count count = records.count();
             row.add(Long.toString(count.sent()));
             row.add(Long.toString(count.arrived()));
             long inFlight = Math.max(0, count.sent() - count.arrived());

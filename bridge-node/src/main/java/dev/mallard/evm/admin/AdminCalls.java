@@ -2,16 +2,16 @@ package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.admin.CouncilCall.Given;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.evm.client.Step;
@@ -124,7 +124,7 @@ public final class AdminCalls {
   void verify(Given given, String subject, boolean isByCouncil) throws IOException {
     CouncilCall call = given.call();
     if (call.name().equals("Outbox.setBridge")
-        && !ChainContracts.isSame(given.arguments().getFirst(), here.file().bridge().toHex())) {
+        && !ContractViews.isSame(given.arguments().getFirst(), here.file().bridge().toHex())) {
       throw new IOException(subject + " names another TokenBridge than the chain file does");
     }
     if (call.name().equals(BIND_PEER) || call.name().equals(REGISTER_WRAPPED)) {

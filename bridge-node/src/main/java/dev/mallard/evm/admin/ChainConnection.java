@@ -1,17 +1,17 @@
 package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.config.Amounts;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.RemoteSet;
@@ -57,7 +57,7 @@ public final class ChainConnection {
 
   private final ChainEnd here;
 
-  private final ChainContracts contracts;
+  private final ContractViews contracts;
   private final BigInteger remote;
 
   /**
@@ -79,7 +79,7 @@ public final class ChainConnection {
   }
 
   private boolean isBound() throws IOException {
-    return ChainContracts.isSomewhere(ask(contracts.bridge().peers(remote)));
+    return ContractViews.isSomewhere(ask(contracts.bridge().peers(remote)));
   }
 
   /**

@@ -2,8 +2,8 @@ package dev.mallard.evm.admin;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.Eip55;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -178,7 +178,7 @@ public record CouncilCall(
   public static String nameOf(ChainFile file, String target) {
     return contracts(file).entrySet().stream()
         .filter(entry ->
-            ChainContracts.isSomewhere(target) && ChainContracts.isSame(entry.getValue(), target))
+            ContractViews.isSomewhere(target) && ContractViews.isSame(entry.getValue(), target))
         .map(Map.Entry::getKey)
         .findFirst()
         .orElse(target);

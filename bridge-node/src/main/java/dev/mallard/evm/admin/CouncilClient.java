@@ -1,16 +1,16 @@
 package dev.mallard.evm.admin;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
-import static dev.mallard.evm.client.ChainContracts.isSame;
+import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
@@ -77,7 +77,7 @@ public final class CouncilClient {
    */
   public static CouncilClient open(ChainFile file, ChainClient chain) throws IOException {
     String outbox = file.outbox().toHex();
-    BridgeAddress admin = BridgeAddress.fromHex(ask(ChainContracts.outbox(outbox, chain).admin()));
+    BridgeAddress admin = BridgeAddress.fromHex(ask(ContractViews.outbox(outbox, chain).admin()));
     if (!isCouncil(file, chain, admin)) {
       throw new IOException(
           "account "
@@ -231,7 +231,7 @@ public final class CouncilClient {
   }
 
   private StakeRegistry registry() {
-    return ChainContracts.registry(file.registry(), chain);
+    return ContractViews.registry(file.registry(), chain);
   }
 
   /**
@@ -369,7 +369,7 @@ public final class CouncilClient {
 
   private TransactionPlan work(
       Wallet payer, String what, long gas, Step.Check isDone, RemoteFunctionCall<?> call) {
-    Step.Act act = ChainContracts.transaction(chain, payer, council, call);
+    Step.Act act = ContractViews.transaction(chain, payer, council, call);
     return new TransactionPlan(
         chain, payer, BigInteger.ZERO, List.of(new Step(what, gas, isDone, act)));
   }

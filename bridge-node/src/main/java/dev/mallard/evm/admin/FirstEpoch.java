@@ -1,8 +1,8 @@
 package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.evm.client.ChainContracts.ask;
-import static dev.mallard.evm.client.ChainContracts.isSomewhere;
+import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isSomewhere;
 
 import dev.mallard.config.Amounts;
 import dev.mallard.contracts.StakeRegistry;

@@ -2,9 +2,9 @@ package dev.mallard.evm.admin;
 
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
@@ -48,7 +48,7 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
     if (TokenMetadata.ask(chain, address, balanceOf).size() < Hash32.HASH_BYTES) {
       throw new IOException(token + " is no ERC-20 token: it does not answer balanceOf");
     }
-    var home = ChainContracts.ask(origin.contracts().bridge().homeOf(address.toHex()));
+    var home = ContractViews.ask(origin.contracts().bridge().homeOf(address.toHex()));
     BigInteger homeChain = home.component1();
     if (!homeChain.equals(origin.id())) {
       throw new IOException(

@@ -1,13 +1,13 @@
 package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Destinations;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.Step;
@@ -114,7 +114,7 @@ public final class PauseSwitch {
   /** Who must turn it, if not the paying account. */
   public Optional<String> otherGuardian(boolean pauses) throws IOException {
     String guardian = ask(guarded.guardian());
-    if (ChainContracts.isSame(guardian, end.admin().address())) {
+    if (ContractViews.isSame(guardian, end.admin().address())) {
       return Optional.empty();
     }
     return Optional.of(

@@ -3,13 +3,13 @@ package dev.mallard.evm.admin;
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.evm.client.ChainContracts.ask;
-import static dev.mallard.evm.client.SetStanding.time;
+import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.RemoteSetStatus.time;
 
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.recovery.AcceptedHistory;
 import dev.mallard.evm.recovery.AcceptedHistory.Held;
@@ -186,7 +186,7 @@ public final class RecoveryStatus {
         + ": "
         + payout.amount()
         + " units of "
-        + (ChainContracts.isSomewhere(payout.token()) ? payout.token() : "the native token")
+        + (ContractViews.isSomewhere(payout.token()) ? payout.token() : "the native token")
         + " to "
         + payout.recipient()
         + (payout.readyAt().signum() == 0 ? "" : ", delayed until " + time(payout.readyAt()));

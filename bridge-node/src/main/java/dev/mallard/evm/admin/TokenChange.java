@@ -1,12 +1,12 @@
 package dev.mallard.evm.admin;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.CouncilClient.Proposal;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.stake.BridgeAddress;
@@ -94,7 +94,7 @@ public final class TokenChange {
     Optional<CouncilClient> council = CouncilClient.at(end.file(), end.chain(), admin());
     return council.isPresent()
         ? council.get().isValidator(end.admin())
-        : ChainContracts.isSame(admin().toHex(), end.admin().address());
+        : ContractViews.isSame(admin().toHex(), end.admin().address());
   }
 
   /**

@@ -1,13 +1,13 @@
 package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.deploy.ConnectionComparison;
@@ -126,7 +126,7 @@ public final class Audit {
   }
 
   private static AuditReport.Chain summary(PinnedChain at, PinnedChain other) throws IOException {
-    ChainContracts contracts = at.contracts();
+    ContractViews contracts = at.contracts();
     StakeRegistry registry = contracts.registry();
     BigInteger epoch = ask(registry.epoch());
     List<?> set = epoch.signum() == 0 ? List.of() : ask(registry.table(epoch)).component1();

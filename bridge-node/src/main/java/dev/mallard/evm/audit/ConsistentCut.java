@@ -1,6 +1,6 @@
 package dev.mallard.evm.audit;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.evm.client.PinnedChain;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.contracts.Council;
 import dev.mallard.evm.admin.CouncilCall;
-import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
@@ -31,7 +31,7 @@ final class GovernanceReader {
   private static final int CALL_CHARS_MAX = 240;
 
   private final PinnedChain at;
-  private final ChainContracts contracts;
+  private final ContractViews contracts;
   private final boolean hasBridge;
   private final Instant now;
   private final List<Notice> notices = new ArrayList<>();
@@ -39,7 +39,7 @@ final class GovernanceReader {
   private GovernanceReader(PinnedChain at) {
     this.at = at;
     this.contracts = at.contracts();
-    this.hasBridge = ChainContracts.isSomewhere(at.file().bridge().toHex());
+    this.hasBridge = ContractViews.isSomewhere(at.file().bridge().toHex());
     Instant wall = Instant.now();
     this.now = wall.isAfter(at.time()) ? wall : at.time(); // an idle chain's newest block is old
   }
@@ -68,7 +68,7 @@ final class GovernanceReader {
     Council council = at.chain().load(Council::load, admin);
     at.pin(council);
     return PinnedChain.askIfImplemented(council.registry())
-        .filter(registry -> ChainContracts.isSame(registry, at.file().registry().toHex()))
+        .filter(registry -> ContractViews.isSame(registry, at.file().registry().toHex()))
         .map(registry -> council);
   }
 

@@ -1,15 +1,15 @@
 package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.guide.Governance;
 import dev.mallard.provider.EvmChain;
@@ -125,7 +125,7 @@ public final class GovernanceSource implements AutoCloseable {
 
   private Deployment discover(ChainClient chain, URI rpc) throws IOException {
     String address = ask(chain.load(Inbox::load, inbox.toHex()).outbox());
-    Outbox outbox = ChainContracts.outbox(address, chain);
+    Outbox outbox = ContractViews.outbox(address, chain);
     ContractsVersion version = ContractsVersion.read(chain.web3j(), address);
     BridgeAddress tokenBridge =
         bridge.isEmpty() && version.has(NOTICE)

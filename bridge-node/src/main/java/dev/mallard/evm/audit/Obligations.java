@@ -2,7 +2,7 @@ package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.evm.audit.AuditReport.InFlight;

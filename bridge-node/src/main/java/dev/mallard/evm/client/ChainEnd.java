@@ -1,6 +1,6 @@
 package dev.mallard.evm.client;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.TimedWait;
 import dev.mallard.contracts.BridgedToken;
@@ -26,13 +26,13 @@ public record ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
   }
 
   /** Its contracts. */
-  public ChainContracts contracts() {
-    return ChainContracts.of(file, chain);
+  public ContractViews contracts() {
+    return ContractViews.of(file, chain);
   }
 
   /** Whether the account has deployed the contracts, and so may set them up. */
   public boolean isAdmin() throws IOException {
-    return ChainContracts.isSame(ask(contracts().outbox().admin()), admin.address());
+    return ContractViews.isSame(ask(contracts().outbox().admin()), admin.address());
   }
 
   /** How many digits of a token, or of the chain's coin, stand behind the point. */
@@ -89,6 +89,6 @@ public record ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
 
   /** The account sends a call and waits for it. */
   public Step.Act transaction(Contract to, RemoteFunctionCall<?> call) {
-    return ChainContracts.transaction(chain, admin, to, call);
+    return ContractViews.transaction(chain, admin, to, call);
   }
 }

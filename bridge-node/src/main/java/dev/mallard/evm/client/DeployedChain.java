@@ -1,7 +1,7 @@
 package dev.mallard.evm.client;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
@@ -31,12 +31,12 @@ public record DeployedChain(ChainFile file, ChainClient chain) {
   /** The Outbox that a StakeRegistry belongs to. */
   public static BridgeAddress outboxOf(BridgeAddress registry, ChainClient chain)
       throws IOException {
-    return BridgeAddress.fromHex(ask(ChainContracts.registry(registry, chain).outbox()));
+    return BridgeAddress.fromHex(ask(ContractViews.registry(registry, chain).outbox()));
   }
 
   /** Its contracts. */
-  public ChainContracts contracts() {
-    return ChainContracts.of(file, chain);
+  public ContractViews contracts() {
+    return ContractViews.of(file, chain);
   }
 
   /** As contracts take it. */

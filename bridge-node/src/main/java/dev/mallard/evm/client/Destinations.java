@@ -18,7 +18,7 @@ public final class Destinations {
     List<BigInteger> chains = new ArrayList<>();
     try {
       while (chains.size() < MAX) {
-        chains.add(ChainContracts.ask(outbox.destinations(BigInteger.valueOf(chains.size()))));
+        chains.add(ContractViews.ask(outbox.destinations(BigInteger.valueOf(chains.size()))));
       }
       return chains;
     } catch (RefusedException end) {

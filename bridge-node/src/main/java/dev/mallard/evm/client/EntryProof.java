@@ -1,6 +1,6 @@
 package dev.mallard.evm.client;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;

@@ -23,7 +23,7 @@ public final class Later<T> {
 
   /** Asks on a virtual thread. */
   public static <T> Later<T> ask(RemoteFunctionCall<T> view) {
-    return ask(() -> ChainContracts.ask(view));
+    return ask(() -> ContractViews.ask(view));
   }
 
   /** Waits for it. */

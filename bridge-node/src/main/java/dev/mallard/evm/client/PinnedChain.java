@@ -17,7 +17,7 @@ public record PinnedChain(
     ChainFile file,
     ChainClient chain,
     ContractsVersion version,
-    ChainContracts contracts,
+    ContractViews contracts,
     long block,
     String hash,
     Instant time) {
@@ -33,7 +33,7 @@ public record PinnedChain(
             file,
             chain,
             version,
-            ChainContracts.of(file, chain),
+            ContractViews.of(file, chain),
             head.getNumber().longValueExact(),
             head.getHash(),
             instant(head.getTimestamp()));
@@ -96,7 +96,7 @@ public record PinnedChain(
    */
   public static <T> Optional<T> askIfImplemented(RemoteFunctionCall<T> view) throws IOException {
     try {
-      return Optional.of(ChainContracts.ask(view));
+      return Optional.of(ContractViews.ask(view));
     } catch (RefusedException reverted) {
       return Optional.empty();
     } catch (IOException failed) {

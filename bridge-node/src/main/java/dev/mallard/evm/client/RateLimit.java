@@ -8,9 +8,9 @@ import java.util.Optional;
 /** A rate limit on payouts; {@code room} can be paid at once. */
 public record RateLimit(BigInteger capacity, BigInteger perSecond, BigInteger room) {
   /** On a token's payouts from one chain; empty if there is none. */
-  public static Optional<RateLimit> read(ChainContracts at, BridgeAddress token, BigInteger from)
+  public static Optional<RateLimit> read(ContractViews at, BridgeAddress token, BigInteger from)
       throws IOException {
-    var limit = ChainContracts.ask(at.bridge().limitOf(token.toHex(), from));
+    var limit = ContractViews.ask(at.bridge().limitOf(token.toHex(), from));
     return Optional.of(new RateLimit(limit.component1(), limit.component2(), limit.component3()))
         .filter(set -> set.capacity().signum() != 0);
   }

@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.math.BigInteger;
 
 /** A chain that is asked for strangers, and never sent anything. */
-public record ReadChain(ChainFile file, ChainClient chain, ChainContracts contracts) {
+public record ReadChain(ChainFile file, ChainClient chain, ContractViews contracts) {
   /** Asks nothing yet. */
   public static ReadChain open(ChainFile file) {
     ChainClient chain = ChainClient.openForStrangers(file.id().value(), file.rpc());
-    return new ReadChain(file, chain, ChainContracts.of(file, chain));
+    return new ReadChain(file, chain, ContractViews.of(file, chain));
   }
 
   /** As the contracts of other chains count it. */
@@ -27,7 +27,7 @@ public record ReadChain(ChainFile file, ChainClient chain, ChainContracts contra
   public BigInteger balance(BridgeAddress token, BridgeAddress account) throws IOException {
     return token.equals(BridgeAddress.ZERO)
         ? chain.balance(account.toHex())
-        : ChainContracts.ask(token(token).balanceOf(account.toHex()));
+        : ContractViews.ask(token(token).balanceOf(account.toHex()));
   }
 
   /** Whether it does not answer at all. */

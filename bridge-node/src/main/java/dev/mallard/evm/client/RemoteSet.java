@@ -1,7 +1,7 @@
 package dev.mallard.evm.client;
 
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.Inbox;

@@ -58,7 +58,7 @@ public final class SentSearch {
       String arguments =
           FunctionEncoder.encodeConstructor(
               List.of(new Uint64(stream.source().value()), forInbox()));
-      return ChainContracts.ask(inbox.kept(Hash.sha3(Numeric.hexStringToByteArray(arguments))));
+      return ContractViews.ask(inbox.kept(Hash.sha3(Numeric.hexStringToByteArray(arguments))));
     }
 
     /** As users name it. */

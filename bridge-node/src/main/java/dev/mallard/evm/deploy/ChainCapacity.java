@@ -1,14 +1,14 @@
 package dev.mallard.evm.deploy;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.evm.BundleLimitsReader;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -87,7 +87,7 @@ public final class ChainCapacity {
    */
   public static Optional<Choice> choose(ChainFile file, ChainClient source, ChainClient destination)
       throws IOException {
-    ChainContracts contracts = ChainContracts.of(file, source);
+    ContractViews contracts = ContractViews.of(file, source);
     BigInteger remote = BigInteger.valueOf(destination.chainId());
     if (isConnected(contracts, remote)) {
       return Optional.empty();
@@ -116,7 +116,7 @@ public final class ChainCapacity {
   }
 
   /** The limits that an Outbox, later than version 1, has for a stream. */
-  public static BundleLimits recorded(ChainContracts contracts, BigInteger remote)
+  public static BundleLimits recorded(ContractViews contracts, BigInteger remote)
       throws IOException {
     var limits = ask(contracts.outbox().limits(remote));
     return new BundleLimits(
@@ -146,8 +146,7 @@ public final class ChainCapacity {
   }
 
   /** Adding a source to the Inbox also connects the Outbox's stream to that chain. */
-  public static boolean isConnected(ChainContracts contracts, BigInteger remote)
-      throws IOException {
+  public static boolean isConnected(ContractViews contracts, BigInteger remote) throws IOException {
     return ask(contracts.inbox().stream(remote)).component3().signum() > 0;
   }
 

@@ -2,7 +2,7 @@ package dev.mallard.evm.deploy;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.DeployedChain;

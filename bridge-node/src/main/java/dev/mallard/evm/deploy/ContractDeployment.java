@@ -1,7 +1,7 @@
 package dev.mallard.evm.deploy;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
-import static dev.mallard.evm.client.ChainContracts.isSomewhere;
+import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isSomewhere;
 
 import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.Inbox;
@@ -9,8 +9,8 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
@@ -90,11 +90,11 @@ public final class ContractDeployment {
    */
   public static boolean isAbandoned(ChainFile file, ChainClient chain, Wallet admin)
       throws IOException {
-    Outbox outbox = ChainContracts.of(file, chain).outbox();
+    Outbox outbox = ContractViews.of(file, chain).outbox();
     return isVersion1(file, chain)
         && !chain.hasCode(file.bridge().toHex())
         && !isSomewhere(ask(outbox.inbox()))
-        && ChainContracts.isSame(ask(outbox.admin()), admin.address());
+        && ContractViews.isSame(ask(outbox.admin()), admin.address());
   }
 
   private static boolean isVersion1(ChainFile file, ChainClient chain) throws IOException {
@@ -132,7 +132,7 @@ public final class ContractDeployment {
   public TransactionPlan work() throws IOException {
     boolean isElsewhere = rules.stakePlace() == RegistryRules.StakePlace.STAKING_MODULE;
     BridgeAddress staking = isElsewhere ? fifthPlace() : BridgeAddress.ZERO;
-    ChainContracts contracts = ChainContracts.of(file, chain);
+    ContractViews contracts = ContractViews.of(file, chain);
     Address outbox = new Address(file.outbox().toHex());
     Address inbox = new Address(file.inbox().toHex());
     Address guards = new Address(guardian);
@@ -178,7 +178,7 @@ public final class ContractDeployment {
             () ->
                 chain.hasCode(file.outbox().toHex())
                     && isSomewhere(ask(contracts.outbox().inbox())),
-            ChainContracts.transaction(
+            ContractViews.transaction(
                 chain,
                 admin,
                 contracts.outbox(),
@@ -187,7 +187,7 @@ public final class ContractDeployment {
   }
 
   /** They precede the writers, without which no epoch begins and no chain is connected. */
-  private List<Step> settings(ChainContracts contracts) {
+  private List<Step> settings(ContractViews contracts) {
     Outbox outbox = contracts.outbox();
     StakeRegistry registry = contracts.registry();
     List<Step> steps = new ArrayList<>();
@@ -232,7 +232,7 @@ public final class ContractDeployment {
         what,
         80_000,
         () -> chain.hasCode(to.getContractAddress()) && isSet.holds(),
-        ChainContracts.transaction(chain, admin, to, call));
+        ContractViews.transaction(chain, admin, to, call));
   }
 
   /**

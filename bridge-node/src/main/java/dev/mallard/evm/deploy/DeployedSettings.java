@@ -1,12 +1,12 @@
 package dev.mallard.evm.deploy;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.config.Amounts;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -21,8 +21,8 @@ public record DeployedSettings(ChainFile file, ChainClient chain) {
   /** The Outbox's guardian. */
   public void requireGuardian(BridgeAddress guardian) throws IOException {
     if (chain.hasCode(file.outbox().toHex())) {
-      String present = ask(ChainContracts.of(file, chain).outbox().guardian());
-      if (!ChainContracts.isSame(present, guardian.toHex())) {
+      String present = ask(ContractViews.of(file, chain).outbox().guardian());
+      if (!ContractViews.isSame(present, guardian.toHex())) {
         throw new IOException("the contracts were deployed with the guardian " + present + AGAIN);
       }
     }
@@ -44,7 +44,7 @@ public record DeployedSettings(ChainFile file, ChainClient chain) {
   /** Where the stake is, and the trusting period that follows from the unbonding time. */
   public void requireStakeRules(RegistryRules rules) throws IOException {
     if (chain.hasCode(file.registry().toHex())) {
-      boolean hasModule = ChainContracts.isSomewhere(ask(registry().stakeModule()));
+      boolean hasModule = ContractViews.isSomewhere(ask(registry().stakeModule()));
       long trusted = ask(registry().tableSeconds()).longValueExact();
       if (hasModule != (rules.stakePlace() == RegistryRules.StakePlace.STAKING_MODULE)
           || trusted != rules.table().toSeconds()) {
@@ -55,6 +55,6 @@ public record DeployedSettings(ChainFile file, ChainClient chain) {
   }
 
   private StakeRegistry registry() {
-    return ChainContracts.of(file, chain).registry();
+    return ContractViews.of(file, chain).registry();
   }
 }

@@ -1,16 +1,16 @@
 package dev.mallard.evm.deploy;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.evm.client.ChainContracts.ask;
-import static dev.mallard.evm.client.ChainContracts.isSomewhere;
+import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isSomewhere;
 import static dev.mallard.evm.client.PinnedChain.askIfImplemented;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.deploy.ConnectionComparison.Finding;
 import dev.mallard.evm.deploy.ConnectionComparison.Severity;
@@ -36,7 +36,7 @@ public final class DeploymentCheck {
 
   private final DeployedChain side;
   private final ChainFile file;
-  private final ChainContracts contracts;
+  private final ContractViews contracts;
   private final List<Finding> findings = new ArrayList<>();
 
   private DeploymentCheck(DeployedChain side) {
@@ -158,7 +158,7 @@ public final class DeploymentCheck {
           askIfImplemented(council.delaySeconds()).isPresent()
               ? askIfImplemented(council.registry())
               : Optional.empty();
-      if (registry.isPresent() && !ChainContracts.isSame(registry.get(), file.registry().toHex())) {
+      if (registry.isPresent() && !ContractViews.isSame(registry.get(), file.registry().toHex())) {
         add(
             Severity.ERROR,
             "the administrator " + admin + " is the council of another registry, " + registry.get(),

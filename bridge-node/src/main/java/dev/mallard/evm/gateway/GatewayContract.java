@@ -1,16 +1,16 @@
 package dev.mallard.evm.gateway;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.config.Eip55;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ContractBuild;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
@@ -76,9 +76,9 @@ public final class GatewayContract {
     ChainClient chain = side.chain();
     Gateway contract = chain.load(Gateway::load, address.get().toHex());
     Optional<BridgeAddress> admin =
-        ChainContracts.address(chain, address.get().toHex(), contract.admin());
+        ContractViews.address(chain, address.get().toHex(), contract.admin());
     Optional<BridgeAddress> installer =
-        ChainContracts.address(chain, address.get().toHex(), contract.installer());
+        ContractViews.address(chain, address.get().toHex(), contract.installer());
     if (admin.isPresent() && installer.isPresent()) {
       for (EvmVersion build : List.of(EvmVersion.CANCUN, EvmVersion.ISTANBUL)) {
         byte[] code = creationCode(build, side.file(), admin.get().toHex());
@@ -185,8 +185,7 @@ public final class GatewayContract {
    */
   public TransactionPlan deposit(Wallet payer, BridgeAddress app, BigInteger wei)
       throws IOException {
-    if (!side.chain().hasCode(app.toHex())
-        && !ChainContracts.isSame(app.toHex(), payer.address())) {
+    if (!side.chain().hasCode(app.toHex()) && !ContractViews.isSame(app.toHex(), payer.address())) {
       throw new IOException(
           Eip55.checksummed(app)
               + " is no contract on chain "
@@ -242,7 +241,7 @@ public final class GatewayContract {
 
   private TransactionPlan work(
       Wallet payer, String what, BigInteger wei, RemoteFunctionCall<?> call) {
-    Step.Act act = ChainContracts.transaction(side.chain(), payer, contract, wei, call);
+    Step.Act act = ContractViews.transaction(side.chain(), payer, contract, wei, call);
     return new TransactionPlan(
         side.chain(), payer, wei, List.of(new Step(what, CALL_GAS, () -> false, act)));
   }

@@ -1,6 +1,6 @@
 package dev.mallard.evm.gateway;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractErrors;

@@ -9,8 +9,8 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.AnswerPayload;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.ReadChain;
 import dev.mallard.evm.client.SentSearch;
@@ -190,7 +190,7 @@ public final class MessageReceipts implements AutoCloseable {
     Gateway.MessageFailedEventResponse event = Gateway.getMessageFailedEventFromLog(failed.get());
     ChainClient chain = destination.chain();
     Gateway gateway = chain.load(Gateway::load, failed.get().getAddress());
-    return ChainContracts.ask(gateway.isFailed(event.receiveId))
+    return ContractViews.ask(gateway.isFailed(event.receiveId))
         ? Optional.of(
             new MessageDetails.GatewayFailure(Hash32.of(event.entryHash), Bytes.wrap(event.reason)))
         : Optional.empty();

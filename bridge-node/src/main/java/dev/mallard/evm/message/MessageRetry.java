@@ -99,8 +99,8 @@ public final class MessageRetry {
   private static void requireExecuted(Sent sent, ChainFile source, ChainFile destination)
       throws IOException {
     MessageId id = sent.id();
-    try (BridgeRecords records = BridgeRecords.open(source, destination)) {
-      BridgeRecords.Arrival arrival =
+    try (MessageTracker records = MessageTracker.open(source, destination)) {
+      MessageTracker.Arrival arrival =
           records
               .arrival(id)
               .orElseThrow(() ->

@@ -1,7 +1,7 @@
 package dev.mallard.evm.message;
 
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.bundle.BundleSource;
 import dev.mallard.chain.Delivery;
@@ -12,8 +12,8 @@ import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.evm.client.SentSearch;
-import dev.mallard.evm.client.SetStanding;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.stake.StreamId;
@@ -173,7 +173,7 @@ public final class SelfDelivery {
     if (at.epoch() == 0) {
       throw new IOException(name + " is not connected to chain " + source);
     }
-    SetStanding set = SetStanding.read(chain, destination.contracts(), source);
+    RemoteSetStatus set = RemoteSetStatus.read(chain, destination.contracts(), source);
     if (set.isExpired()) {
       throw new IOException(
           set.expiry() + ": nothing can be delivered until the administrator replaces it");

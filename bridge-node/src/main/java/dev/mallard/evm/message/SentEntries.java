@@ -1,7 +1,7 @@
 package dev.mallard.evm.message;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;

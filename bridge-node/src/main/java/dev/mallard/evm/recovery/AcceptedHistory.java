@@ -2,8 +2,8 @@ package dev.mallard.evm.recovery;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -38,7 +38,7 @@ public final class AcceptedHistory {
   }
 
   static State state(DeployedChain source, DeployedChain destination) throws IOException {
-    var said = ChainContracts.ask(destination.contracts().inbox().stream(source.id()));
+    var said = ContractViews.ask(destination.contracts().inbox().stream(source.id()));
     return new State(
         said.component1().longValueExact(),
         said.component2().longValueExact(),

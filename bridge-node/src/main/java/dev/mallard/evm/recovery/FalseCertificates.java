@@ -1,16 +1,16 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EntryProof;
 import dev.mallard.evm.client.SentSearch;
@@ -146,7 +146,7 @@ public final class FalseCertificates {
   /** Whether the source knows the Inbox that they were signed for; it cannot judge them before. */
   public boolean canBeJudged() throws IOException {
     DeployedChain destination = divergence.destination();
-    return ChainContracts.isSame(
+    return ContractViews.isSame(
         ask(source.contracts().outbox().inboxAt(destination.id())),
         destination.file().inbox().toHex());
   }
@@ -193,7 +193,7 @@ public final class FalseCertificates {
             + forgery.delivery().transaction(),
         SIGNER_GAS * (keys.size() + 1),
         () -> slashable(forgery).stream().noneMatch(keys::contains),
-        ChainContracts.transaction(
+        ContractViews.transaction(
             source.chain(),
             reporter,
             registry,

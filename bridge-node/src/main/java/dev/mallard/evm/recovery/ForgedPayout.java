@@ -1,10 +1,10 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.recovery.AcceptedHistory.Held;
 import dev.mallard.stake.Hash32;
@@ -83,7 +83,7 @@ public record ForgedPayout(
   /** A void entry that the source did send becomes valid when it is delivered again. */
   private static boolean hasForgedCause(Divergence divergence, Set<Hash32> forged, BigInteger id)
       throws IOException {
-    ChainContracts contracts = divergence.destination().contracts();
+    ContractViews contracts = divergence.destination().contracts();
     byte[] cause = ask(contracts.bridge().causeOf(id));
     return forged.contains(Hash32.of(cause))
         || (ask(contracts.inbox().isVoid(divergence.source().id(), cause))

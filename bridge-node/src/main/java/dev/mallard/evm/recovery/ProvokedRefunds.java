@@ -5,8 +5,8 @@ import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.AnswerPayload;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
@@ -56,7 +56,7 @@ public record ProvokedRefunds(int inFlight, List<ForgedPayout> waiting) {
                     answered.contains(event.index.longValue())
                         && answers.containsKey(
                             Hash32.of(
-                                ChainContracts.ask(source.contracts().bridge().causeOf(event.id)))))
+                                ContractViews.ask(source.contracts().bridge().causeOf(event.id)))))
             : List.of();
     long inFlight = answers.values().stream().filter(entry -> entry.index() > received).count();
     return new ProvokedRefunds(Math.toIntExact(inFlight), waiting);

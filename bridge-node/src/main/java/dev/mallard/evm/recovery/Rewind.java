@@ -1,11 +1,11 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
@@ -69,7 +69,7 @@ public final class Rewind {
               "cancel the void payout " + payout.id() + " to " + payout.recipient(),
               CALL_GAS,
               () -> ask(bridge.delayed(payout.id())).component5().signum() == 0,
-              ChainContracts.transaction(
+              ContractViews.transaction(
                   destination.chain(), payer, bridge, bridge.cancel(payout.id()))));
     }
     return new TransactionPlan(destination.chain(), payer, BigInteger.ZERO, steps);
@@ -92,6 +92,6 @@ public final class Rewind {
             + divergence.source().id(),
         CALL_GAS + ENTRY_GAS * entries.size(),
         () -> false,
-        ChainContracts.transaction(destination.chain(), payer, inbox, call));
+        ContractViews.transaction(destination.chain(), payer, inbox, call));
   }
 }

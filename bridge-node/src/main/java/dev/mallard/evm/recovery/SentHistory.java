@@ -5,8 +5,8 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.BundleLimitsReader;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.deploy.ChainCapacity;
@@ -60,7 +60,7 @@ public final class SentHistory {
   /** Reads all logs, and checks them against the Outbox's accumulator. */
   private void replay() throws IOException {
     BigInteger to = BigInteger.valueOf(stream.destination().value());
-    var state = ChainContracts.ask(source.contracts().outbox().stream(to));
+    var state = ContractViews.ask(source.contracts().outbox().stream(to));
     lastBlock = source.chain().latestBlock();
     ChainFile file = source.file();
     source.scan(file.outbox(), Outbox.SENT_EVENT, to, file.deploymentBlock(), lastBlock, this::add);

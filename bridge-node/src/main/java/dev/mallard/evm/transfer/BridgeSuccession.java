@@ -1,14 +1,14 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
-import static dev.mallard.evm.client.ChainContracts.isSame;
+import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.ReadChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -69,7 +69,7 @@ public record BridgeSuccession(
   Optional<BridgeAddress> wrappedBy(ChainFile bridge, BridgeAddress original) throws IOException {
     ChainClient chain = holder.chain();
     return TokenRoute.bridged(
-        new ReadChain(bridge, chain, ChainContracts.of(bridge, chain)),
+        new ReadChain(bridge, chain, ContractViews.of(bridge, chain)),
         origin.file().number(),
         original);
   }
@@ -87,7 +87,7 @@ public record BridgeSuccession(
 
   private static void requirePeer(ChainClient chain, ChainFile here, ChainFile there)
       throws IOException {
-    TokenBridge bridge = ChainContracts.of(here, chain).bridge();
+    TokenBridge bridge = ContractViews.of(here, chain).bridge();
     if (!chain.hasCode(here.bridge().toHex())
         || !isSame(ask(bridge.peers(there.number())), there.bridge().toHex())
         || !isSame(ask(bridge.outbox()), here.outbox().toHex())) {

@@ -1,12 +1,12 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.EntryProof;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
@@ -24,7 +24,7 @@ final class Claim {
   private static final long GAS = 2_300_000;
 
   private final ChainEnd end;
-  private final ChainContracts contracts;
+  private final ContractViews contracts;
   private final BigInteger other;
   private final byte[] cause;
   private final Sent sent;
@@ -43,16 +43,16 @@ final class Claim {
     this.isOfRefund = isOfRefund;
   }
 
-  Owed owed() throws IOException {
+  Claimable owed() throws IOException {
     String name = "The claim for " + sent.id() + " on chain " + end.file().id();
     if (ask(contracts.inbox().recoveryOf(other)).component1()
         || ask(contracts.inbox().isVoid(other, cause))) {
-      return new Owed.Left(
+      return new Claimable.Left(
           name + " waits: the Inbox was rewound, and its cancellation must be delivered again.");
     }
     Step settling = new Step(what(), GAS, this::isClosed, this::settle);
     List<Step> steps = List.of(new EntryProof(end, sent).step(), settling);
-    return new Owed.Due(end.plan(steps), () -> next);
+    return new Claimable.Due(end.plan(steps), () -> next);
   }
 
   private String what() {

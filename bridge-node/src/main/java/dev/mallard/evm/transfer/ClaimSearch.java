@@ -3,9 +3,9 @@ package dev.mallard.evm.transfer;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.AnswerPayload;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.message.SentEntries;
@@ -39,9 +39,9 @@ final class ClaimSearch {
   /**
    * @param only the transfer whose claims are wanted, sent by either chain
    */
-  List<Owed> find(Optional<Sent> only) throws IOException {
+  List<Claimable> find(Optional<Sent> only) throws IOException {
     Map<Hash32, List<byte[]>> causes = openCausesBySubject();
-    List<Owed> found = new ArrayList<>();
+    List<Claimable> found = new ArrayList<>();
     for (Map.Entry<Hash32, Sent> proof : proofs(causes.keySet()).entrySet()) {
       Sent sent = proof.getValue();
       for (byte[] cause : Objects.requireNonNull(causes.remove(proof.getKey()))) {
@@ -56,8 +56,8 @@ final class ClaimSearch {
     return found;
   }
 
-  private Owed forged(byte[] cause) {
-    return new Owed.Left(
+  private Claimable forged(byte[] cause) {
+    return new Claimable.Left(
         "Claim "
             + Hash32.of(cause).toHex()
             + " on chain "
@@ -75,7 +75,7 @@ final class ClaimSearch {
         end.chain().logs(file.outbox().toHex(), Outbox.CLAIMOPENED_EVENT, file.deploymentBlock())) {
       Outbox.ClaimOpenedEventResponse opened = Outbox.getClaimOpenedEventFromLog(log);
       if (opened.chain.equals(other) && seen.add(Hash32.of(opened.cause))) {
-        Hash32 subject = Hash32.of(ChainContracts.ask(outbox.claims(other, opened.cause)));
+        Hash32 subject = Hash32.of(ContractViews.ask(outbox.claims(other, opened.cause)));
         if (!subject.equals(Hash32.ZERO)) {
           causes.computeIfAbsent(subject, first -> new ArrayList<>()).add(opened.cause);
         }

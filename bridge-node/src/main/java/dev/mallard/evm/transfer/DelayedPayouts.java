@@ -1,14 +1,14 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
-import static dev.mallard.evm.client.ChainContracts.isSame;
+import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.config.Amounts;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.Step;
@@ -126,7 +126,7 @@ public final class DelayedPayouts {
 
   /** Its amount and token, in whole tokens if the token tells its decimals. */
   public String amount(Payout payout) throws IOException {
-    if (!ChainContracts.isSomewhere(payout.token())) {
+    if (!ContractViews.isSomewhere(payout.token())) {
       return Amounts.format(payout.amount(), Amounts.NATIVE_DECIMALS) + " native tokens";
     }
     BridgedToken token = on.chain().load(BridgedToken::load, payout.token());
@@ -202,7 +202,7 @@ public final class DelayedPayouts {
 
   private void release(Payout payout, Wallet payer, Optional<BridgeAddress> to) throws IOException {
     try {
-      ChainContracts.transaction(on.chain(), payer, bridge, call(payout, to)).carryOut();
+      ContractViews.transaction(on.chain(), payer, bridge, call(payout, to)).carryOut();
     } catch (UnconfirmedException pending) {
       throw pending;
     } catch (IOException failure) {
@@ -239,10 +239,10 @@ public final class DelayedPayouts {
         + ".";
   }
 
-  Owed owed(Payout payout, Wallet payer) throws IOException {
+  Claimable owed(Payout payout, Wallet payer) throws IOException {
     Optional<String> obstacle = obstacle(payout, payer.address(), Optional.empty());
     return obstacle.isPresent()
-        ? new Owed.Left(refusal(payout, obstacle.get()))
-        : new Owed.Due(releasing(List.of(payout), payer, Optional.empty()), List::of);
+        ? new Claimable.Left(refusal(payout, obstacle.get()))
+        : new Claimable.Due(releasing(List.of(payout), payer, Optional.empty()), List::of);
   }
 }

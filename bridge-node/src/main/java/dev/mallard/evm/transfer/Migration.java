@@ -2,8 +2,8 @@ package dev.mallard.evm.transfer;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.guide.Quote;
@@ -54,7 +54,7 @@ public final class Migration {
     this.recipient = recipient;
     this.original = bridges.originOf(wrapped).orElseThrow();
     Optional<BridgeAddress> minted = bridges.wrappedBy(bridges.newHolder(), original);
-    if (minted.isEmpty() || !ChainContracts.ask(successor().bridge().isHome(original.toHex()))) {
+    if (minted.isEmpty() || !ContractViews.ask(successor().bridge().isHome(original.toHex()))) {
       throw new IOException(
           "the successor does not carry token "
               + original.toHex()
@@ -129,7 +129,7 @@ public final class Migration {
 
   /** The successor's fee, in wei of the origin chain. */
   public BigInteger secondFee() throws IOException {
-    return ChainContracts.ask(Transfer.quote(successor(), bridges.newHolder(), 0, 0));
+    return ContractViews.ask(Transfer.quote(successor(), bridges.newHolder(), 0, 0));
   }
 
   /** What the account does on the origin chain, then on its own. */
@@ -177,7 +177,7 @@ public final class Migration {
     return Numeric.toBigInt(log.getTopics().get(2)).longValueExact();
   }
 
-  private ChainContracts successor() {
-    return ChainContracts.of(bridges.newOrigin(), bridges.origin().chain());
+  private ContractViews successor() {
+    return ContractViews.of(bridges.newOrigin(), bridges.origin().chain());
   }
 }

@@ -3,10 +3,10 @@ package dev.mallard.evm.transfer;
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ContractBuild;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
@@ -74,7 +74,7 @@ public final class MigratorContract {
 
   /** Wei of the account's prepaid fees. */
   public BigInteger prepaid() throws IOException {
-    return ChainContracts.ask(contract.feeBalance(origin.admin().address()));
+    return ContractViews.ask(contract.feeBalance(origin.admin().address()));
   }
 
   /** Deploys it if necessary, and prepays so many wei. */
@@ -93,7 +93,7 @@ public final class MigratorContract {
               "prepay the successor's fee to the Migrator",
               FEE_GAS,
               () -> false,
-              ChainContracts.transaction(
+              ContractViews.transaction(
                   chain,
                   payer,
                   contract,

@@ -1,6 +1,6 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.ExpiringCache;
 import dev.mallard.evm.client.Later;
 import dev.mallard.evm.client.NativeToken;
@@ -65,7 +65,7 @@ public final class TokenList {
   /** Empty if a reorg has undone its registration. */
   private Optional<Token> registered(ReadChain home, BridgeAddress address) {
     boolean isRegistered =
-        ask(home, () -> ChainContracts.ask(home.contracts().bridge().isHome(address.toHex())))
+        ask(home, () -> ContractViews.ask(home.contracts().bridge().isHome(address.toHex())))
             .orElse(true);
     return isRegistered ? token(home, address) : Optional.empty();
   }

@@ -1,9 +1,9 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Later;
 import dev.mallard.evm.client.ReadChain;
-import dev.mallard.evm.client.SetStanding;
+import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -54,18 +54,19 @@ record TokenRoute(
   }
 
   static TokenRoute read(ReadChain here, ReadChain there, BridgeAddress token) throws IOException {
-    ChainContracts ours = here.contracts();
-    ChainContracts theirs = there.contracts();
+    ContractViews ours = here.contracts();
+    ContractViews theirs = there.contracts();
     Later<Boolean> isHome = Later.ask(ours.bridge().isHome(token.toHex()));
     Later<Boolean> isBridgeHeldHere = Later.ask(ours.bridge().isPaused(there.id()));
     Later<Boolean> isOutboxHeld = Later.ask(ours.outbox().isPaused(there.id()));
     Later<Boolean> isBridgeHeldThere = Later.ask(theirs.bridge().isPaused(here.id()));
     Later<BigInteger> arrivalGas = Later.ask(ours.bridge().arrivalGas(there.id()));
     Later<Boolean> isInboxHeld = Later.ask(theirs.inbox().isPaused(here.id()));
-    Later<SetStanding> setHere = Later.ask(() -> SetStanding.read(here.chain(), ours, there.id()));
-    Later<SetStanding> setThere =
-        Later.ask(() -> SetStanding.read(there.chain(), theirs, here.id()));
-    var home = ChainContracts.ask(ours.bridge().homeOf(token.toHex()));
+    Later<RemoteSetStatus> setHere =
+        Later.ask(() -> RemoteSetStatus.read(here.chain(), ours, there.id()));
+    Later<RemoteSetStatus> setThere =
+        Later.ask(() -> RemoteSetStatus.read(there.chain(), theirs, here.id()));
+    var home = ContractViews.ask(ours.bridge().homeOf(token.toHex()));
     BigInteger homeChain = home.component1();
     BridgeAddress homeToken = BridgeAddress.fromHex(home.component2());
     Optional<BridgeAddress> arrives = Optional.empty();
@@ -89,15 +90,15 @@ record TokenRoute(
   static Optional<BridgeAddress> bridged(
       ReadChain at, BigInteger homeChain, BridgeAddress homeToken) throws IOException {
     String address =
-        ChainContracts.ask(at.contracts().bridge().bridged(homeChain, homeToken.toHex()));
-    return ChainContracts.isSomewhere(address)
+        ContractViews.ask(at.contracts().bridge().bridged(homeChain, homeToken.toHex()));
+    return ContractViews.isSomewhere(address)
         ? Optional.of(BridgeAddress.fromHex(address))
         : Optional.empty();
   }
 
   private static Optional<Limit> limit(ReadChain here, ReadChain there, BridgeAddress arrives)
       throws IOException {
-    var limit = ChainContracts.ask(there.contracts().bridge().limitOf(arrives.toHex(), here.id()));
+    var limit = ContractViews.ask(there.contracts().bridge().limitOf(arrives.toHex(), here.id()));
     return limit.component1().signum() == 0
         ? Optional.empty()
         : Optional.of(new Limit(limit.component2(), limit.component3()));

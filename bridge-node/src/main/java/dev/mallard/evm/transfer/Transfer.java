@@ -1,12 +1,12 @@
 package dev.mallard.evm.transfer;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
-import dev.mallard.evm.message.BridgeRecords;
+import dev.mallard.evm.message.MessageTracker;
 import dev.mallard.evm.transfer.TransferCalls.Call;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
-/** One transfer from an account with a key. {@link BridgeRecords} says what became of it. */
+/** One transfer from an account with a key. {@link MessageTracker} says what became of it. */
 public final class Transfer {
   /** Paid twice over: the price may rise until a block takes it, and what is over comes back. */
   private static final BigInteger FEES = BigInteger.TWO;
@@ -45,7 +45,7 @@ public final class Transfer {
 
   /** Asks a bridge for its fee. */
   static RemoteFunctionCall<BigInteger> quote(
-      ChainContracts here, ChainFile there, long callGas, long dataBytes) {
+      ContractViews here, ChainFile there, long callGas, long dataBytes) {
     return here.bridge()
         .quote(
             BigInteger.valueOf(there.id().value()),

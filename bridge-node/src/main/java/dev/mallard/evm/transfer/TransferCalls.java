@@ -2,13 +2,13 @@ package dev.mallard.evm.transfer;
 
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.RefusedException;
-import dev.mallard.evm.client.SetStanding;
+import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
@@ -29,7 +29,7 @@ public final class TransferCalls {
 
   private final DeployedChain here;
   private final ChainFile there;
-  private final ChainContracts contracts;
+  private final ContractViews contracts;
   private final TransferRequest request;
   private final BridgeAddress sender;
 
@@ -57,19 +57,19 @@ public final class TransferCalls {
 
   /** What the bridge asks for it now, in wei. */
   public BigInteger fee() throws IOException {
-    return ChainContracts.ask(
+    return ContractViews.ask(
         Transfer.quote(contracts, there, request.callGas(), request.data().size()));
   }
 
   /** The warnings that the sending chain alone can give, for when the other is unreachable. */
   public List<Quote.Warning> localWarnings() throws IOException {
-    SetStanding set = SetStanding.read(here.chain(), contracts, there.number());
+    RemoteSetStatus set = RemoteSetStatus.read(here.chain(), contracts, there.number());
     return TrustWarnings.of(set, Optional.empty(), isDeposit());
   }
 
   /** Whether the tokens are locked; wrapped tokens are burnt. */
   private boolean isDeposit() throws IOException {
-    return ChainContracts.ask(contracts.bridge().homeOf(request.token().toHex()))
+    return ContractViews.ask(contracts.bridge().homeOf(request.token().toHex()))
         .component1()
         .equals(here.id());
   }
@@ -95,7 +95,7 @@ public final class TransferCalls {
     BridgedToken token = // any ERC-20 token has these functions
         chain.load(BridgedToken::load, request.token().toHex());
     String bridge = here.file().bridge().toHex();
-    BigInteger allowance = ChainContracts.ask(token.allowance(sender.toHex(), bridge));
+    BigInteger allowance = ContractViews.ask(token.allowance(sender.toHex(), bridge));
     if (allowance.compareTo(request.amount()) >= 0) {
       return List.of();
     }

@@ -1,6 +1,6 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.evm.client.SetStanding;
+import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.guide.Quote;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -20,14 +20,15 @@ final class TrustWarnings {
    * @param isDeposit whether the tokens are locked here; otherwise they return to their origin
    *     chain, which is never refused
    */
-  static List<Quote.Warning> of(SetStanding here, Optional<SetStanding> there, boolean isDeposit) {
-    List<SetStanding> both = Stream.concat(Stream.of(here), there.stream()).toList();
+  static List<Quote.Warning> of(
+      RemoteSetStatus here, Optional<RemoteSetStatus> there, boolean isDeposit) {
+    List<RemoteSetStatus> both = Stream.concat(Stream.of(here), there.stream()).toList();
     List<Quote.Warning> warnings = new ArrayList<>();
     both.stream()
         .filter(set -> !set.version().protectsHolders())
         .findFirst()
         .ifPresent(set -> warnings.add(version1(set)));
-    for (SetStanding set : both) {
+    for (RemoteSetStatus set : both) {
       boolean isHere = set.chain() == here.chain();
       if (set.isExpired()) {
         warnings.add(expired(set, isHere, isDeposit));
@@ -38,7 +39,7 @@ final class TrustWarnings {
     return warnings;
   }
 
-  private static Quote.Warning version1(SetStanding set) {
+  private static Quote.Warning version1(RemoteSetStatus set) {
     return new Quote.Warning(
         OLD_CONTRACTS,
         QuoteWarnings.sentence(
@@ -50,7 +51,7 @@ final class TrustWarnings {
         false);
   }
 
-  private static Quote.Warning expired(SetStanding set, boolean isHere, boolean isDeposit) {
+  private static Quote.Warning expired(RemoteSetStatus set, boolean isHere, boolean isDeposit) {
     return new Quote.Warning(
         "set-expired",
         QuoteWarnings.sentence(
@@ -64,7 +65,7 @@ final class TrustWarnings {
         isDeposit);
   }
 
-  private static Quote.Warning announced(SetStanding set, BigInteger readyAt, boolean isFatal) {
+  private static Quote.Warning announced(RemoteSetStatus set, BigInteger readyAt, boolean isFatal) {
     return new Quote.Warning(
         "set-replacement",
         "The administrator of chain "
@@ -72,7 +73,7 @@ final class TrustWarnings {
             + " has announced a replacement of the validator set of chain "
             + set.remote()
             + ", possible from "
-            + SetStanding.time(readyAt)
+            + RemoteSetStatus.time(readyAt)
             + (isFatal ? "; the bridge takes no deposits meanwhile." : "."),
         "Unless you trust that administrator, return your wrapped tokens to their origin chain before then.",
         isFatal);

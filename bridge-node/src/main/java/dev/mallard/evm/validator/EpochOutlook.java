@@ -1,16 +1,16 @@
 package dev.mallard.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.evm.client.ChainContracts.ask;
-import static dev.mallard.evm.client.ChainContracts.isSomewhere;
+import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isSomewhere;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -111,7 +111,7 @@ public record EpochOutlook(
    */
   public static EpochOutlook read(
       BridgeAddress registry, ChainClient chain, Optional<BridgeAddress> own) throws IOException {
-    StakeRegistry contract = ChainContracts.registry(registry, chain);
+    StakeRegistry contract = ContractViews.registry(registry, chain);
     BigInteger epoch = ask(contract.epoch());
     Instant now = time(ChainTime.now(chain)).orElseThrow();
     Map<BridgeAddress, BigInteger> present = table(contract, epoch);
@@ -123,7 +123,7 @@ public record EpochOutlook(
     }
     Rules rules =
         new Rules(
-            ChainContracts.outbox(ask(contract.outbox()), chain),
+            ContractViews.outbox(ask(contract.outbox()), chain),
             epoch,
             now,
             ask(contract.AWAKE_SECONDS()),

@@ -1,13 +1,13 @@
 package dev.mallard.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Destinations;
 import dev.mallard.evm.client.Later;
 import dev.mallard.evm.client.RefusedException;
@@ -67,14 +67,14 @@ public final class FeeAccount {
   public static FeeAccount open(
       ChainClient remote, BridgeAddress inbox, RsmId home, BridgeAddress key) throws IOException {
     Inbox contract = inbox(remote, inbox);
-    Outbox outbox = ChainContracts.outbox(ask(contract.outbox()), remote);
+    Outbox outbox = ContractViews.outbox(ask(contract.outbox()), remote);
     return new FeeAccount(remote, contract, outbox, home, key);
   }
 
   /** The chains whose validators can earn fees on a chain. */
   public static List<RsmId> earners(ChainClient chain, BridgeAddress inbox) throws IOException {
     String outbox = ask(inbox(chain, inbox).outbox());
-    return Destinations.of(ChainContracts.outbox(outbox, chain)).stream()
+    return Destinations.of(ContractViews.outbox(outbox, chain)).stream()
         .map(id -> new RsmId(id.longValueExact()))
         .toList();
   }
@@ -162,7 +162,7 @@ public final class FeeAccount {
     try {
       var row = ask(inbox.validatorAt(home, epoch, BigInteger.valueOf(index)));
       return Optional.of(row.component1())
-          .filter(ChainContracts::isSomewhere)
+          .filter(ContractViews::isSomewhere)
           .map(BridgeAddress::fromHex)
           .map(found -> new Row(found, new Place(index, row.component2(), row.component3())));
     } catch (RefusedException noSet) {
@@ -183,7 +183,7 @@ public final class FeeAccount {
     for (EpochFees fees : epochs) {
       Step.Check isPaid = () -> read(fees.epoch()).filter(now -> now.due().signum() > 0).isEmpty();
       Step.Act pay =
-          ChainContracts.transaction(
+          ContractViews.transaction(
               remote,
               payer,
               outbox,

@@ -1,14 +1,14 @@
 package dev.mallard.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Destinations;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -73,7 +73,7 @@ public final class KeyReuse {
    *     are signed here and the chain's history cannot be searched
    */
   public void requireSafe(BridgeAddress key) throws IOException {
-    Digests here = digests(ask(ChainContracts.registry(registry, chain).outbox()));
+    Digests here = digests(ask(ContractViews.registry(registry, chain).outbox()));
     if (here == Digests.NAMED) {
       return;
     }
@@ -137,14 +137,14 @@ public final class KeyReuse {
   /** Empty unless the contract names an Outbox that names it as its registry. */
   private Optional<String> outboxOf(BridgeAddress contract) throws IOException {
     Optional<String> outbox =
-        ChainContracts.address(
-                chain, contract.toHex(), ChainContracts.registry(contract, chain).outbox())
+        ContractViews.address(
+                chain, contract.toHex(), ContractViews.registry(contract, chain).outbox())
             .map(BridgeAddress::toHex);
     if (outbox.isEmpty()) {
       return outbox;
     }
-    return ChainContracts.address(
-            chain, outbox.get(), ChainContracts.outbox(outbox.get(), chain).registry())
+    return ContractViews.address(
+            chain, outbox.get(), ContractViews.outbox(outbox.get(), chain).registry())
         .filter(contract::equals)
         .flatMap(named -> outbox);
   }
@@ -153,10 +153,10 @@ public final class KeyReuse {
     if (!ContractsVersion.read(chain.web3j(), address).has(OPENING)) {
       return Digests.UNNAMED;
     }
-    Outbox outbox = ChainContracts.outbox(address, chain);
+    Outbox outbox = ContractViews.outbox(address, chain);
     List<BigInteger> remotes = Destinations.of(outbox);
     for (BigInteger remote : remotes) {
-      if (!ChainContracts.isSomewhere(ask(outbox.outboxAt(remote)))) {
+      if (!ContractViews.isSomewhere(ask(outbox.outboxAt(remote)))) {
         return Digests.UNNAMED;
       }
     }

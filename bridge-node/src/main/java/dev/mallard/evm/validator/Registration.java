@@ -1,7 +1,7 @@
 package dev.mallard.evm.validator;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
-import static dev.mallard.evm.client.ChainContracts.isSomewhere;
+import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isSomewhere;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeSigner;
@@ -11,8 +11,8 @@ import dev.mallard.config.Amounts;
 import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
@@ -41,7 +41,7 @@ public final class Registration {
    * @param key the node's bridge key
    */
   public Registration(BridgeAddress registry, ChainClient chain, Wallet owner, BridgeAddress key) {
-    this.registry = ChainContracts.registry(registry, chain);
+    this.registry = ContractViews.registry(registry, chain);
     this.chain = chain;
     this.owner = owner;
     this.key = key;
@@ -164,7 +164,7 @@ public final class Registration {
             50_000,
             after::isRegistered,
             () ->
-                ChainContracts.transaction(
+                ContractViews.transaction(
                         chain, Wallet.open(chain, next), registry, registry.awake())
                     .carryOut());
     byte[] proof = proof(next);
@@ -213,7 +213,7 @@ public final class Registration {
   }
 
   private Step.Act transaction(BigInteger value, RemoteFunctionCall<?> call) {
-    return ChainContracts.transaction(chain, owner, registry, value, call);
+    return ContractViews.transaction(chain, owner, registry, value, call);
   }
 
   /** The least bond, in wei. */
@@ -234,7 +234,7 @@ public final class Registration {
 
   private boolean isReplaced() throws IOException {
     return isStakeElsewhere()
-        ? !ChainContracts.isSame(ask(registry.keyOf(owner.address())), key.toHex())
+        ? !ContractViews.isSame(ask(registry.keyOf(owner.address())), key.toHex())
         : bonded().signum() == 0;
   }
 

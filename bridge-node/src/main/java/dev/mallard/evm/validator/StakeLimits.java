@@ -1,6 +1,6 @@
 package dev.mallard.evm.validator;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.contracts.StakeRegistry;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.message.BridgeRecords;
+import dev.mallard.evm.message.MessageTracker;
 import dev.mallard.node.MallardNode;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.testnet.app.DialectProxy.Rule;
@@ -240,8 +240,8 @@ final class DialectBridge implements AutoCloseable {
         () -> count(A) + " " + count(B) + "\nA: " + api(A).unready() + "\nB: " + api(B).unready());
   }
 
-  private BridgeRecords.Count count(int from) {
-    try (BridgeRecords records = BridgeRecords.open(direct(from), direct(1 - from))) {
+  private MessageTracker.Count count(int from) {
+    try (MessageTracker records = MessageTracker.open(direct(from), direct(1 - from))) {
       return records.count();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);

@@ -12,12 +12,12 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 
 /** The contracts of a {@link ChainFile}, to ask their views and to encode what is sent to them. */
-public record ChainContracts(
+public record ContractViews(
     Outbox outbox, Inbox inbox, StakeRegistry registry, TokenBridge bridge) {
 
   /** All four. */
-  public static ChainContracts of(ChainFile file, ChainClient chain) {
-    return new ChainContracts(
+  public static ContractViews of(ChainFile file, ChainClient chain) {
+    return new ContractViews(
         outbox(file.outbox().toHex(), chain),
         chain.load(Inbox::load, file.inbox().toHex()),
         registry(file.registry(), chain),

@@ -1,6 +1,6 @@
 package dev.mallard.evm.message;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
@@ -8,8 +8,8 @@ import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainContracts;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -22,7 +22,7 @@ import org.web3j.protocol.core.methods.response.Log;
 /**
  * What two chains themselves say of the messages from one to the other; no bridge node is asked.
  */
-public final class BridgeRecords implements AutoCloseable {
+public final class MessageTracker implements AutoCloseable {
   private static final ContractErrors ERRORS = new ContractErrors();
 
   private final ChainFile source;
@@ -34,7 +34,7 @@ public final class BridgeRecords implements AutoCloseable {
    * @param here the source chain; closed with this
    * @param there the destination chain; closed with this
    */
-  private BridgeRecords(
+  private MessageTracker(
       ChainFile source, ChainClient here, ChainFile destination, ChainClient there) {
     this.source = source;
     this.here = here;
@@ -47,11 +47,11 @@ public final class BridgeRecords implements AutoCloseable {
    *
    * @throws IOException if one doesn't answer
    */
-  public static BridgeRecords open(ChainFile source, ChainFile destination) throws IOException {
+  public static MessageTracker open(ChainFile source, ChainFile destination) throws IOException {
     ChainClient here = ChainClient.connect(source);
     try {
       ChainClient there = ChainClient.connect(destination);
-      return new BridgeRecords(source, here, destination, there);
+      return new MessageTracker(source, here, destination, there);
     } catch (IOException away) {
       here.close();
       throw away;
@@ -68,8 +68,8 @@ public final class BridgeRecords implements AutoCloseable {
 
   /** Counts messages. */
   public Count count() throws IOException {
-    Outbox outbox = ChainContracts.of(source, here).outbox();
-    Inbox inbox = ChainContracts.of(destination, there).inbox();
+    Outbox outbox = ContractViews.of(source, here).outbox();
+    Inbox inbox = ContractViews.of(destination, there).inbox();
     return new Count(
         ask(outbox.stream(destination.number())).component1().longValueExact(),
         ask(inbox.stream(source.number())).component1().longValueExact());

@@ -1,6 +1,6 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ChainContracts.ask;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TokenTransfer;
@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** What a holder can collect on the chains of a bridge: claims and delayed payouts. */
-public final class HolderDues {
-  private HolderDues() {}
+public final class Claimables {
+  private Claimables() {}
 
   /** All open claims between the chains, and the delayed payouts to the paying account. */
-  public static List<Owed> all(List<ChainEnd> ends) throws IOException {
-    List<Owed> found = new ArrayList<>();
+  public static List<Claimable> all(List<ChainEnd> ends) throws IOException {
+    List<Claimable> found = new ArrayList<>();
     for (ChainEnd here : ends) {
       for (ChainEnd there : ends) {
         if (!here.equals(there)) {
@@ -35,11 +35,11 @@ public final class HolderDues {
   }
 
   /** Those of one transfer, for any recipient. */
-  public static List<Owed> of(MessageId id, ChainEnd source, ChainEnd destination)
+  public static List<Claimable> of(MessageId id, ChainEnd source, ChainEnd destination)
       throws IOException {
     Sent sent = SentSearch.of(id, source.deployed());
     TokenTransfer transfer = transfer(sent, source.deployed());
-    List<Owed> found = new ArrayList<>();
+    List<Claimable> found = new ArrayList<>();
     found.addAll(on(source, destination, Optional.of(sent), transfer.refundTo().toHex()));
     found.addAll(on(destination, source, Optional.of(sent), transfer.recipient().toHex()));
     return found;
@@ -80,11 +80,11 @@ public final class HolderDues {
   }
 
   /** Version 1 contracts open no claims, so that their logs show none. */
-  private static List<Owed> on(ChainEnd here, ChainEnd there, Optional<Sent> only, String recipient)
-      throws IOException {
+  private static List<Claimable> on(
+      ChainEnd here, ChainEnd there, Optional<Sent> only, String recipient) throws IOException {
     RsmId other = there.file().id();
     OptionalLong index = only.stream().mapToLong(sent -> sent.entry().index()).findFirst();
-    List<Owed> found = new ArrayList<>(new ClaimSearch(here, other).find(only));
+    List<Claimable> found = new ArrayList<>(new ClaimSearch(here, other).find(only));
     DelayedPayouts delayed = new DelayedPayouts(here.deployed());
     for (DelayedPayouts.Payout payout : delayed.waiting(other, recipient, index)) {
       found.add(delayed.owed(payout, here.admin()));

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param end of the trusting period, in seconds; 0 if the chains are not connected
  * @param replaceableAt when an announced replacement may happen at the earliest
  */
-public record SetStanding(
+public record RemoteSetStatus(
     long chain,
     BigInteger remote,
     ContractsVersion version,
@@ -24,7 +24,7 @@ public record SetStanding(
     Optional<BigInteger> replaceableAt) {
 
   /** Asks the chain. */
-  public static SetStanding read(ChainClient chain, ChainContracts contracts, BigInteger remote)
+  public static RemoteSetStatus read(ChainClient chain, ContractViews contracts, BigInteger remote)
       throws IOException {
     Later<BigInteger> now = Later.ask(() -> ChainTime.now(chain));
     Later<BigInteger> asked = Later.ask(contracts.inbox().tableEnd(remote));
@@ -32,13 +32,12 @@ public record SetStanding(
         ContractsVersion.read(chain.web3j(), contracts.outbox().getContractAddress());
     Optional<BigInteger> replaceableAt = Optional.empty();
     if (version.has(NOTICE)) {
-      BigInteger readyAt =
-          ChainContracts.ask(contracts.outbox().replacementOf(remote)).component2();
+      BigInteger readyAt = ContractViews.ask(contracts.outbox().replacementOf(remote)).component2();
       replaceableAt = Optional.of(readyAt).filter(seconds -> seconds.signum() > 0);
     }
     BigInteger end = asked.get();
     boolean isExpired = end.signum() > 0 && now.get().compareTo(end) > 0;
-    return new SetStanding(chain.chainId(), remote, version, end, isExpired, replaceableAt);
+    return new RemoteSetStatus(chain.chainId(), remote, version, end, isExpired, replaceableAt);
   }
 
   /** A clause that says when it expired. */
