@@ -40,7 +40,7 @@ final class PeerLink {
   private final Penalty penalty;
   private final TokenBucket connections;
   private final TokenBucket pace;
-  private final Supplier<CommonPace> commonPace;
+  private final Supplier<GlobalRateLimit> commonPace;
   private final TrafficCounter traffic;
   private final PeerLog log;
   private final Map<PeerFault, Long> faults = new EnumMap<>(PeerFault.class);
@@ -76,7 +76,7 @@ final class PeerLink {
       int messageBytesMax,
       Penalty penalty,
       TokenBucket pace,
-      Supplier<CommonPace> commonPace,
+      Supplier<GlobalRateLimit> commonPace,
       TrafficCounter traffic) {
     this.traffic = traffic;
     this.id = id;

@@ -56,8 +56,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private final Greeting greeting;
   private final PeerTable peers = new PeerTable();
   private final TrafficCounter traffic = new TrafficCounter();
-  private final CommonPace commonPace;
-  private final CommonPace formerPace;
+  private final GlobalRateLimit commonPace;
+  private final GlobalRateLimit formerPace;
   private final ContactFile contactFile;
   private final ContactBook contacts;
   private final ContactGossip gossip;
@@ -117,9 +117,11 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
             scheme);
     long nowNanos = System.nanoTime();
     commonPace =
-        new CommonPace(limits.inbound(), CommonPace.PEERS_AT_ONCE, peers::presentSize, nowNanos);
+        new GlobalRateLimit(
+            limits.inbound(), GlobalRateLimit.PEERS_AT_ONCE, peers::presentSize, nowNanos);
     formerPace =
-        new CommonPace(limits.inbound(), CommonPace.FORMER_AT_ONCE, peers::formerSize, nowNanos);
+        new GlobalRateLimit(
+            limits.inbound(), GlobalRateLimit.FORMER_AT_ONCE, peers::formerSize, nowNanos);
     contactFile = new ContactFile(options.contactsFile());
     contacts = new ContactBook(self, options.key(), scheme, id -> peers.find(id).isPresent());
     gossip = new ContactGossip(self, contacts, this::send, new SplittableRandom(), nowNanos);

@@ -25,11 +25,11 @@ final class AccountWatch {
   private final ChainConnector chain;
   private final BridgeAddress account;
   private final List<SourceStream> sources = new CopyOnWriteArrayList<>();
-  private final ChainBoard board;
+  private final ChainStatus board;
   private long nextBlock;
   private long polledAtMillis;
 
-  AccountWatch(ChainConnector chain, BridgeAddress account, ChainBoard board) {
+  AccountWatch(ChainConnector chain, BridgeAddress account, ChainStatus board) {
     this.chain = chain;
     this.account = account;
     this.board = board;

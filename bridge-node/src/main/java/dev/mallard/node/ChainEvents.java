@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * Hands what the follower sees of the local chain to the status board. On the follower's thread.
  */
 final class ChainEvents implements ChainListener {
-  private final ChainBoard board;
+  private final ChainStatus board;
   private final AccountWatch accounts;
   private final Consumer<ChainHeads> unfinal;
   private final Runnable onLook;
@@ -21,7 +21,7 @@ final class ChainEvents implements ChainListener {
    * @param onLook runs after each look at the chain
    */
   ChainEvents(
-      ChainBoard board, AccountWatch accounts, Consumer<ChainHeads> unfinal, Runnable onLook) {
+      ChainStatus board, AccountWatch accounts, Consumer<ChainHeads> unfinal, Runnable onLook) {
     this.board = board;
     this.accounts = accounts;
     this.unfinal = unfinal;

@@ -32,14 +32,14 @@ final class LinkEvents implements LinkListener {
   private final StreamId outgoing;
   private final StreamId incoming;
   private final MessageIndex index;
-  private final ChainBoard board;
+  private final ChainStatus board;
   private final FinalizedState stored;
   private final PruningHealth pruning;
   private final SourceStream source;
   private final DestinationStream destination;
-  private final OpenDelays delays;
-  private final OpenDelays finalDelays;
-  private final KeptMessages kept;
+  private final DelayedTransfers delays;
+  private final DelayedTransfers finalDelays;
+  private final RetryableMessages kept;
 
   /**
    * Reads the index; blocks.
@@ -50,7 +50,7 @@ final class LinkEvents implements LinkListener {
       SourceStream source,
       DestinationStream destination,
       BridgeStore store,
-      ChainBoard board,
+      ChainStatus board,
       PruningHealth pruning)
       throws StoreException {
     this.outgoing = source.stream();
@@ -62,9 +62,9 @@ final class LinkEvents implements LinkListener {
     this.pruning = pruning;
     this.board = board;
     List<StreamId> both = List.of(outgoing, incoming);
-    this.delays = new OpenDelays(index, both, /* isFinal= */ false);
-    this.finalDelays = new OpenDelays(index, both, /* isFinal= */ true);
-    this.kept = new KeptMessages(index, incoming, System.currentTimeMillis());
+    this.delays = new DelayedTransfers(index, both, /* isFinal= */ false);
+    this.finalDelays = new DelayedTransfers(index, both, /* isFinal= */ true);
+    this.kept = new RetryableMessages(index, incoming, System.currentTimeMillis());
   }
 
   @Override

@@ -21,14 +21,14 @@ final class LinkHealth {
   private static final String FORGERY_REMEDY =
       "follow the recovery runbook in docs/SECURITY.md; keep the node running and keep its data folder";
 
-  private final ChainBoard board;
+  private final ChainStatus board;
   private final WaitClock acknowledged;
   private final WaitClock reported;
   private final WaitClock executed;
   private final WaitClock unsent;
-  private final QuietClock deliveries = new QuietClock();
+  private final InactivityTimer deliveries = new InactivityTimer();
 
-  LinkHealth(ChainBoard board, int waitSecondsMax) {
+  LinkHealth(ChainStatus board, int waitSecondsMax) {
     long millis = waitSecondsMax * 1000L;
     this.board = board;
     this.acknowledged = new WaitClock(millis);

@@ -37,7 +37,7 @@ final class LiveView implements NodeView {
   private final RsmId rsm;
   private final BridgeAddress key;
   private final ChainConnector chain;
-  private final ChainBoard board;
+  private final ChainStatus board;
   private final NodeHealth runningHealth;
   private final GovernanceWatch governance;
   private final BridgeStore store;
@@ -53,7 +53,7 @@ final class LiveView implements NodeView {
       RsmId rsm,
       BridgeAddress key,
       ChainConnector chain,
-      ChainBoard board,
+      ChainStatus board,
       NodeHealth runningHealth,
       GovernanceWatch governance,
       BridgeStore store,

@@ -61,12 +61,12 @@ public final class MallardNode implements AutoCloseable {
   private final ChainConnector chain;
   private final List<NodeService> services;
   private final BridgeStore store;
-  private final ChainBoard board;
+  private final ChainStatus board;
   private final Vertx vertx;
   private final GovernanceWatch governance;
   private final LiveView view;
   private final ApiServer api;
-  private final Upkeep upkeep;
+  private final ValidatorSetLoader upkeep;
   private final List<NodeConfig.Remote> unconnected;
   private final Thread upkeepThread = new Thread(this::keepUp, "upkeep");
   private final Semaphore wake = new Semaphore(0);
@@ -106,9 +106,9 @@ public final class MallardNode implements AutoCloseable {
       store.startErasing();
     }
     ServicesView provided = new ServicesView(services);
-    this.upkeep = new Upkeep(config, chain, key.address(), store);
+    this.upkeep = new ValidatorSetLoader(config, chain, key.address(), store);
     this.board =
-        new ChainBoard(
+        new ChainStatus(
             config.chain().headAgeSecondsMax(),
             config.delivery().waitSecondsMax(),
             chain::hasEmptyBlocks,

@@ -20,10 +20,10 @@ import java.util.stream.Stream;
 /** The rows of health of a node that runs. */
 final class NodeHealth {
   private final Supplier<Optional<SendingProblem>> sending;
-  private final ChainBoard board;
+  private final ChainStatus board;
   private final ServicesView services;
 
-  NodeHealth(ChainBoard board, ServicesView services, Supplier<Optional<SendingProblem>> sending) {
+  NodeHealth(ChainStatus board, ServicesView services, Supplier<Optional<SendingProblem>> sending) {
     this.sending = sending;
     this.services = services;
     this.board = board;

@@ -72,7 +72,7 @@ final class RunningNode implements AutoCloseable {
   private final SignatureScheme scheme;
   private final ChainConnector chain;
   private final BridgeStore store;
-  private final ChainBoard board;
+  private final ChainStatus board;
   private final StreamMemory memory;
   private final ThreadWorkers workers = new ThreadWorkers("worker", WORKER_THREADS, WORK_MAX);
   private final ThreadWorkers signing = new ThreadWorkers("signer", SIGNING_THREADS, SIGNING_MAX);
@@ -102,7 +102,7 @@ final class RunningNode implements AutoCloseable {
       SignatureScheme scheme,
       ChainConnector chain,
       BridgeStore store,
-      ChainBoard board,
+      ChainStatus board,
       Vertx vertx,
       NodeEnvironment environment) {
     this.config = config;

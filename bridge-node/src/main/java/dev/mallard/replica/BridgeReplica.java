@@ -24,7 +24,7 @@ public final class BridgeReplica implements AutoCloseable {
   private final RecoveredSource recovered;
   private final SourceStream source;
   private final DestinationStream destination;
-  private final FactExchange facts;
+  private final RemoteStatusQuery facts;
   private final CheckpointExchange checkpoints;
 
   /**
@@ -55,7 +55,8 @@ public final class BridgeReplica implements AutoCloseable {
     this.source = newSource(values.outgoing(), loop);
     this.destination = newDestination(values.incoming(), held);
     this.facts =
-        new FactExchange(topology, ports.index(), ports.peers(), ports.workers(), loop::nowMillis);
+        new RemoteStatusQuery(
+            topology, ports.index(), ports.peers(), ports.workers(), loop::nowMillis);
     this.checkpoints =
         new CheckpointExchange(
             values.outgoing(),
@@ -66,7 +67,7 @@ public final class BridgeReplica implements AutoCloseable {
   }
 
   private void loadStakes(StreamId stream, EpochTables tables) throws StoreException {
-    EpochNews news = new EpochNews(stream, tables, ports.peers(), ports.signing());
+    EpochTransitions news = new EpochTransitions(stream, tables, ports.peers(), ports.signing());
     ports.journal().loadStakes(stream).forEach(news::onStream);
   }
 
@@ -111,7 +112,7 @@ public final class BridgeReplica implements AutoCloseable {
         ports.journal(),
         ports.index(),
         topology,
-        new EpochNews(stream, topology.locals(), ports.peers(), ports.signing()),
+        new EpochTransitions(stream, topology.locals(), ports.peers(), ports.signing()),
         new RenewalServer(
             stream, ports.journal(), digests, ports.key(), ports.signing(), ports.peers()),
         new SendWindow(values.c3b().windowBytes(), ports.memory().outgoing().open()),
@@ -156,7 +157,7 @@ public final class BridgeReplica implements AutoCloseable {
         ports.workers(),
         ports.signing(),
         topology,
-        new EpochNews(stream, topology.remotes(), ports.peers(), ports.signing()),
+        new EpochTransitions(stream, topology.remotes(), ports.peers(), ports.signing()),
         new InboxCheck(held.held()),
         ports.memory().incoming().open(),
         values.retentionBundles());
@@ -188,7 +189,7 @@ public final class BridgeReplica implements AutoCloseable {
   }
 
   /** What only the other chain's nodes know of messages. */
-  public FactExchange facts() {
+  public RemoteStatusQuery facts() {
     return facts;
   }
 

@@ -46,7 +46,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   private final Workers workers;
   private final Workers signing;
   private final Topology topology;
-  private final EpochNews epochs;
+  private final EpochTransitions epochs;
   private final TableWatch tables;
   private final PeerWatch watch;
   private final RouteWatch routes;
@@ -80,7 +80,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
       Workers workers,
       Workers signing,
       Topology topology,
-      EpochNews epochs,
+      EpochTransitions epochs,
       InboxCheck inbox,
       SharedBytes.Account memory,
       int retentionBundles) {

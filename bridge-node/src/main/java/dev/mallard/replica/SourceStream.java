@@ -53,7 +53,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private final Journal journal;
   private final StreamJournal disk;
   private final MessageIndex index;
-  private final EpochNews epochs;
+  private final EpochTransitions epochs;
   private final EpochTables locals;
   private final TableWatch tables;
   private final PeerWatch watch;
@@ -94,7 +94,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
       Journal journal,
       MessageIndex index,
       Topology topology,
-      EpochNews epochs,
+      EpochTransitions epochs,
       RenewalServer renewals,
       SendWindow window,
       Workers workers,

@@ -11,7 +11,7 @@ import dev.mallard.store.index.IndexColumns;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.RocksMessageIndex;
 import dev.mallard.store.journal.CommitQueue;
-import dev.mallard.store.journal.ContradictionException;
+import dev.mallard.store.journal.ConflictingWriteException;
 import dev.mallard.store.journal.FinalizedState;
 import dev.mallard.store.journal.GroupCommit;
 import dev.mallard.store.journal.Journal;
@@ -149,7 +149,7 @@ public final class BridgeStore implements Journal, AutoCloseable {
   /**
    * {@inheritDoc}
    *
-   * <p>Fails without making the disk sick: with {@link ContradictionException} or {@link
+   * <p>Fails without making the disk sick: with {@link ConflictingWriteException} or {@link
    * IllegalArgumentException} what must not be kept ({@link StoreWrite.HighWater} against [CERT-1],
    * a stream that is not the store's, more than {@link StoreLimits#commitBytesMax}), and with
    * IllegalStateException what exceeds {@link CommitQueue#COMMITS_MAX}. Frontiers behind the
@@ -161,14 +161,14 @@ public final class BridgeStore implements Journal, AutoCloseable {
     CompletableFuture<Void> commit = journal.submit(writes);
     CompletableFuture<Void> _ =
         commit.whenComplete((durable, failure) -> {
-          if (failure instanceof ContradictionException) {
+          if (failure instanceof ConflictingWriteException) {
             contradiction = Optional.ofNullable(failure.getMessage());
           }
         });
     return commit;
   }
 
-  /** The last commit that was refused with a {@link ContradictionException}, in words. */
+  /** The last commit that was refused with a {@link ConflictingWriteException}, in words. */
   public Optional<String> contradiction() {
     return contradiction;
   }

@@ -129,7 +129,7 @@ class NetBoundsTest {
   @Tag("G-4")
   void manyPeersTogetherAreHeardNoFasterThanAFew() {
     NetLimits.Inbound limits = NetLimits.defaults().inbound();
-    CommonPace pace = new CommonPace(limits, CommonPace.PEERS_AT_ONCE, () -> 201, 0);
+    GlobalRateLimit pace = new GlobalRateLimit(limits, GlobalRateLimit.PEERS_AT_ONCE, () -> 201, 0);
     long[] quietUntil = new long[201];
     int seconds = 60;
     long heard = 0;
@@ -145,7 +145,8 @@ class NetBoundsTest {
         quietUntil[200] = now + pace.takeNanos(10, now);
       }
     }
-    long few = CommonPace.PEERS_AT_ONCE * (limits.burst() + (long) seconds * limits.perSecond());
+    long few =
+        GlobalRateLimit.PEERS_AT_ONCE * (limits.burst() + (long) seconds * limits.perSecond());
     assertTrue(heard <= few + 200 * 100, "heard " + heard);
     assertTrue(heard > few / 2, "heard " + heard);
   }

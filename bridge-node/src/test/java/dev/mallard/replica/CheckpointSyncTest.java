@@ -32,7 +32,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
-import dev.mallard.store.journal.ContradictionException;
+import dev.mallard.store.journal.ConflictingWriteException;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.StoreException;
@@ -335,7 +335,7 @@ class CheckpointSyncTest {
     store.commit(List.of(new StoreWrite.HighWater(signed))).get();
     stallAt(5);
     offer(invented(5, 2, entry(5)), 0);
-    assertInstanceOf(ContradictionException.class, node.haltCause());
+    assertInstanceOf(ConflictingWriteException.class, node.haltCause());
     assertEquals(Optional.of(signed), store.loadSource(OUT).highWater());
     assertEquals(List.of(), node.sent(PeerMessage.BundleMessage.class));
   }

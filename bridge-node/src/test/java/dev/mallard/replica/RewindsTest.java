@@ -36,7 +36,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageOutcome;
 import dev.mallard.store.index.MessageStage;
-import dev.mallard.store.journal.ContradictionException;
+import dev.mallard.store.journal.ConflictingWriteException;
 import dev.mallard.store.journal.FinalizedState;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.journal.StoreWrite;
@@ -329,7 +329,7 @@ class RewindsTest {
     CompletionException refused =
         assertThrows(
             CompletionException.class, () -> sourceStore.commit(List.of(contradiction)).join());
-    assertInstanceOf(ContradictionException.class, refused.getCause());
+    assertInstanceOf(ConflictingWriteException.class, refused.getCause());
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.mallard.bundle.Blocks;
-import dev.mallard.store.journal.ContradictionException;
+import dev.mallard.store.journal.ConflictingWriteException;
 import dev.mallard.store.journal.StoreWrite;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,10 +33,10 @@ class StreamJournalTest {
     commit(1);
     commit(2);
     journal.futures.getFirst().complete(null);
-    journal.futures.getLast().completeExceptionally(new ContradictionException("signed before"));
+    journal.futures.getLast().completeExceptionally(new ConflictingWriteException("signed before"));
     loop.turn();
     assertEquals(List.of(), done, "no step begins after a halt");
-    assertInstanceOf(ContradictionException.class, loop.haltCause);
+    assertInstanceOf(ConflictingWriteException.class, loop.haltCause);
   }
 
   @Test

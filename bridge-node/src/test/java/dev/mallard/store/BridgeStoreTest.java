@@ -19,7 +19,7 @@ import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.Validator;
-import dev.mallard.store.journal.ContradictionException;
+import dev.mallard.store.journal.ConflictingWriteException;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreWrite;
@@ -163,7 +163,7 @@ class BridgeStoreTest {
               new StoreWrite.Cursor(OUT, StoreFixtures.cursor(9), 9),
               new StoreWrite.HighWater(liar));
       assertInstanceOf(
-          ContradictionException.class, failureOf(store.commit(commit)), liar.toString());
+          ConflictingWriteException.class, failureOf(store.commit(commit)), liar.toString());
     }
     assertEquals(Optional.of(StoreFixtures.cursor(2)), store.loadSource(OUT).cursor());
     assertEquals(Optional.of(signed), store.loadSource(OUT).highWater());
@@ -197,7 +197,7 @@ class BridgeStoreTest {
     Attestation liar =
         new Attestation(OUT, Epoch.FIRST, 7, 21, StoreFixtures.hash(99), StoreFixtures.hash(98));
     CompletableFuture<Void> bad = store.commit(List.of(new StoreWrite.HighWater(liar)));
-    assertInstanceOf(ContradictionException.class, failureOf(bad));
+    assertInstanceOf(ConflictingWriteException.class, failureOf(bad));
     for (CompletableFuture<Void> future : good) {
       await(future);
     }
@@ -282,7 +282,7 @@ class BridgeStoreTest {
     await(store.commit(List.of(new StoreWrite.InboundExecuted(IN, 4, 12))));
     await(store.commit(List.of(new StoreWrite.InboundExecuted(IN, 5, 15))));
     assertInstanceOf(
-        ContradictionException.class,
+        ConflictingWriteException.class,
         failureOf(store.commit(List.of(new StoreWrite.InboundExecuted(IN, 6, 14)))));
     reopen();
     assertEquals(new RecoveredDestination(5, 15, List.of()), store.loadDestination(IN));
@@ -412,7 +412,7 @@ class BridgeStoreTest {
     Attestation liar =
         new Attestation(OUT, Epoch.FIRST, 2, 6, StoreFixtures.hash(99), StoreFixtures.hash(98));
     assertInstanceOf(
-        ContradictionException.class,
+        ConflictingWriteException.class,
         failureOf(store.commit(List.of(new StoreWrite.HighWater(liar)))));
   }
 
@@ -425,7 +425,7 @@ class BridgeStoreTest {
     await(store.commit(StoreFixtures.built(far)));
     await(store.commit(List.of(new StoreWrite.QuackFrontier(OUT, far, StoreFixtures.acks(far)))));
     assertInstanceOf(
-        ContradictionException.class,
+        ConflictingWriteException.class,
         failureOf(
             store.commit(List.of(new StoreWrite.HighWater(StoreFixtures.attestation(OUT, 1))))));
     await(store.commit(List.of(new StoreWrite.HighWater(StoreFixtures.attestation(OUT, far)))));

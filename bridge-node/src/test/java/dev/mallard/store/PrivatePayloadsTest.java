@@ -14,7 +14,7 @@ import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.c3b.stream.EncodedEntries;
 import dev.mallard.stake.Epoch;
-import dev.mallard.store.journal.ContradictionException;
+import dev.mallard.store.journal.ConflictingWriteException;
 import dev.mallard.store.journal.PayloadEraser;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.StoreWrite;
@@ -150,7 +150,7 @@ class PrivatePayloadsTest {
     Attestation other =
         new Attestation(OUT, Epoch.FIRST, 1, ENTRIES, StoreFixtures.hash(9), StoreFixtures.hash(9));
     assertInstanceOf(
-        ContradictionException.class,
+        ConflictingWriteException.class,
         StoreFixtures.failureOf(store.commit(List.of(new StoreWrite.HighWater(other)))));
     eventually("the contradiction is kept", () -> store.contradiction().isPresent());
   }

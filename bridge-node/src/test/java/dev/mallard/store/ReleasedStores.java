@@ -17,7 +17,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
-import dev.mallard.store.journal.ContradictionException;
+import dev.mallard.store.journal.ConflictingWriteException;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreWrite;
@@ -92,7 +92,7 @@ final class ReleasedStores {
             store.readInbound(IN, sequence));
         assertEquals(Optional.of(attestation(OUT, sequence)), store.readAttested(OUT, sequence));
         assertInstanceOf(
-            ContradictionException.class,
+            ConflictingWriteException.class,
             StoreFixtures.failureOf(
                 store.commit(
                     List.of(new StoreWrite.HighWater(StoreSample.conflicting(sequence))))));

@@ -41,9 +41,9 @@ final class MessageTable implements AutoCloseable {
   private final RecordBatch batch;
   private final MessageEviction eviction;
 
-  private final Map<StreamId, ToldRanges> told = new HashMap<>();
+  private final Map<StreamId, IndexedRanges> told = new HashMap<>();
 
-  private final Map<StageTable.StreamKind, ToldRanges> reached = new HashMap<>();
+  private final Map<StageTable.StreamKind, IndexedRanges> reached = new HashMap<>();
 
   private List<MessageIndex.Change> changes = new ArrayList<>();
   private long arrivalOldest;
@@ -124,11 +124,11 @@ final class MessageTable implements AutoCloseable {
   private boolean isTold(List<MessageRecord> messages) throws StoreException {
     StreamId stream = messages.getLast().stream();
     long last = messages.getLast().index();
-    ToldRanges recent = told.get(stream);
+    IndexedRanges recent = told.get(stream);
     if (recent == null) {
       byte[] from = StoreKeys.numbered(stream, 0);
       recent =
-          new ToldRanges(
+          new IndexedRanges(
               database
                   .lastNumber(IndexColumns.MESSAGE, from, StoreKeys.streamEnd(stream))
                   .orElse(0));
@@ -146,7 +146,7 @@ final class MessageTable implements AutoCloseable {
   /** What was told first stays. */
   private void reach(StreamId stream, int kind, StageRange range) throws StoreException {
     StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
-    ToldRanges recent = recent(of, range);
+    IndexedRanges recent = recent(of, range);
     List<StageRange> untold;
     if (recent.knows(range.first())) {
       untold = recent.untold(range);
@@ -161,11 +161,11 @@ final class MessageTable implements AutoCloseable {
   }
 
   /** What records of a kind speak of, before a change to a range. */
-  private ToldRanges recent(StageTable.StreamKind of, StageRange range) throws StoreException {
+  private IndexedRanges recent(StageTable.StreamKind of, StageRange range) throws StoreException {
     changes.add(new MessageIndex.Change(of.stream(), range.first(), range.last()));
-    ToldRanges recent = reached.get(of);
+    IndexedRanges recent = reached.get(of);
     if (recent == null) {
-      recent = new ToldRanges(new StageTable(database).highest(of));
+      recent = new IndexedRanges(new StageTable(database).highest(of));
       reached.put(of, recent);
     }
     return recent;

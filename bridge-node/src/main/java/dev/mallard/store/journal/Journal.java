@@ -20,9 +20,9 @@ public interface Journal {
    *
    * @return completes after the fsync, on the journal's thread; fails with {@link StoreException}
    *     when the disk refuses, and then every later commit fails too: nothing may be acknowledged
-   *     on a sick disk. Fails with {@link ContradictionException}, and changes nothing, when what
-   *     is durable forbids it ([CERT-1]). Is never refused for lack of room: the windows bound what
-   *     a node does itself, if it takes nothing from outside without {@link #hasRoom}
+   *     on a sick disk. Fails with {@link ConflictingWriteException}, and changes nothing, when
+   *     what is durable forbids it ([CERT-1]). Is never refused for lack of room: the windows bound
+   *     what a node does itself, if it takes nothing from outside without {@link #hasRoom}
    */
   CompletableFuture<Void> commit(List<StoreWrite> writes);
 

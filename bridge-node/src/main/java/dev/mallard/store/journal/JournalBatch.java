@@ -44,8 +44,8 @@ final class JournalBatch implements AutoCloseable {
   private final long batchBytesKept;
   private final RecordWriter out;
   private RecordBatch batch;
-  private final Map<StreamId, StreamMarks> marks = new HashMap<>();
-  private final Map<StreamId, StreamMarks> marksInCommit = new HashMap<>();
+  private final Map<StreamId, StreamWatermarks> marks = new HashMap<>();
+  private final Map<StreamId, StreamWatermarks> marksInCommit = new HashMap<>();
   private final Map<BundleKey, Attestation> attestedInBatch = new HashMap<>();
 
   private final List<BundleKey> attestedInCommit = new ArrayList<>();
@@ -64,7 +64,7 @@ final class JournalBatch implements AutoCloseable {
   /**
    * Adds all of a commit, or nothing of it.
    *
-   * @throws ContradictionException if it contradicts what is durable or ahead of it in the batch
+   * @throws ConflictingWriteException if it contradicts what is durable or ahead of it in the batch
    * @throws IllegalArgumentException if the store cannot keep it
    */
   void add(List<StoreWrite> commit) throws StoreException {
@@ -175,7 +175,7 @@ final class JournalBatch implements AutoCloseable {
    */
   private void addHighWater(Attestation asked) throws StoreException {
     StreamId stream = asked.stream();
-    StreamMarks now = marks(stream);
+    StreamWatermarks now = marks(stream);
     Optional<Attestation> highest = now.highWater();
     if (highest.isPresent() && !isBeyond(asked, highest.get())) {
       checkSignedBefore(asked, highest.get());
@@ -211,7 +211,7 @@ final class JournalBatch implements AutoCloseable {
             ? Optional.of(inBatch)
             : recovery.attested(asked.stream(), asked.sequence());
     if (!signed.equals(Optional.of(asked))) {
-      throw new ContradictionException(
+      throw new ConflictingWriteException(
           String.format(
                   Locale.ROOT,
                   "store %s refuses to let stream %s sign %s: %s, and the high-water mark is %s. Never sign twice; the chain or its RPC",
@@ -226,7 +226,7 @@ final class JournalBatch implements AutoCloseable {
 
   private void addFrontier(StoreWrite.QuackFrontier frontier) throws StoreException {
     StreamId stream = frontier.stream();
-    StreamMarks now = marks(stream);
+    StreamWatermarks now = marks(stream);
     if (frontier.quacked() < now.quacked()) {
       return;
     }
@@ -234,7 +234,7 @@ final class JournalBatch implements AutoCloseable {
     moveOwn(stream, now, now.withQuacked(frontier.quacked()));
   }
 
-  private void moveOwn(StreamId stream, StreamMarks before, StreamMarks after)
+  private void moveOwn(StreamId stream, StreamWatermarks before, StreamWatermarks after)
       throws StoreException {
     for (Family own :
         List.of(JournalColumns.OUTBOUND, JournalColumns.CERTIFICATE, JournalColumns.ATTESTED)) {
@@ -246,7 +246,7 @@ final class JournalBatch implements AutoCloseable {
   /** What was signed stays recorded, and binds whatever is built again. */
   private void addRewound(StoreWrite.OutboundRewound rewound) throws StoreException {
     StreamId stream = rewound.stream();
-    StreamMarks now = marks(stream);
+    StreamWatermarks now = marks(stream);
     long quacked = Math.min(now.quacked(), rewound.quacked());
     put(JournalColumns.FRONTIER, new StoreWrite.QuackFrontier(stream, quacked, Map.of()));
     now = now.withQuacked(quacked);
@@ -270,7 +270,7 @@ final class JournalBatch implements AutoCloseable {
   }
 
   private void addExecuted(StoreWrite.InboundExecuted executed) throws StoreException {
-    StreamMarks now = marks(executed.stream());
+    StreamWatermarks now = marks(executed.stream());
     boolean isAhead =
         executed.sequence() > now.executedSequence() && executed.count() > now.executedCount();
     boolean isBehind =
@@ -278,7 +278,7 @@ final class JournalBatch implements AutoCloseable {
     if (isAhead) {
       putExecuted(executed.stream(), now.withExecuted(executed.sequence(), executed.count()));
     } else if (!isBehind) {
-      throw new ContradictionException(
+      throw new ConflictingWriteException(
           String.format(
               Locale.ROOT,
               "store %s: stream %s executed bundle %d with %d entries, which contradicts bundle %d with %d",
@@ -292,14 +292,14 @@ final class JournalBatch implements AutoCloseable {
   }
 
   private void addDropped(StoreWrite.InboundDropped dropped) throws StoreException {
-    StreamMarks now = marks(dropped.stream());
+    StreamWatermarks now = marks(dropped.stream());
     if (dropped.sequence() > now.dropped()) {
       drop(JournalColumns.INBOUND, dropped.stream(), now.dropped(), dropped.sequence());
       putExecuted(dropped.stream(), now.withDropped(dropped.sequence()));
     }
   }
 
-  private void putExecuted(StreamId stream, StreamMarks now) throws StoreException {
+  private void putExecuted(StreamId stream, StreamWatermarks now) throws StoreException {
     put(
         JournalColumns.EXECUTED,
         new JournalColumns.Executed(
@@ -311,7 +311,7 @@ final class JournalBatch implements AutoCloseable {
    * Own bundles up to here are gone. Retention counts from the last bundle built if that is earlier
    * than the frontier: after a forgery, acks cover bundles that do not exist yet ([EPOCH-9]).
    */
-  private static long dropped(StreamMarks marks) {
+  private static long dropped(StreamWatermarks marks) {
     long built = marks.highWater().map(Attestation::sequence).orElse(marks.quacked());
     return Math.max(0, Math.min(marks.quacked(), built) - BEHIND_MAX);
   }
@@ -328,12 +328,12 @@ final class JournalBatch implements AutoCloseable {
     }
   }
 
-  private StreamMarks marks(StreamId stream) throws StoreException {
-    StreamMarks changed = marksInCommit.get(stream);
+  private StreamWatermarks marks(StreamId stream) throws StoreException {
+    StreamWatermarks changed = marksInCommit.get(stream);
     if (changed != null) {
       return changed;
     }
-    StreamMarks known = marks.get(stream);
+    StreamWatermarks known = marks.get(stream);
     if (known == null) {
       known = recovery.marks(stream);
       marks.put(stream, known);

@@ -90,7 +90,7 @@ public final class JournalSteps implements AutoCloseable {
       }
       batch.add(commit.writes());
       return null;
-    } catch (ContradictionException | IllegalArgumentException refused) {
+    } catch (ConflictingWriteException | IllegalArgumentException refused) {
       metrics.onContradiction();
       return refused;
     } catch (StoreException e) {

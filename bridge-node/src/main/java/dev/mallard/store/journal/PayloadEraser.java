@@ -131,7 +131,7 @@ public final class PayloadEraser implements AutoCloseable {
   }
 
   private void sweepIncoming(StreamId stream, int bundles) throws StoreException {
-    StreamMarks marks = recovery.marks(stream);
+    StreamWatermarks marks = recovery.marks(stream);
     long last = marks.executedSequence() - bundles;
     if (last > marks.dropped()) {
       isPurgeNeeded = true;

@@ -99,9 +99,9 @@ public final class StoreRecovery {
     return after(JournalColumns.STAKES, stream, 0).stream().map(StoreWrite.Stakes::start).toList();
   }
 
-  StreamMarks marks(StreamId stream) throws StoreException {
+  StreamWatermarks marks(StreamId stream) throws StoreException {
     JournalColumns.Executed executed = executed(stream);
-    return new StreamMarks(
+    return new StreamWatermarks(
         frontier(stream).quacked(),
         JournalColumns.HIGH_WATER.get(store, StoreKeys.stream(stream)),
         executed.sequence(),

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.stake.Epoch;
-import dev.mallard.store.journal.ContradictionException;
+import dev.mallard.store.journal.ConflictingWriteException;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreWrite;
@@ -106,7 +106,7 @@ final class VirtualJournalTest {
     commit("b", Records.built(2).toArray(StoreWrite[]::new));
     runUntil(100);
     assertEquals(List.of("a durable 5", "liar refused 5", "b durable 5"), story);
-    assertInstanceOf(ContradictionException.class, liar.failure.orElseThrow());
+    assertInstanceOf(ConflictingWriteException.class, liar.failure.orElseThrow());
     assertEquals(Optional.of(Records.attestation(OUT, 2)), journal.loadSource(OUT).highWater());
   }
 
@@ -151,7 +151,7 @@ final class VirtualJournalTest {
     Told liar = commit("liar", new StoreWrite.HighWater(lie(1)));
     commit("again", Records.built(1).toArray(StoreWrite[]::new));
     runUntil(100);
-    assertInstanceOf(ContradictionException.class, liar.failure.orElseThrow());
+    assertInstanceOf(ConflictingWriteException.class, liar.failure.orElseThrow());
     assertEquals(List.of("liar refused 8", "again durable 8"), story);
   }
 

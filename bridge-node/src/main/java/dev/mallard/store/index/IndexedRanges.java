@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * Which of a stream's newest messages have a record of one kind. Bundles arrive and reach stages
  * out of order and repeatedly; this saves reading the records back each time. Index thread only.
  */
-final class ToldRanges {
+final class IndexedRanges {
   /** Then the oldest is forgotten ([G-4]). */
   static final int RANGES_MAX = 1_024;
 
@@ -21,7 +21,7 @@ final class ToldRanges {
   /**
    * @param floor the highest message that stored records speak of
    */
-  ToldRanges(long floor) {
+  IndexedRanges(long floor) {
     this.floor = floor;
   }
 

@@ -8,7 +8,7 @@ import java.util.function.IntSupplier;
  * Bounds what all peers say together to what a few of them may: somebody may have registered many
  * times. Beyond it each peer is heard at an equal part of the pace. Any thread.
  */
-final class CommonPace {
+final class GlobalRateLimit {
   /** So many validators are heard at their full pace at once. */
   static final int PEERS_AT_ONCE = 5;
 
@@ -29,7 +29,7 @@ final class CommonPace {
    * @param atOnce how many are heard at their full pace
    * @param peers how many there are now
    */
-  CommonPace(NetLimits.Inbound limits, int atOnce, IntSupplier peers, long nowNanos) {
+  GlobalRateLimit(NetLimits.Inbound limits, int atOnce, IntSupplier peers, long nowNanos) {
     this.perSecond = atOnce * limits.perSecond();
     this.peers = peers;
     this.rate = new TokenBucket(perSecond, atOnce * limits.burst(), nowNanos);

@@ -3,7 +3,7 @@ package dev.mallard.node;
 import java.util.OptionalLong;
 
 /** Since when a count has stood still. Thread-safe. */
-final class QuietClock {
+final class InactivityTimer {
   private static final long UNSEEN = -1;
 
   private long last = UNSEEN;

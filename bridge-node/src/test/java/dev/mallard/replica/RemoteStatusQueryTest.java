@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Four replicas over there, of which one may lie. */
-class FactExchangeTest {
+class RemoteStatusQueryTest {
   private static final StreamId OUT = Blocks.STREAM;
   private static final StreamId IN = OUT.reverse();
   private static final EntryFact EXECUTED = delivered(Outcome.EXECUTED, 1);
@@ -42,8 +42,8 @@ class FactExchangeTest {
   private final Index index = new Index();
   private final HandWorkers workers = new HandWorkers();
   private long now = 5_000;
-  private final FactExchange facts =
-      new FactExchange(Topology.of(local, remote, 0), index, new Peers(), workers, () -> now);
+  private final RemoteStatusQuery facts =
+      new RemoteStatusQuery(Topology.of(local, remote, 0), index, new Peers(), workers, () -> now);
 
   private final class Peers implements PeerTransport {
     @Override
@@ -218,7 +218,7 @@ class FactExchangeTest {
     answer(1, 7, paidLate(TransferDelay.State.RELEASED));
     assertEquals(Map.of(), index.learned);
     asked.clear();
-    now += FactExchange.PATIENCE_MILLIS;
+    now += RemoteStatusQuery.PATIENCE_MILLIS;
     facts.onLook();
     assertEquals(List.of("0:7", "1:7", "2:7", "3:7"), asked);
     answer(0, 7, paidLate(TransferDelay.State.RELEASED));
@@ -255,7 +255,7 @@ class FactExchangeTest {
     facts.onRead(waiting);
     facts.onLook();
     assertEquals(4, asked.size(), "not at once");
-    now += FactExchange.PATIENCE_MILLIS;
+    now += RemoteStatusQuery.PATIENCE_MILLIS;
     facts.onLook();
     assertEquals(4, asked.size(), "nobody reads");
     facts.onRead(waiting);
@@ -283,10 +283,10 @@ class FactExchangeTest {
     answer(1, IN, 2, atSource(4), receipt);
     answer(2, IN, 2, atSource(4), receipt);
     assertEquals(Map.of("2 SENT", atSource(4), "2 RECEIPT", receipt), index.learned);
-    now += FactExchange.PATIENCE_MILLIS;
+    now += RemoteStatusQuery.PATIENCE_MILLIS;
     facts.onRead(refused(OutboxEntry.REFUND, receipt.delay(), true));
     assertEquals(8, asked.size(), "his tokens wait there");
-    now += FactExchange.PATIENCE_MILLIS_MAX;
+    now += RemoteStatusQuery.PATIENCE_MILLIS_MAX;
     facts.onRead(refused(OutboxEntry.REFUND, Optional.empty(), true));
     assertEquals(8, asked.size(), "all is known");
   }
@@ -299,7 +299,7 @@ class FactExchangeTest {
     read(7);
     facts.onLook();
     assertEquals(List.of(), asked);
-    now += FactExchange.PATIENCE_MILLIS;
+    now += RemoteStatusQuery.PATIENCE_MILLIS;
     facts.onLook();
     assertEquals(List.of("0:7", "1:7", "2:7", "3:7"), asked);
     asked.clear();
@@ -308,7 +308,7 @@ class FactExchangeTest {
       facts.onLook();
     }
     assertTrue(asked.size() < 4 * 25, () -> asked.size() + " questions in ten minutes");
-    now += FactExchange.FORGOTTEN_MILLIS;
+    now += RemoteStatusQuery.FORGOTTEN_MILLIS;
     asked.clear();
     facts.onLook();
     assertEquals(List.of(), asked, "nobody reads it any more");
@@ -346,14 +346,14 @@ class FactExchangeTest {
     for (int message = 1; message <= 10_000; message++) {
       read(message);
     }
-    assertEquals(4 * FactExchange.ASKED_PER_SECOND_MAX, asked.size());
+    assertEquals(4 * RemoteStatusQuery.ASKED_PER_SECOND_MAX, asked.size());
     for (int second = 0; second < 100; second++) {
       now += 1_000;
       for (int i = 0; i < 50; i++) {
         read(20_000 + 50 * second + i);
       }
     }
-    assertEquals(4 * 101 * FactExchange.ASKED_PER_SECOND_MAX, asked.size());
+    assertEquals(4 * 101 * RemoteStatusQuery.ASKED_PER_SECOND_MAX, asked.size());
     answer(0, 1, EXECUTED);
     answer(1, 1, EXECUTED);
     assertEquals(Map.of(), index.learned, "old questions are forgotten");
@@ -366,14 +366,14 @@ class FactExchangeTest {
     for (int i = 0; i < 10_000; i++) {
       question(3, 1);
     }
-    assertEquals(FactExchange.ANSWERED_PER_SECOND_MAX, workers.waiting());
+    assertEquals(RemoteStatusQuery.ANSWERED_PER_SECOND_MAX, workers.waiting());
     question(0, 1);
     workers.work();
-    assertEquals(FactExchange.ANSWERED_PER_SECOND_MAX + 1, told.size());
+    assertEquals(RemoteStatusQuery.ANSWERED_PER_SECOND_MAX + 1, told.size());
     now += 1_000;
     question(3, 1);
     workers.work();
-    assertEquals(FactExchange.ANSWERED_PER_SECOND_MAX + 2, told.size());
+    assertEquals(RemoteStatusQuery.ANSWERED_PER_SECOND_MAX + 2, told.size());
   }
 
   @Test

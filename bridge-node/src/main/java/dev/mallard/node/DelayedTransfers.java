@@ -14,7 +14,7 @@ import java.util.Map;
  * knows whose they are. As the newest block says, or as the final ones do: who asks for the other
  * chain hears only that. On the follower's thread.
  */
-final class OpenDelays {
+final class DelayedTransfers {
   /** Older ones are shown as waiting for ever ([G-4]). */
   static final int OPEN_MAX = 4_096;
 
@@ -25,7 +25,8 @@ final class OpenDelays {
   private record Waiting(MessageId message, TransferDelay delay) {}
 
   /** Takes up what the index remembers of these streams; blocks. */
-  OpenDelays(MessageIndex index, List<StreamId> streams, boolean isFinal) throws StoreException {
+  DelayedTransfers(MessageIndex index, List<StreamId> streams, boolean isFinal)
+      throws StoreException {
     this.index = index;
     this.isFinal = isFinal;
     for (StreamId stream : streams) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class OpenDelaysTest {
+class DelayedTransfersTest {
   private static final StreamId IN = Blocks.STREAM.reverse();
   private static final List<StreamId> BOTH = List.of(Blocks.STREAM, IN);
   private static final TransferDelay DELAY =
@@ -45,14 +45,14 @@ class OpenDelaysTest {
   @Tag("CATCH-1")
   void aNodeThatStartsAgainKnowsWhoseTokensWait() throws Exception {
     try (BridgeStore store = open()) {
-      OpenDelays delays = new OpenDelays(store.messages(), BOTH, true);
+      DelayedTransfers delays = new DelayedTransfers(store.messages(), BOTH, true);
       assertFalse(delays.isAnyOpen());
       delays.onDelayed(new MessageId(IN, 7), DELAY);
       assertTrue(delays.isAnyOpen());
       Await.until("it is kept", () -> waiting(store) == 1);
     }
     try (BridgeStore store = open()) {
-      OpenDelays delays = new OpenDelays(store.messages(), BOTH, true);
+      DelayedTransfers delays = new DelayedTransfers(store.messages(), BOTH, true);
       delays.onEnded(6, TransferDelay.State.RELEASED);
       assertTrue(delays.isAnyOpen(), "that was another stream's");
       delays.onEnded(5, TransferDelay.State.RELEASED);
@@ -65,12 +65,12 @@ class OpenDelaysTest {
   @Tag("G-4")
   void onlyTheNewestAreFollowed() throws Exception {
     try (BridgeStore store = open()) {
-      OpenDelays delays = new OpenDelays(store.messages(), BOTH, true);
-      for (int id = 0; id <= OpenDelays.OPEN_MAX; id++) {
+      DelayedTransfers delays = new DelayedTransfers(store.messages(), BOTH, true);
+      for (int id = 0; id <= DelayedTransfers.OPEN_MAX; id++) {
         delays.onDelayed(
             new MessageId(IN, 1 + id), new TransferDelay(id, TransferDelay.State.PAUSE, 0));
       }
-      for (int id = 1; id <= OpenDelays.OPEN_MAX; id++) {
+      for (int id = 1; id <= DelayedTransfers.OPEN_MAX; id++) {
         delays.onEnded(id, TransferDelay.State.RELEASED);
       }
       assertFalse(delays.isAnyOpen());

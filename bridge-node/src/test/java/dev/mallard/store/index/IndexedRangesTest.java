@@ -11,7 +11,7 @@ import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class ToldRangesTest {
+class IndexedRangesTest {
   private static StageRange range(long first, long last) {
     return new StageRange(first, last, 1, Optional.empty(), Bytes.EMPTY, Bytes.EMPTY);
   }
@@ -20,7 +20,7 @@ class ToldRangesTest {
   void whatIsUntoldIsWhatNoEarlierRangeCovered() {
     Random random = new Random(1);
     for (int round = 0; round < 100; round++) {
-      ToldRanges ranges = new ToldRanges(0);
+      IndexedRanges ranges = new IndexedRanges(0);
       BitSet told = new BitSet();
       for (int step = 0; step < 30; step++) {
         int first = 1 + random.nextInt(100);
@@ -45,10 +45,10 @@ class ToldRangesTest {
   @Test
   @Tag("G-4")
   void whatIsStoredOrForgottenIsLeftToTheDatabase() {
-    ToldRanges ranges = new ToldRanges(10);
+    IndexedRanges ranges = new IndexedRanges(10);
     assertFalse(ranges.knows(10));
 
-    for (int i = 0; i < ToldRanges.RANGES_MAX; i++) {
+    for (int i = 0; i < IndexedRanges.RANGES_MAX; i++) {
       ranges.add(20 + 3L * i, 21 + 3L * i);
     }
     assertTrue(ranges.knows(11));

@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
  * reads the message, and told to them. Believed is what replicas with r + 1 stake say alike, for
  * one of them is correct; so a liar can do no more than be silent. For people only. Any thread.
  */
-public final class FactExchange {
+public final class RemoteStatusQuery {
   /** Questions that wait for their answers; the newest ([G-4]). */
   static final int OPEN_MAX = 32;
 
@@ -88,7 +88,7 @@ public final class FactExchange {
   }
 
   /** {@code clockMillis} never goes back. */
-  FactExchange(
+  RemoteStatusQuery(
       Topology topology,
       MessageIndex index,
       PeerTransport peers,

@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class ChainBoardTest {
-  private final ChainBoard board = new ChainBoard(30, 600);
+class ChainStatusTest {
+  private final ChainStatus board = new ChainStatus(30, 600);
 
   private static BlockHead head(long number) {
     return new BlockHead(
@@ -106,19 +106,19 @@ class ChainBoardTest {
     RsmId other = Blocks.STREAM.source();
     Instant now = Instant.ofEpochSecond(1_700_000_000);
     assertEquals(Optional.empty(), board.beliefHealth(other, now));
-    board.onBelieved(other, now.plus(ChainBoard.BELIEF_LEFT_MIN));
+    board.onBelieved(other, now.plus(ChainStatus.BELIEF_LEFT_MIN));
     assertEquals(Optional.empty(), board.beliefHealth(other, now));
     NodeStatus.Health warned = board.beliefHealth(other, now.plusSeconds(1)).orElseThrow();
     assertTrue(warned.remedy().contains("why its epoch does not end"), warned.remedy());
     NodeStatus.Health over =
-        board.beliefHealth(other, now.plus(ChainBoard.BELIEF_LEFT_MIN)).orElseThrow();
+        board.beliefHealth(other, now.plus(ChainStatus.BELIEF_LEFT_MIN)).orElseThrow();
     assertTrue(over.remedy().contains("mallard council propose"), over.remedy());
   }
 
   @Test
   void anIdleChainIsHealthyOnlyIfItLacksEmptyBlocks() {
     long day = 86_400_000;
-    ChainBoard idle = new ChainBoard(30, 600, () -> false);
+    ChainStatus idle = new ChainStatus(30, 600, () -> false);
     idle.onHeads(new ChainHeads(head(5), head(5)), 0);
     board.onHeads(new ChainHeads(head(5), head(5)), 0);
     assertTrue(idle.health(day).ok());

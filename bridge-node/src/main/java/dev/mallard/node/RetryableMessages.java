@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * What failed here and may run again: messages, and answers that their senders did not take.
  * Whoever does it says so in a block that need not have a delivery. On the follower's thread.
  */
-final class KeptMessages {
+final class RetryableMessages {
   /** The newest ones ([G-4]). */
   private static final int OPEN_MAX = 1_024;
 
@@ -29,7 +29,7 @@ final class KeptMessages {
    *
    * @param stream that brings messages and answers here
    */
-  KeptMessages(MessageIndex index, StreamId stream, long nowMillis) throws StoreException {
+  RetryableMessages(MessageIndex index, StreamId stream, long nowMillis) throws StoreException {
     this.index = index;
     this.stream = stream;
     index

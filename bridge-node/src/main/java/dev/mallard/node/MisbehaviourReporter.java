@@ -24,10 +24,10 @@ import org.slf4j.LoggerFactory;
  * Brings the evidence that this node keeps before its chain, so that who lied loses its bond
  * ([CERT-3], [EPOCH-7]). What is settled is marked in the store. One thread.
  */
-final class LieReports {
+final class MisbehaviourReporter {
   private static final long PAUSE_SECONDS_MIN = 30;
   private static final long PAUSE_SECONDS_MAX = 3_600;
-  private static final Logger LOG = LoggerFactory.getLogger(LieReports.class);
+  private static final Logger LOG = LoggerFactory.getLogger(MisbehaviourReporter.class);
 
   private final ChainConnector chain;
   private final List<StreamId> outgoing;
@@ -51,7 +51,7 @@ final class LieReports {
   /**
    * @param outgoing the streams that they certify
    */
-  LieReports(
+  MisbehaviourReporter(
       ChainConnector chain, List<StreamId> outgoing, BridgeStore store, InstantSource clock) {
     this.chain = chain;
     this.outgoing = List.copyOf(outgoing);
@@ -107,7 +107,9 @@ final class LieReports {
     return new Open(
         chain.report(
             evidence.replica().key(),
-            Stream.of(evidence.one(), evidence.other()).map(LieReports::statement).toList()));
+            Stream.of(evidence.one(), evidence.other())
+                .map(MisbehaviourReporter::statement)
+                .toList()));
   }
 
   private static SignedStatement statement(SignedAttestation signed) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("CERT-3")
 @Tag("EPOCH-7")
-final class LieReportsTest {
+final class MisbehaviourReporterTest {
   private static final StreamId OUT = Blocks.STREAM;
 
   private final Validators validators = Validators.ofSource(OUT, 25, 25, 25, 25);
@@ -35,7 +35,7 @@ final class LieReportsTest {
   private long seconds;
   @TempDir private Path folder;
   private BridgeStore store;
-  private LieReports reports;
+  private MisbehaviourReporter reports;
 
   @BeforeEach
   void open() throws Exception {
@@ -45,7 +45,8 @@ final class LieReportsTest {
             folder,
             new StoreIdentity(OUT.source(), own, List.of(OUT, OUT.reverse())),
             StoreLimits.defaults());
-    reports = new LieReports(chain, List.of(OUT), store, () -> Instant.ofEpochSecond(seconds));
+    reports =
+        new MisbehaviourReporter(chain, List.of(OUT), store, () -> Instant.ofEpochSecond(seconds));
   }
 
   @AfterEach

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * are connected to it, and where they are. Each question blocks; an IOException says what is
  * missing and what to do, and asking again may help.
  */
-final class Upkeep {
-  private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
+final class ValidatorSetLoader {
+  private static final Logger LOG = LoggerFactory.getLogger(ValidatorSetLoader.class);
 
   private final NodeConfig config;
   private final ChainConnector chain;
@@ -41,12 +41,12 @@ final class Upkeep {
   private final StartupState state;
   private final Rewinds rewinds;
   private final ValidatorDuties duties;
-  private final LieReports reports;
+  private final MisbehaviourReporter reports;
 
   /** The chains that have taken acks back since this process began. */
   private final Set<RsmId> withdrawn = new HashSet<>();
 
-  Upkeep(NodeConfig config, ChainConnector chain, BridgeAddress key, BridgeStore store)
+  ValidatorSetLoader(NodeConfig config, ChainConnector chain, BridgeAddress key, BridgeStore store)
       throws IOException {
     this.config = config;
     this.chain = chain;
@@ -57,7 +57,7 @@ final class Upkeep {
     this.rewinds = new Rewinds(chain, store);
     this.duties = chain.duties();
     this.reports =
-        new LieReports(
+        new MisbehaviourReporter(
             chain,
             config.remotes().stream()
                 .map(remote -> new StreamId(config.chain().id(), remote.id()))

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes up who certifies a stream from some bundle on, and makes newcomers peers. Any thread. */
-final class EpochNews {
-  private static final Logger LOG = LoggerFactory.getLogger(EpochNews.class);
+final class EpochTransitions {
+  private static final Logger LOG = LoggerFactory.getLogger(EpochTransitions.class);
 
   private final StreamId stream;
   private final EpochTables tables;
@@ -25,7 +25,7 @@ final class EpochNews {
    * @param tables of the stream's source
    * @param signing newcomers are greeted with a signature each
    */
-  EpochNews(StreamId stream, EpochTables tables, PeerTransport peers, Workers signing) {
+  EpochTransitions(StreamId stream, EpochTables tables, PeerTransport peers, Workers signing) {
     this.stream = stream;
     this.tables = tables;
     this.peers = peers;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Message 7 of {@link #OUT} is answered by entry 12 of {@link #IN}. */
-class KeptMessagesTest {
+class RetryableMessagesTest {
   private static final StreamId OUT = Blocks.STREAM;
   private static final StreamId IN = OUT.reverse();
   private static final long DAY = Duration.ofDays(1).toMillis();
@@ -45,7 +45,7 @@ class KeptMessagesTest {
   @Tag("CATCH-1")
   void aNodeThatStartsAgainSeesThatAnAnswerIsTakenAtLast() throws Exception {
     try (BridgeStore store = open()) {
-      KeptMessages kept = new KeptMessages(store.messages(), IN, 0);
+      RetryableMessages kept = new RetryableMessages(store.messages(), IN, 0);
       kept.onTaken(6, 11);
       assertFalse(kept.isAnyOpen(0), "nearly all are taken at once");
       kept.onUntaken(7, 12, 0);
@@ -54,7 +54,7 @@ class KeptMessagesTest {
       Await.until("it is kept", () -> untaken(store).equals(Map.of(7L, 12L)));
     }
     try (BridgeStore store = open()) {
-      KeptMessages kept = new KeptMessages(store.messages(), IN, 0);
+      RetryableMessages kept = new RetryableMessages(store.messages(), IN, 0);
       kept.onTaken(7, 12);
       assertTrue(kept.isAnyOpen(0), "its block may still vanish");
       kept.onRetriedFinally(12);

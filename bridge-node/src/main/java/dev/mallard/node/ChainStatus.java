@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the follower last saw of the local chain; written by its thread, read by any. */
-final class ChainBoard {
+final class ChainStatus {
   /** The cursor of an idle stream stays a few blocks behind. */
   private static final int CURRENT_BLOCKS_MAX = 16;
 
@@ -50,12 +50,12 @@ final class ChainBoard {
    * @param waitSecondsMax the same for the newest finalized block, behind which messages wait
    * @param hasEmptyBlocks if not, the age of the newest block says nothing about the chain's health
    */
-  ChainBoard(int headAgeSecondsMax, int waitSecondsMax, BooleanSupplier hasEmptyBlocks) {
+  ChainStatus(int headAgeSecondsMax, int waitSecondsMax, BooleanSupplier hasEmptyBlocks) {
     this(headAgeSecondsMax, waitSecondsMax, hasEmptyBlocks, RestoreDiagnosis.NONE);
   }
 
   /** As above; {@code restores} hears whenever the chain seems to have lost blocks. */
-  ChainBoard(
+  ChainStatus(
       int headAgeSecondsMax,
       int waitSecondsMax,
       BooleanSupplier hasEmptyBlocks,
@@ -67,7 +67,7 @@ final class ChainBoard {
   }
 
   /** For a chain with empty blocks. */
-  ChainBoard(int headAgeSecondsMax, int waitSecondsMax) {
+  ChainStatus(int headAgeSecondsMax, int waitSecondsMax) {
     this(headAgeSecondsMax, waitSecondsMax, () -> true);
   }
 

@@ -1,0 +1,42 @@
+package dev.mallard.store.journal;
+
+import dev.mallard.c3b.stream.Attestation;
+import java.util.Optional;
+
+/**
+ * What goes back only with a rewind ([EPOCH-9]), of one stream.
+ *
+ * @param quacked cumulative quack frontier
+ * @param highWater highest attestation signed
+ * @param executedSequence last bundle the local Inbox executed
+ * @param executedCount entries up to it
+ * @param dropped inbound bundles up to it are gone
+ */
+record StreamWatermarks(
+    long quacked,
+    Optional<Attestation> highWater,
+    long executedSequence,
+    long executedCount,
+    long dropped) {
+  StreamWatermarks withQuacked(long value) {
+    return new StreamWatermarks(value, highWater, executedSequence, executedCount, dropped);
+  }
+
+  StreamWatermarks withHighWater(Attestation value) {
+    return new StreamWatermarks(
+        quacked, Optional.of(value), executedSequence, executedCount, dropped);
+  }
+
+  StreamWatermarks withoutHighWater() {
+    return new StreamWatermarks(
+        quacked, Optional.empty(), executedSequence, executedCount, dropped);
+  }
+
+  StreamWatermarks withExecuted(long sequence, long count) {
+    return new StreamWatermarks(quacked, highWater, sequence, count, dropped);
+  }
+
+  StreamWatermarks withDropped(long sequence) {
+    return new StreamWatermarks(quacked, highWater, executedSequence, executedCount, sequence);
+  }
+}
