@@ -52,7 +52,9 @@ final class ArrivalWait {
     this.out = out;
     this.waiting =
         new TimedWait(
-            Duration.ofSeconds(timeoutSeconds), WorkOptions.progress(out), InstantSource.system());
+            Duration.ofSeconds(timeoutSeconds),
+            TransactionOptions.progress(out),
+            InstantSource.system());
   }
 
   /**

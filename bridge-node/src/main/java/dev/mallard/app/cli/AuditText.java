@@ -41,8 +41,11 @@ final class AuditText {
             + chain.governance().version());
     lines.add(
         "  bonded stake "
-            + WorkOptions.coins(chain.stake())
-            + chain.stakeFloor().map(f -> ", floor " + WorkOptions.coins(f)).orElse(", no floor")
+            + TransactionOptions.coins(chain.stake())
+            + chain
+                .stakeFloor()
+                .map(f -> ", floor " + TransactionOptions.coins(f))
+                .orElse(", no floor")
             + "; validators in epoch "
             + chain.epoch()
             + ": "

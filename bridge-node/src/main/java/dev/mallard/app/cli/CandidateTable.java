@@ -19,7 +19,7 @@ final class CandidateTable {
       table.row(
           List.of(
               candidate.key().toHex(),
-              WorkOptions.coins(candidate.stake()),
+              TransactionOptions.coins(candidate.stake()),
               candidate.isLeftOut() ? "left out" : share(candidate.stake(), epoch.total()),
               candidate.endpoint().map(Endpoint::toString).orElse("not readable")));
     }

@@ -38,7 +38,7 @@ public final class ClaimCommand implements Callable<Integer> {
   private @Nullable String text;
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
-  @Mixin private WorkOptions options = new WorkOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
 
   /**
    * @param terminal who is asked
@@ -78,7 +78,8 @@ public final class ClaimCommand implements Callable<Integer> {
         case Claimable.Left left -> out.println(left.why());
         case Claimable.Due due -> {
           try {
-            if (options.carryOut(List.of(due.work()), terminal, out) == WorkOptions.End.REFUSED) {
+            if (options.carryOut(List.of(due.work()), terminal, out)
+                == TransactionOptions.End.REFUSED) {
               code = ExitCode.FAILED;
             }
             due.next().get().forEach(out::println);

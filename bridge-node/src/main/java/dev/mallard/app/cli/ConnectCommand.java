@@ -104,7 +104,7 @@ public final class ConnectCommand implements Callable<Integer> {
       })
   private boolean isHandedOver;
 
-  @Mixin private WorkOptions options = new WorkOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
 
   /**
    * @param terminal who is asked
@@ -168,19 +168,19 @@ public final class ConnectCommand implements Callable<Integer> {
           "Chain "
               + ledger.id()
               + " pays no fees: this chain's validators pay the gas of all that it sends.");
-      WorkOptions.End end =
+      TransactionOptions.End end =
           options.carryOut(activations(List.of(here), leftOut, out), terminal, out);
-      if (end == WorkOptions.End.DONE) {
+      if (end == TransactionOptions.End.DONE) {
         awaitEpochs(List.of(here), out);
         TransactionPlan work =
             new ChainConnection(here, ledger.id())
                 .work(ledger.validators(), weiPerGas == null ? chain.feePerGas() : weiPerGas);
         end = options.carryOut(List.of(work), terminal, out);
       }
-      if (end == WorkOptions.End.DONE && isHandedOver) {
+      if (end == TransactionOptions.End.DONE && isHandedOver) {
         end = options.carryOut(List.of(CouncilClient.handOver(here)), terminal, out);
       }
-      if (end == WorkOptions.End.DONE) {
+      if (end == TransactionOptions.End.DONE) {
         out.println(
             "Next: its owner runs `mallard ledger connect`. Each validator here needs this in node.toml:");
         out.println(NodeFolder.remoteOf(ledger.id(), ledger.contacts()));
@@ -215,17 +215,17 @@ public final class ConnectCommand implements Callable<Integer> {
           .checkTokens(turn.there())
           .ifPresent(warning -> out.println("Warning: " + warning + "."));
     }
-    WorkOptions.End end = options.carryOut(activations(mine, leftOut, out), terminal, out);
-    if (end == WorkOptions.End.DONE && !(left.hasEpoch() && right.hasEpoch())) {
+    TransactionOptions.End end = options.carryOut(activations(mine, leftOut, out), terminal, out);
+    if (end == TransactionOptions.End.DONE && !(left.hasEpoch() && right.hasEpoch())) {
       // Opening now saves the administrators a turn.
       Turn only = turns.getFirst();
       end = options.carryOut(List.of(only.connection().opening(only.there())), terminal, out);
     }
-    if (end == WorkOptions.End.DONE) {
+    if (end == TransactionOptions.End.DONE) {
       awaitEpochs(List.of(left, right), out);
       end = advance(turns, left, right, out);
     }
-    if (end == WorkOptions.End.DONE) {
+    if (end == TransactionOptions.End.DONE) {
       end = finish(turns, out);
     }
     out.flush();
@@ -240,8 +240,8 @@ public final class ConnectCommand implements Callable<Integer> {
   }
 
   /** Does every stage that does not wait for another administrator. */
-  private WorkOptions.End advance(List<Turn> turns, ChainEnd left, ChainEnd right, PrintWriter out)
-      throws IOException {
+  private TransactionOptions.End advance(
+      List<Turn> turns, ChainEnd left, ChainEnd right, PrintWriter out) throws IOException {
     MessagePrice price =
         weiPerGas == null
             ? MessagePrice.now(left.chain(), right.chain(), coinValue)
@@ -261,24 +261,24 @@ public final class ConnectCommand implements Callable<Integer> {
         works.add(turn.connection().work(turn.there(), wei.apply(turn)));
       }
       List<Step> steps = works.stream().flatMap(work -> work.steps().stream()).toList();
-      WorkOptions.End end = options.carryOut(works, terminal, out);
-      if (end == WorkOptions.End.ONLY_SHOWN) {
+      TransactionOptions.End end = options.carryOut(works, terminal, out);
+      if (end == TransactionOptions.End.ONLY_SHOWN) {
         last.removeIf(line -> steps.stream().anyMatch(step -> line.endsWith(step.what())));
         if (!last.isEmpty()) {
           out.println("Later, once each chain has the other's validator set:");
           last.forEach(out::println);
         }
       }
-      if (end != WorkOptions.End.DONE || steps.isEmpty()) {
+      if (end != TransactionOptions.End.DONE || steps.isEmpty()) {
         return end;
       }
     }
-    return WorkOptions.End.DONE;
+    return TransactionOptions.End.DONE;
   }
 
   private static void awaitOpening(Turn turn, PrintWriter out) throws IOException {
     TimedWait wait =
-        new TimedWait(FINALITY_TIMEOUT, WorkOptions.progress(out), InstantSource.system());
+        new TimedWait(FINALITY_TIMEOUT, TransactionOptions.progress(out), InstantSource.system());
     String stream = "the stream of chain " + turn.there().file().id();
     while (turn.connection().waitsForFinality(turn.there())) {
       if (!wait.pause("waiting until " + stream + " is open in a final block")) {
@@ -291,7 +291,7 @@ public final class ConnectCommand implements Callable<Integer> {
   }
 
   /** Hands over only what is connected: afterwards this account could not finish it. */
-  private WorkOptions.End finish(List<Turn> turns, PrintWriter out) throws IOException {
+  private TransactionOptions.End finish(List<Turn> turns, PrintWriter out) throws IOException {
     ChainEnd mine = turns.getFirst().here();
     ChainEnd other = turns.getFirst().there();
     List<Finding> findings = ConnectionComparison.compare(mine.deployed(), other.deployed());
@@ -310,15 +310,15 @@ public final class ConnectCommand implements Callable<Integer> {
           "the chains are not connected: resolve the warnings above, then repeat this command");
     }
     if (isDone && !new GatewayLinking(mine, other, options, terminal, out).afterConnect()) {
-      return WorkOptions.End.REFUSED;
+      return TransactionOptions.End.REFUSED;
     }
     if (isDone && isHandedOver) {
       List<TransactionPlan> handOvers = new ArrayList<>();
       for (Turn turn : turns) {
         handOvers.add(CouncilClient.handOver(turn.here()));
       }
-      WorkOptions.End end = options.carryOut(handOvers, terminal, out);
-      if (end != WorkOptions.End.DONE) {
+      TransactionOptions.End end = options.carryOut(handOvers, terminal, out);
+      if (end != TransactionOptions.End.DONE) {
         return end;
       }
     }
@@ -331,7 +331,7 @@ public final class ConnectCommand implements Callable<Integer> {
               + (turns.size() == 1 ? "it" : "them")
               + " alone: once all chains are connected, run this again with --hand-over.");
     }
-    return WorkOptions.End.DONE;
+    return TransactionOptions.End.DONE;
   }
 
   private static List<TransactionPlan> activations(
@@ -362,7 +362,8 @@ public final class ConnectCommand implements Callable<Integer> {
         out.println("Waiting until the first epoch of chain " + end.file().id() + " is final …");
         out.flush();
         end.awaitFinalEpoch(
-            new TimedWait(FINALITY_TIMEOUT, WorkOptions.progress(out), InstantSource.system()));
+            new TimedWait(
+                FINALITY_TIMEOUT, TransactionOptions.progress(out), InstantSource.system()));
       }
     }
   }

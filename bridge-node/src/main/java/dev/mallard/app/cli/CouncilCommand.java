@@ -170,7 +170,7 @@ public final class CouncilCommand implements Runnable {
               description = "As in: TokenBridge.cancel 7, or Inbox.renewTable 1002")
           List<String> what,
       @Mixin At at,
-      @Mixin WorkOptions options)
+      @Mixin TransactionOptions options)
       throws IOException {
     CouncilCall call = named("propose", what);
     return decide(
@@ -194,7 +194,7 @@ public final class CouncilCommand implements Runnable {
               description = "As in: TokenBridge.setPaused 1002 true, or Inbox.reanchor 1002")
           List<String> what,
       @Mixin At at,
-      @Mixin WorkOptions options)
+      @Mixin TransactionOptions options)
       throws IOException {
     CouncilCall call = named("call", what);
     PrintWriter out = spec.commandLine().getOut();
@@ -252,7 +252,7 @@ public final class CouncilCommand implements Runnable {
       @Option(names = "--not", description = "Disagrees, or does not agree any more.")
           boolean isRefused,
       @Mixin At at,
-      @Mixin WorkOptions options)
+      @Mixin TransactionOptions options)
       throws IOException {
     return decide(
         at,
@@ -279,15 +279,15 @@ public final class CouncilCommand implements Runnable {
     TransactionPlan work(DeployedChain chain, CouncilClient desk, Wallet wallet) throws IOException;
   }
 
-  private int decide(At at, WorkOptions options, Act act) throws IOException {
+  private int decide(At at, TransactionOptions options, Act act) throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     ChainFile file = at.chain();
     try (ChainClient chain = ChainClient.connect(file)) {
       CouncilClient desk = CouncilClient.open(file, chain);
       Wallet wallet = Wallet.open(chain, options.open(terminal));
       TransactionPlan work = act.work(new DeployedChain(file, chain), desk, wallet);
-      WorkOptions.End end = options.carryOut(List.of(work), terminal, out);
-      if (end == WorkOptions.End.DONE) {
+      TransactionOptions.End end = options.carryOut(List.of(work), terminal, out);
+      if (end == TransactionOptions.End.DONE) {
         out.println("See what becomes of it with `mallard council show`.");
       }
       out.flush();

@@ -51,7 +51,7 @@ public final class DeliverCommand implements Callable<Integer> {
 
   @Mixin private NodeOptions configured = new NodeOptions();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
-  @Mixin private WorkOptions options = new WorkOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
 
   /**
    * @param terminal who is asked
@@ -82,8 +82,8 @@ public final class DeliverCommand implements Callable<Integer> {
         if (nodes.isEmpty()) {
           throw new IOException("name a node of either chain with --node URL");
         }
-        WorkOptions.End end = options.carryOut(List.of(delivery.work()), terminal, out);
-        if (end != WorkOptions.End.DONE) {
+        TransactionOptions.End end = options.carryOut(List.of(delivery.work()), terminal, out);
+        if (end != TransactionOptions.End.DONE) {
           return end.exitCode();
         }
       }

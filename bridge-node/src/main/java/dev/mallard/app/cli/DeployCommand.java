@@ -175,7 +175,7 @@ public final class DeployCommand implements Callable<Integer> {
   @Mixin private ListingOptions listing = new ListingOptions();
   @Mixin private ProfileOptions profile = new ProfileOptions();
 
-  @Mixin private WorkOptions options = new WorkOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
 
   /**
    * @param terminal who is asked
@@ -213,8 +213,8 @@ public final class DeployCommand implements Callable<Integer> {
       steps.addAll(gateway(new ChainEnd(plan, chain, admin), out));
       save(plan, begun, out);
       TransactionPlan work = new TransactionPlan(chain, admin, BigInteger.ZERO, steps);
-      WorkOptions.End end = options.carryOut(List.of(work), terminal, out);
-      if (end == WorkOptions.End.DONE) {
+      TransactionOptions.End end = options.carryOut(List.of(work), terminal, out);
+      if (end == TransactionOptions.End.DONE) {
         out.println("The contracts are on chain " + plan.id() + "; " + file + " says where.");
         out.println("Next: give " + file + " to the chain's validators, for `mallard init`.");
       }
@@ -252,7 +252,7 @@ public final class DeployCommand implements Callable<Integer> {
     }
     return new Safeguards(
         days("--notice-days", noticeDays),
-        WorkOptions.wei(stakeFloor),
+        TransactionOptions.wei(stakeFloor),
         growthDays == null ? Safeguards.DEFAULT.growth() : days("--growth-days", growthDays),
         admission == Admission.COUNCIL);
   }
@@ -271,7 +271,7 @@ public final class DeployCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--bond-min " + bondMin + " is not above 0 and at most " + STAKE_MAX);
     }
-    BigInteger least = WorkOptions.wei(bondMin);
+    BigInteger least = TransactionOptions.wei(bondMin);
     if (place == Place.BONDS) {
       if (unbondingDays != null) {
         throw new ParameterException(

@@ -99,7 +99,7 @@ public final class GatewayCommand implements Runnable {
               description =
                   "Deploy although the file names a gateway. That one keeps its applications, credit and messages.")
           boolean isReplaced,
-      @Mixin WorkOptions options)
+      @Mixin TransactionOptions options)
       throws IOException {
     ChainFile file = ChainFile.read(path);
     try (ChainEnds chains = new ChainEnds(options.open(terminal))) {
@@ -121,8 +121,8 @@ public final class GatewayCommand implements Runnable {
                 say("  the gateway is " + Eip55.checksummed(installed.gateway().orElseThrow()));
                 installed.write(path);
               });
-      WorkOptions.End result = carryOut(options, end.plan(List.of(step)));
-      if (result == WorkOptions.End.DONE) {
+      TransactionOptions.End result = carryOut(options, end.plan(List.of(step)));
+      if (result == TransactionOptions.End.DONE) {
         say("Next, once the other chain has one too: mallard gateway link " + path + " OTHER.toml");
       }
       return result.exitCode();
@@ -147,7 +147,7 @@ public final class GatewayCommand implements Runnable {
               description =
                   "Once both are linked, irreversibly give up the administrator's role: no further chain can be linked.")
           boolean isSealed,
-      @Mixin WorkOptions options)
+      @Mixin TransactionOptions options)
       throws IOException {
     List<ChainFile> files =
         List.of(ChainFile.read(paths.getFirst()), ChainFile.read(paths.getLast()));
@@ -159,11 +159,11 @@ public final class GatewayCommand implements Runnable {
       if (link.state() != GatewayLink.State.LINKED && link.works(ends).isEmpty()) {
         throw new IOException(link.detail());
       }
-      WorkOptions.End result = linking.link(link);
-      if (result == WorkOptions.End.ONLY_SHOWN && isSealed) {
+      TransactionOptions.End result = linking.link(link);
+      if (result == TransactionOptions.End.ONLY_SHOWN && isSealed) {
         say("Once both are linked, --seal ends this account's role.");
       }
-      if (result != WorkOptions.End.DONE) {
+      if (result != TransactionOptions.End.DONE) {
         return result.exitCode();
       }
       link = linking.check();
@@ -176,7 +176,7 @@ public final class GatewayCommand implements Runnable {
     }
   }
 
-  private int seal(List<ChainEnd> ends, WorkOptions options) throws IOException {
+  private int seal(List<ChainEnd> ends, TransactionOptions options) throws IOException {
     List<TransactionPlan> works = new ArrayList<>();
     for (ChainEnd end : ends) {
       GatewayContract gateway = GatewayContract.open(end.deployed());
@@ -211,32 +211,32 @@ public final class GatewayCommand implements Runnable {
               description = "In native tokens, as in 0.05.")
           BigDecimal amount,
       @Mixin Credit credit,
-      @Mixin WorkOptions options)
+      @Mixin TransactionOptions options)
       throws IOException {
     arguments("deposit").require(amount.signum() > 0, "--amount " + amount + " is not above 0");
     return change(
         credit,
         options,
-        (gateway, end) -> gateway.deposit(end.admin(), credit.app, WorkOptions.wei(amount)));
+        (gateway, end) -> gateway.deposit(end.admin(), credit.app, TransactionOptions.wei(amount)));
   }
 
   @Command(
       name = "withdraw",
       description = "Take back the account's whole credit for one application.",
       mixinStandardHelpOptions = true)
-  int withdraw(@Mixin Credit credit, @Mixin WorkOptions options) throws IOException {
+  int withdraw(@Mixin Credit credit, @Mixin TransactionOptions options) throws IOException {
     return change(credit, options, (gateway, end) -> gateway.withdrawal(end.admin(), credit.app));
   }
 
-  private int change(Credit credit, WorkOptions options, Change change) throws IOException {
+  private int change(Credit credit, TransactionOptions options, Change change) throws IOException {
     ChainFile file = credit.bridge.at(credit.at).getFirst();
     try (ChainEnds chains = new ChainEnds(options.open(terminal, credit.bridge.user()))) {
       ChainEnd end = chains.open(List.of(file)).getFirst();
       GatewayContract gateway = GatewayContract.open(end.deployed());
-      WorkOptions.End result = carryOut(options, change.plan(gateway, end));
-      if (result == WorkOptions.End.DONE) {
+      TransactionOptions.End result = carryOut(options, change.plan(gateway, end));
+      if (result == TransactionOptions.End.DONE) {
         BigInteger left = gateway.credit(BridgeAddress.fromHex(end.admin().address()), credit.app);
-        say("The credit is now " + WorkOptions.coins(left) + " native tokens.");
+        say("The credit is now " + TransactionOptions.coins(left) + " native tokens.");
       }
       return result.exitCode();
     }
@@ -252,7 +252,7 @@ public final class GatewayCommand implements Runnable {
               description = "The message's send ID, or the hash of the transaction that sent it.")
           String text,
       @Mixin BridgeOptions bridge,
-      @Mixin WorkOptions options)
+      @Mixin TransactionOptions options)
       throws IOException {
     String hex = text.strip();
     arguments("pay")
@@ -285,7 +285,7 @@ public final class GatewayCommand implements Runnable {
   int retry(
       @Parameters(paramLabel = "ID", description = "The message, as in 31337-31338-7.") String text,
       @Mixin BridgeOptions bridge,
-      @Mixin WorkOptions options)
+      @Mixin TransactionOptions options)
       throws IOException {
     MessageId id = MessageCommand.id(text, arguments("retry").spec());
     ChainFile file = BridgeOptions.named(bridge.found(), id.stream().destination());
@@ -296,7 +296,8 @@ public final class GatewayCommand implements Runnable {
     }
   }
 
-  private WorkOptions.End carryOut(WorkOptions options, TransactionPlan work) throws IOException {
+  private TransactionOptions.End carryOut(TransactionOptions options, TransactionPlan work)
+      throws IOException {
     return options.carryOut(List.of(work), terminal, out());
   }
 

@@ -8,25 +8,25 @@ import java.util.List;
 
 /** Links two chains' gateways, as far as the account administers them. */
 record GatewayLinking(
-    ChainEnd one, ChainEnd other, WorkOptions options, Terminal terminal, PrintWriter out) {
+    ChainEnd one, ChainEnd other, TransactionOptions options, Terminal terminal, PrintWriter out) {
   /**
    * For {@code connect}, which a missing or wrong gateway does not stop.
    *
    * @return false if the user declined
    */
   boolean afterConnect() throws IOException {
-    WorkOptions.End end = link(check());
-    if (end == WorkOptions.End.DONE) {
+    TransactionOptions.End end = link(check());
+    if (end == TransactionOptions.End.DONE) {
       tell(check());
     }
-    return end != WorkOptions.End.REFUSED;
+    return end != TransactionOptions.End.REFUSED;
   }
 
   GatewayLink check() throws IOException {
     return GatewayLink.check(one.deployed(), other.deployed());
   }
 
-  WorkOptions.End link(GatewayLink link) throws IOException {
+  TransactionOptions.End link(GatewayLink link) throws IOException {
     return options.carryOut(link.works(List.of(one, other)), terminal, out);
   }
 

@@ -125,7 +125,7 @@ final class GatewayStatusCommand implements Callable<Integer> {
     admin.ifPresent(one -> report.put("admin", one.toHex()));
     if (account != null && app != null) {
       BigInteger credit = gateway.credit(account, app);
-      out.println("  credit: " + WorkOptions.coins(credit) + " native tokens");
+      out.println("  credit: " + TransactionOptions.coins(credit) + " native tokens");
       report.put("credit", credit.toString());
     }
     GatewayMessages messages = new GatewayMessages(gateway);

@@ -96,7 +96,7 @@ public final class KeyCommand implements Runnable {
 
     private BridgeKey read(Terminal terminal) throws IOException {
       if (keystore != null) {
-        return WorkOptions.open(terminal, keystore, null);
+        return TransactionOptions.open(terminal, keystore, null);
       }
       String text =
           hex != null
@@ -174,7 +174,7 @@ public final class KeyCommand implements Runnable {
           @Nullable List<Path> chains,
       @Mixin JsonOption json)
       throws IOException {
-    BridgeKey key = WorkOptions.open(terminal, keystore, passwordFile);
+    BridgeKey key = TransactionOptions.open(terminal, keystore, passwordFile);
     JsonObject document = describe(key, keystore, json.text());
     JsonArray balances = new JsonArray();
     for (Path file : Objects.requireNonNullElse(chains, List.<Path>of())) {

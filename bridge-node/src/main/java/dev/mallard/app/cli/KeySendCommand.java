@@ -72,7 +72,7 @@ final class KeySendCommand implements Callable<Integer> {
   private List<URI> rpcs = List.of();
 
   @Mixin private JsonOption json = new JsonOption();
-  @Mixin private WorkOptions options = new WorkOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
 
   KeySendCommand(Terminal terminal) {
     this.terminal = terminal;
@@ -116,7 +116,7 @@ final class KeySendCommand implements Callable<Integer> {
           new TransactionPlan(chain, payer, wei.multiply(BigInteger.valueOf(steps.size())), steps));
     }
     PrintWriter out = json.isChosen() ? spec.commandLine().getErr() : spec.commandLine().getOut();
-    WorkOptions.End end = options.carryOut(works, terminal, out);
+    TransactionOptions.End end = options.carryOut(works, terminal, out);
     json.print(
         new JsonObject().put("from", Eip55.checksummed(key.address())).put("transfers", transfers));
     return end.exitCode();

@@ -75,7 +75,7 @@ public final class LedgerCommand implements Runnable {
       mixinStandardHelpOptions = true,
       sortOptions = false)
   int members(
-      @Mixin LedgerPlace place,
+      @Mixin LedgerOptions place,
       @Option(names = "--id", paramLabel = "ID", required = true, description = "The chain's id.")
           long id,
       @Option(
@@ -108,7 +108,7 @@ public final class LedgerCommand implements Runnable {
         throw wrong("an etcd cluster needs no such list: start a node beside each member");
       }
       desk.name(nodes);
-      return LedgerPlace.done(
+      return LedgerOptions.done(
           spec,
           "Chain "
               + id
@@ -126,8 +126,8 @@ public final class LedgerCommand implements Runnable {
       name = "describe",
       description = "Print the file that another chain needs to connect to this one.",
       mixinStandardHelpOptions = true)
-  int describe(@Mixin LedgerPlace place) throws IOException {
-    return place.use(desk -> LedgerPlace.done(spec, LedgerFile.of(desk).toToml().strip()));
+  int describe(@Mixin LedgerOptions place) throws IOException {
+    return place.use(desk -> LedgerOptions.done(spec, LedgerFile.of(desk).toToml().strip()));
   }
 
   @Command(
@@ -139,7 +139,7 @@ public final class LedgerCommand implements Runnable {
       },
       mixinStandardHelpOptions = true)
   int connect(
-      @Mixin LedgerPlace place,
+      @Mixin LedgerOptions place,
       @Parameters(
               index = "1",
               paramLabel = "CHAIN",
@@ -154,7 +154,7 @@ public final class LedgerCommand implements Runnable {
       NamedTable validators =
           ledger.isPresent() ? ledger.get().validators() : validatorsOf(ChainFile.read(file), desk);
       RsmId other = validators.table().rsm();
-      return LedgerPlace.done(
+      return LedgerOptions.done(
           spec,
           desk.connect(validators, ledger.isEmpty())
               ? "Chain "
@@ -196,7 +196,7 @@ public final class LedgerCommand implements Runnable {
       mixinStandardHelpOptions = true,
       sortOptions = false)
   int publish(
-      @Mixin LedgerPlace place,
+      @Mixin LedgerOptions place,
       @Option(
               names = "--contract",
               paramLabel = "ADDRESS",
@@ -221,13 +221,13 @@ public final class LedgerCommand implements Runnable {
               defaultValue = "300000",
               description = "For each message (default: ${DEFAULT-VALUE}).")
           long gas,
-      @Option(names = "--with", paramLabel = "ID", description = LedgerPlace.WITH)
+      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH)
           @Nullable Long with)
       throws IOException {
     return place.use(desk -> {
-      LedgerPlace.sharing(desk, with)
+      LedgerOptions.sharing(desk, with)
           .declare(Rules.ofContract(address("--contract", contract), gas, Key.of(out), Key.of(in)));
-      return LedgerPlace.done(
+      return LedgerOptions.done(
           spec, "The keys below " + out + " go to the contract now, and then their changes.");
     });
   }
@@ -237,14 +237,14 @@ public final class LedgerCommand implements Runnable {
       description = "End a mirror, a reconciliation or a publication on this side. The keys stay.",
       mixinStandardHelpOptions = true)
   int unshare(
-      @Mixin LedgerPlace place,
-      @Option(names = "--with", paramLabel = "ID", description = LedgerPlace.WITH)
+      @Mixin LedgerOptions place,
+      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH)
           @Nullable Long with)
       throws IOException {
     return place.use(desk -> {
-      Sharing sharing = LedgerPlace.sharing(desk, with);
+      Sharing sharing = LedgerOptions.sharing(desk, with);
       sharing.declare(Rules.of(Rules.Kind.NOTHING, List.of()));
-      return LedgerPlace.done(
+      return LedgerOptions.done(
           spec,
           "Chain " + desk.rsm() + " shares no keys with chain " + sharing.other() + " any more.");
     });
@@ -256,7 +256,7 @@ public final class LedgerCommand implements Runnable {
       mixinStandardHelpOptions = true,
       sortOptions = false)
   int send(
-      @Mixin LedgerPlace place,
+      @Mixin LedgerOptions place,
       @Option(names = "--to", paramLabel = "ID", required = true, description = "The other chain.")
           long to,
       @Option(names = "--text", paramLabel = "TEXT", required = true, description = "What it says.")
@@ -269,7 +269,7 @@ public final class LedgerCommand implements Runnable {
             0,
             Bytes.wrap(text.getBytes(StandardCharsets.UTF_8)));
     return place.use(desk ->
-        LedgerPlace.done(
+        LedgerOptions.done(
             spec,
             "Sent as message "
                 + desk.rsm()

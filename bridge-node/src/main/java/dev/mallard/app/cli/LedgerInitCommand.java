@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 final class LedgerInitCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private LedgerPlace place = new LedgerPlace();
+  @Mixin private LedgerOptions place = new LedgerOptions();
 
   @Option(
       names = "--id",
@@ -97,7 +97,7 @@ final class LedgerInitCommand implements Callable<Integer> {
                 reached,
                 listen.host(),
                 listen.apiPort()));
-    return LedgerPlace.done(
+    return LedgerOptions.done(
         spec,
         "The bridge key is " + key.address().toHex() + ".",
         node.config()

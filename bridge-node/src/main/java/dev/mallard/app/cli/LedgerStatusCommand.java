@@ -53,7 +53,7 @@ final class LedgerStatusCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "LEDGER",
-      converter = LedgerPlace.Converter.class,
+      converter = LedgerOptions.Converter.class,
       description = "A member of each cluster, and the bridge's prefix: http://host:2379/mallard/.")
   private List<URI> urls = List.of();
 
@@ -86,7 +86,7 @@ final class LedgerStatusCommand implements Callable<Integer> {
   /** In a disaster one of them is away. */
   private void open(URI url) {
     try {
-      LedgerDesk desk = LedgerPlace.open(url);
+      LedgerDesk desk = LedgerOptions.open(url);
       if (desks.putIfAbsent(desk.rsm(), desk) != null) {
         spec.commandLine()
             .getErr()
@@ -269,7 +269,7 @@ final class LedgerStatusCommand implements Callable<Integer> {
       return Optional.empty();
     }
     SharingStatus copy =
-        SharingStatus.of(new Sharing(LedgerPlace.etcd(desk), desk, primary.desk().rsm()), 1);
+        SharingStatus.of(new Sharing(LedgerOptions.etcd(desk), desk, primary.desk().rsm()), 1);
     boolean isPromoted = copy.rules().isPrimary() && here.sentRevision() > 0;
     if (copy.point().revision() == 0
         || !(isPromoted || copy.point().term() == copy.rules().term())) {

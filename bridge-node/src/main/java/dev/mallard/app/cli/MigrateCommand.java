@@ -97,7 +97,7 @@ public final class MigrateCommand implements Callable<Integer> {
   private int timeoutSeconds = 3_600;
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
-  @Mixin private WorkOptions options = new WorkOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
 
   /**
    * @param terminal who is asked
@@ -227,17 +227,17 @@ public final class MigrateCommand implements Callable<Integer> {
     }
     out.println(
         "The fees are "
-            + WorkOptions.coins(migration.firstFee())
+            + TransactionOptions.coins(migration.firstFee())
             + (" " + ChainText.nativeUnit(bridges.newHolder()))
             + (" on " + ChainText.label(bridges.newHolder()) + " and ")
-            + WorkOptions.coins(migration.secondFee())
+            + TransactionOptions.coins(migration.secondFee())
             + (" " + ChainText.nativeUnit(bridges.newOrigin()))
             + (" on " + ChainText.label(bridges.newOrigin()))
             + (migration.isNative()
                 ? ", which come out of the amount."
                 : ", which are prepaid twice over."));
-    WorkOptions.End end = options.carryOut(migration.works(), terminal, out);
-    if (end != WorkOptions.End.DONE) {
+    TransactionOptions.End end = options.carryOut(migration.works(), terminal, out);
+    if (end != TransactionOptions.End.DONE) {
       return end.exitCode();
     }
     out.println("sent " + migration.firstLeg() + " through the old bridge");

@@ -51,14 +51,14 @@ public final class MirrorCommand implements Runnable {
               names = "--primary",
               paramLabel = "LEDGER",
               required = true,
-              converter = LedgerPlace.Converter.class,
+              converter = LedgerOptions.Converter.class,
               description = "A member and the bridge's prefix: http://host:2379/mallard/.")
           URI primaryUrl,
       @Option(
               names = "--copy",
               paramLabel = "LEDGER",
               required = true,
-              converter = LedgerPlace.Converter.class,
+              converter = LedgerOptions.Converter.class,
               description = "The same for the copy, as a user who may change roles.")
           URI copyUrl,
       @Option(
@@ -76,10 +76,10 @@ public final class MirrorCommand implements Runnable {
               description = "Accepts a copy without authentication, which can't refuse writes.")
           boolean mayBeUnfenced)
       throws IOException {
-    return LedgerPlace.use(
+    return LedgerOptions.use(
         primaryUrl,
         here ->
-            LedgerPlace.use(
+            LedgerOptions.use(
                 copyUrl,
                 there -> {
                   if (here.rsm().equals(there.rsm())) {
@@ -88,7 +88,7 @@ public final class MirrorCommand implements Runnable {
                             + here.rsm()
                             + ": name two clusters, with an id each");
                   }
-                  Sharing primary = new Sharing(LedgerPlace.etcd(here), here, there.rsm());
+                  Sharing primary = new Sharing(LedgerOptions.etcd(here), here, there.rsm());
                   List<Share> shares =
                       prefixes == null && primary.rules().isPrimary()
                           ? primary.rules().shares()
@@ -98,11 +98,11 @@ public final class MirrorCommand implements Runnable {
                   Optional<List<String>> roles =
                       Mirror.start(
                           primary,
-                          new Sharing(LedgerPlace.etcd(there), there, here.rsm()),
+                          new Sharing(LedgerOptions.etcd(there), there, here.rsm()),
                           shares,
                           mayOverwrite,
                           mayBeUnfenced);
-                  return LedgerPlace.done(
+                  return LedgerOptions.done(
                       spec,
                       "Chain "
                           + there.rsm()
@@ -135,7 +135,7 @@ public final class MirrorCommand implements Runnable {
       mixinStandardHelpOptions = true,
       sortOptions = false)
   int promote(
-      @Mixin LedgerPlace place,
+      @Mixin LedgerOptions place,
       @Option(
               names = "--force",
               description = "Also while changes still arrive, or during the first snapshot.")
@@ -147,14 +147,14 @@ public final class MirrorCommand implements Runnable {
               description =
                   "If the primary still responds, no change may arrive for this long (default: ${DEFAULT-VALUE}).")
           int quietSeconds,
-      @Option(names = "--with", paramLabel = "ID", description = LedgerPlace.WITH)
+      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH)
           @Nullable Long with)
       throws IOException {
     if (quietSeconds < 0) {
       throw new ParameterException(spec.commandLine(), "--quiet-seconds is negative");
     }
     return place.use(desk -> {
-      Sharing copy = LedgerPlace.sharing(desk, with);
+      Sharing copy = LedgerOptions.sharing(desk, with);
       Rules before = copy.rules();
       if (before.kind() != Rules.Kind.MIRROR) {
         throw new IOException(
@@ -165,14 +165,14 @@ public final class MirrorCommand implements Runnable {
                 + ": there is nothing to promote");
       }
       if (before.isCopy() && !isForced) {
-        LedgerPlace.done(spec, "Waiting until nothing more arrives ...");
+        LedgerOptions.done(spec, "Waiting until nothing more arrives ...");
       }
       RecoveryPoint point = Mirror.promote(copy, isForced, Duration.ofSeconds(quietSeconds));
       long findings = SharingStatus.of(copy, 1).findingsCount();
       if (before.isPrimary()) {
-        LedgerPlace.done(spec, "Chain " + desk.rsm() + " is a primary already.");
+        LedgerOptions.done(spec, "Chain " + desk.rsm() + " is a primary already.");
       } else {
-        LedgerPlace.done(
+        LedgerOptions.done(
             spec,
             "Chain " + desk.rsm() + " is the primary now, and takes writes.",
             "It has of chain "
@@ -191,7 +191,7 @@ public final class MirrorCommand implements Runnable {
   }
 
   private void guide(RevisionBump bump) {
-    LedgerPlace.done(
+    LedgerOptions.done(
         spec,
         "",
         bump.isKubernetes()

@@ -31,14 +31,14 @@ final class MirrorVerifyCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "PRIMARY",
-      converter = LedgerPlace.Converter.class,
+      converter = LedgerOptions.Converter.class,
       description = "A member and the bridge's prefix: http://host:2379/mallard/.")
   private URI primaryUrl = URI.create("");
 
   @Parameters(
       index = "1",
       paramLabel = "COPY",
-      converter = LedgerPlace.Converter.class,
+      converter = LedgerOptions.Converter.class,
       description = "The same for the copy.")
   private URI copyUrl = URI.create("");
 
@@ -46,13 +46,13 @@ final class MirrorVerifyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    return LedgerPlace.use(
-        primaryUrl, here -> LedgerPlace.use(copyUrl, there -> verify(here, there)));
+    return LedgerOptions.use(
+        primaryUrl, here -> LedgerOptions.use(copyUrl, there -> verify(here, there)));
   }
 
   private int verify(LedgerDesk here, LedgerDesk there) throws IOException {
-    Sharing primary = new Sharing(LedgerPlace.etcd(here), here, there.rsm());
-    Sharing copy = new Sharing(LedgerPlace.etcd(there), there, here.rsm());
+    Sharing primary = new Sharing(LedgerOptions.etcd(here), here, there.rsm());
+    Sharing copy = new Sharing(LedgerOptions.etcd(there), there, here.rsm());
     PrintWriter out = json.text();
     JsonObject report = new JsonObject();
     Optional<SharingStatus.Trouble> rollback = StreamHistory.rollback(here, there);

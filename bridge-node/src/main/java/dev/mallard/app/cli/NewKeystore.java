@@ -39,7 +39,7 @@ final class NewKeystore {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new IOException(file + " exists already, and is never replaced: name another file");
     }
-    if (file.equals(WorkOptions.beside(file))) {
+    if (file.equals(TransactionOptions.beside(file))) {
       throw new IOException(file + " would be its own password file: end its name with .json");
     }
   }
@@ -53,7 +53,7 @@ final class NewKeystore {
   Optional<Path> write(BridgeKey key, Terminal terminal, int work) throws IOException {
     SecureRandom random = new SecureRandom();
     Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
-    Path source = Objects.requireNonNullElse(passwordFile, WorkOptions.beside(file));
+    Path source = Objects.requireNonNullElse(passwordFile, TransactionOptions.beside(file));
     if (passwordFile == null && Files.notExists(source)) {
       Optional<String> typed = askPassword(terminal, source);
       if (typed.isPresent()) {

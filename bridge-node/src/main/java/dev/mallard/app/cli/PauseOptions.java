@@ -48,7 +48,7 @@ final class PauseOptions {
   private List<Part> parts = List.of();
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
-  @Mixin private WorkOptions options = new WorkOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
 
   private boolean isAnyGuarded;
   private boolean isAnyForeign;
@@ -126,9 +126,9 @@ final class PauseOptions {
           "A pause ends within 7 days. The next must wait nine times its length, and at least 9 hours.");
     }
     TransactionPlan work = end.plan(steps);
-    WorkOptions.End result = options.carryOut(List.of(work), terminal, out);
-    hasFailed |= result == WorkOptions.End.REFUSED;
-    if (result == WorkOptions.End.DONE) {
+    TransactionOptions.End result = options.carryOut(List.of(work), terminal, out);
+    hasFailed |= result == TransactionOptions.End.REFUSED;
+    if (result == TransactionOptions.End.DONE) {
       for (PauseSwitch one : turned) {
         out.println(one.state());
       }

@@ -43,7 +43,7 @@ public final class ReconcileCommand implements Runnable {
       mixinStandardHelpOptions = true,
       sortOptions = false)
   int start(
-      @Mixin LedgerPlace place,
+      @Mixin LedgerOptions place,
       @Option(
               names = "--ours",
               paramLabel = "PREFIX",
@@ -60,7 +60,7 @@ public final class ReconcileCommand implements Runnable {
               names = "--overwrite",
               description = "Lets keys that are below --theirs now be replaced or deleted.")
           boolean mayOverwrite,
-      @Option(names = "--with", paramLabel = "ID", description = LedgerPlace.WITH)
+      @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH)
           @Nullable Long with)
       throws IOException {
     List<Share> shares =
@@ -76,13 +76,13 @@ public final class ReconcileCommand implements Runnable {
           spec.commandLine(), "give a prefix with --ours, --theirs or --both");
     }
     return place.use(desk -> {
-      Sharing sharing = LedgerPlace.sharing(desk, with);
+      Sharing sharing = LedgerOptions.sharing(desk, with);
       Rules rules = Rules.of(Rules.Kind.RECONCILE, shares);
       if (!mayOverwrite) {
         sharing.checkNothingLost(rules);
       }
       sharing.declare(rules);
-      return LedgerPlace.done(
+      return LedgerOptions.done(
           spec,
           "Declared. Keys cross once chain " + sharing.other() + " has run this:",
           "  mallard reconcile start LEDGER"

@@ -139,7 +139,7 @@ public final class RecoverCommand implements Runnable {
         "Any account on their chain may; it earns a twentieth of their bonds."
       },
       mixinStandardHelpOptions = true)
-  int report(@Mixin Streams streams, @Mixin WorkOptions options) throws IOException {
+  int report(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
     BridgeKey key = options.open(terminal);
     return streams.visit((source, destination) -> {
       TransactionPlan work =
@@ -156,7 +156,7 @@ public final class RecoverCommand implements Runnable {
         "Any account on the Inbox's chain may. If interrupted, run it again."
       },
       mixinStandardHelpOptions = true)
-  int unwind(@Mixin Streams streams, @Mixin WorkOptions options) throws IOException {
+  int unwind(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
     BridgeKey key = options.open(terminal);
     return streams.visit((source, destination) -> {
       TransactionPlan work =
@@ -170,7 +170,7 @@ public final class RecoverCommand implements Runnable {
     return "Chain " + source.file().id() + " to chain " + destination.file().id();
   }
 
-  private boolean carryOut(TransactionPlan work, WorkOptions options, String ifEmpty)
+  private boolean carryOut(TransactionPlan work, TransactionOptions options, String ifEmpty)
       throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     if (work.steps().isEmpty()) {
@@ -178,6 +178,6 @@ public final class RecoverCommand implements Runnable {
       out.flush();
       return true;
     }
-    return options.carryOut(List.of(work), terminal, out) != WorkOptions.End.REFUSED;
+    return options.carryOut(List.of(work), terminal, out) != TransactionOptions.End.REFUSED;
   }
 }

@@ -67,7 +67,7 @@ public final class ReleaseCommand implements Callable<Integer> {
 
   @Mixin private JsonOption json = new JsonOption();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
-  @Mixin private WorkOptions options = new WorkOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
 
   private Optional<BigInteger> number = Optional.empty();
   private Optional<MessageId> transfer = Optional.empty();
@@ -137,7 +137,7 @@ public final class ReleaseCommand implements Callable<Integer> {
         to == null || (number.isPresent() && !isListing),
         "--to needs a payout's number, and no --list");
     if (isListing) {
-      arguments.warnOfUnused("with --list", WorkOptions.NAMES);
+      arguments.warnOfUnused("with --list", TransactionOptions.NAMES);
     }
     List<ChainFile> files = bridge.at(at);
     arguments.require(
@@ -181,7 +181,8 @@ public final class ReleaseCommand implements Callable<Integer> {
       }
     }
     TransactionPlan work = delayed.releasing(ready, payer, instead);
-    isRefused |= options.carryOut(List.of(work), terminal, json.text()) == WorkOptions.End.REFUSED;
+    isRefused |=
+        options.carryOut(List.of(work), terminal, json.text()) == TransactionOptions.End.REFUSED;
   }
 
   private void list(DeployedChain chain, List<Payout> payouts) throws IOException {

@@ -37,7 +37,7 @@ public final class RetryCommand implements Callable<Integer> {
   private String text = "";
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
-  @Mixin private WorkOptions options = new WorkOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
 
   /**
    * @param terminal who is asked

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 /** Does an account's part of the changes to a token, and reports who must act next. */
 final class TokenChanges {
   @Mixin private JsonOption output = new JsonOption();
-  @Mixin private WorkOptions options = new WorkOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
 
   BridgeKey key(Terminal terminal) throws IOException {
     return options.open(terminal);
@@ -36,14 +36,14 @@ final class TokenChanges {
       works.add(change.work());
       takesPart |= !works.getLast().steps().isEmpty() || change.hasRole();
     }
-    WorkOptions.End end = options.carryOut(works, terminal, out);
+    TransactionOptions.End end = options.carryOut(works, terminal, out);
     JsonArray steps = new JsonArray();
     boolean isComplete = true;
     for (int i = 0; i < changes.size(); i++) {
       TokenChange change = changes.get(i);
       TokenChange.Status status = change.status();
       steps.add(json(change, status));
-      boolean isOnlyPlanned = end != WorkOptions.End.DONE && !works.get(i).steps().isEmpty();
+      boolean isOnlyPlanned = end != TransactionOptions.End.DONE && !works.get(i).steps().isEmpty();
       if (status.state() != TokenChange.State.DONE) {
         isComplete = false;
         if (!isOnlyPlanned) {
@@ -59,7 +59,7 @@ final class TokenChanges {
     }
     out.flush();
     output.print(new JsonObject().put("isComplete", isComplete).put("steps", steps));
-    return end != WorkOptions.End.REFUSED && (isComplete || takesPart)
+    return end != TransactionOptions.End.REFUSED && (isComplete || takesPart)
         ? ExitCode.OK
         : ExitCode.FAILED;
   }

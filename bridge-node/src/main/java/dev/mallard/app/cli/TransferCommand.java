@@ -134,7 +134,7 @@ public final class TransferCommand implements Callable<Integer> {
 
   @Mixin private JsonOption output = new JsonOption();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
-  @Mixin private WorkOptions options = new WorkOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
 
   /**
    * @param terminal who is asked
@@ -173,10 +173,11 @@ public final class TransferCommand implements Callable<Integer> {
         return false;
       }
       Transfer transfer = new Transfer(here, chains.getLast(), request);
-      WorkOptions.End end = options.carryOut(List.of(transfer.work(calls)), terminal, report.out());
-      return end == WorkOptions.End.DONE
+      TransactionOptions.End end =
+          options.carryOut(List.of(transfer.work(calls)), terminal, report.out());
+      return end == TransactionOptions.End.DONE
           ? track(chains.getFirst(), List.of(transfer.sent()), chains, report)
-          : end == WorkOptions.End.ONLY_SHOWN;
+          : end == TransactionOptions.End.ONLY_SHOWN;
     }
   }
 

@@ -34,7 +34,7 @@ final class TransferReport {
   void fee(ChainFile source, BigInteger wei) {
     json.put("chain", source.id().value()).put("fee", wei.toString());
     out.println(
-        ("The fee is " + WorkOptions.coins(wei) + " " + ChainText.nativeUnit(source))
+        ("The fee is " + TransactionOptions.coins(wei) + " " + ChainText.nativeUnit(source))
             + "; twice that is sent, and the excess is returned at once. Gas comes on top.");
   }
 

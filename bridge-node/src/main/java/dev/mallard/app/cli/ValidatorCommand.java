@@ -105,7 +105,7 @@ public final class ValidatorCommand implements Runnable {
                   "Fills the bridge key's account up to so many native tokens: it pays for deliveries (default: ${DEFAULT-VALUE}).")
           BigDecimal fund,
       @Option(names = "--unused-key", description = UNUSED_KEY) boolean isUnused,
-      @Mixin WorkOptions options)
+      @Mixin TransactionOptions options)
       throws IOException {
     return change(
         config,
@@ -124,7 +124,7 @@ public final class ValidatorCommand implements Runnable {
           requireUnused(owned, owned.key().address(), isUnused);
           return List.of(
               owned.registration().joining(owned.key(), endpoint, possible),
-              owned.registration().funding(WorkOptions.wei(fund)));
+              owned.registration().funding(TransactionOptions.wei(fund)));
         });
   }
 
@@ -162,13 +162,13 @@ public final class ValidatorCommand implements Runnable {
       return BigInteger.ZERO;
     }
     BigInteger least = registration.bondMin();
-    BigInteger given = chosen.map(WorkOptions::wei).orElse(least);
+    BigInteger given = chosen.map(TransactionOptions::wei).orElse(least);
     if (given.compareTo(least) < 0) {
       throw new IOException(
           "--bond "
-              + WorkOptions.coins(given)
+              + TransactionOptions.coins(given)
               + " is below the registry's least bond, "
-              + WorkOptions.coins(least));
+              + TransactionOptions.coins(least));
     }
     return given;
   }
@@ -182,7 +182,7 @@ public final class ValidatorCommand implements Runnable {
         "The node has to run on for a while: `mallard validator status` says when it may",
         "be stopped, and when the bond is free. Then withdraw it."
       })
-  int leave(@Mixin ConfigOptions config, @Mixin WorkOptions options) throws IOException {
+  int leave(@Mixin ConfigOptions config, @Mixin TransactionOptions options) throws IOException {
     return change(
         config,
         options,
@@ -229,9 +229,9 @@ public final class ValidatorCommand implements Runnable {
                   "Fills the other key's account up to so many native tokens: it pays for deliveries (default: ${DEFAULT-VALUE}).")
           BigDecimal fund,
       @Option(names = "--unused-key", description = UNUSED_KEY) boolean isUnused,
-      @Mixin WorkOptions options)
+      @Mixin TransactionOptions options)
       throws IOException {
-    BridgeKey next = WorkOptions.open(terminal, keystore, null);
+    BridgeKey next = TransactionOptions.open(terminal, keystore, null);
     String account = next.address().toHex();
     return change(
         config,
@@ -244,7 +244,8 @@ public final class ValidatorCommand implements Runnable {
           TransactionPlan replacement = owned.registration().replacement(next);
           requireUnused(owned, next.address(), isUnused);
           return List.of(
-              owned.registration(next.address()).funding(WorkOptions.wei(fund)), replacement);
+              owned.registration(next.address()).funding(TransactionOptions.wei(fund)),
+              replacement);
         },
         "From the next epoch on " + account + " validates in its place. Start that key's node now.",
         "If others reach it elsewhere: mallard validator join --config NEW/node.toml",
@@ -256,7 +257,7 @@ public final class ValidatorCommand implements Runnable {
       description =
           "Withdraw this node's bond after it has left and the unbonding period has ended.",
       mixinStandardHelpOptions = true)
-  int withdraw(@Mixin ConfigOptions config, @Mixin WorkOptions options) throws IOException {
+  int withdraw(@Mixin ConfigOptions config, @Mixin TransactionOptions options) throws IOException {
     return change(
         config,
         options,
@@ -304,7 +305,8 @@ public final class ValidatorCommand implements Runnable {
    *
    * @param more lines to say then
    */
-  private int change(ConfigOptions config, WorkOptions options, Change change, String... more)
+  private int change(
+      ConfigOptions config, TransactionOptions options, Change change, String... more)
       throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     Optional<NodeConfig> read = config.read(environment, spec.commandLine().getErr());
@@ -319,8 +321,8 @@ public final class ValidatorCommand implements Runnable {
             contracts.rpcUrls().getFirst(), contracts.profile(), contracts.outbox())) {
       Owned owned =
           new Owned(node, contracts, chain, Wallet.open(chain, options.open(terminal)), key);
-      WorkOptions.End end = options.carryOut(change.works(owned), terminal, out);
-      if (end == WorkOptions.End.DONE) {
+      TransactionOptions.End end = options.carryOut(change.works(owned), terminal, out);
+      if (end == TransactionOptions.End.DONE) {
         EpochOutlook outlook = owned.outlook();
         new ValidatorText(outlook).advice(key.address(), 0).forEach(out::println);
         if (outlook.member(key.address()).orElseThrow().isListed()) {
@@ -338,7 +340,7 @@ public final class ValidatorCommand implements Runnable {
     BigInteger balance = chain.balance(key.toHex());
     out.println(
         "Its deliveries are paid by its account, which has "
-            + WorkOptions.coins(balance)
+            + TransactionOptions.coins(balance)
             + " native tokens"
             + (balance.signum() == 0 ? ": send it some, or run this again with --fund 1." : "."));
     out.println("Next: mallard check --live, until only peers fail; then mallard run");

@@ -75,7 +75,7 @@ final class ValidatorFeesCommand implements Callable<Integer> {
       description = "Also claims amounts that are below the gas cost of their claim.")
   private boolean includesSmall;
 
-  @Mixin private WorkOptions options = new WorkOptions();
+  @Mixin private TransactionOptions options = new TransactionOptions();
   @Mixin private JsonOption json = new JsonOption();
 
   private final JsonArray accounts = new JsonArray();
@@ -99,7 +99,7 @@ final class ValidatorFeesCommand implements Callable<Integer> {
         spec.commandLine().getParseResult().hasMatchedOption("--config")
             || (Files.exists(config.file()) && (key.isEmpty() || !bridge.isChosen()));
     if (!claims) {
-      new Arguments(spec).warnOfUnused("without --claim", WorkOptions.NAMES);
+      new Arguments(spec).warnOfUnused("without --claim", TransactionOptions.NAMES);
       new Arguments(spec).warnOfUnused("without --claim", "--include-small");
     }
     if (!isOwn) {
@@ -256,16 +256,16 @@ final class ValidatorFeesCommand implements Callable<Integer> {
               "Skipping "
                   + (small.size() == 1 ? "1 epoch" : small.size() + " epochs")
                   + " with less due than the "
-                  + WorkOptions.coins(least)
+                  + TransactionOptions.coins(least)
                   + " native tokens that a claim may cost; --include-small claims that too.");
     }
     if (worthwhile.isEmpty()) {
       return true;
     }
-    WorkOptions.End end =
+    TransactionOptions.End end =
         options.carryOut(
             List.of(account.claim(Wallet.open(client, from), worthwhile)), terminal, out());
-    if (end == WorkOptions.End.DONE) {
+    if (end == TransactionOptions.End.DONE) {
       row.put("claimed", due(worthwhile));
       out()
           .println(
@@ -275,7 +275,7 @@ final class ValidatorFeesCommand implements Callable<Integer> {
                   + client.chainId()
                   + ".");
     }
-    return end != WorkOptions.End.REFUSED;
+    return end != TransactionOptions.End.REFUSED;
   }
 
   private void note(String line) {

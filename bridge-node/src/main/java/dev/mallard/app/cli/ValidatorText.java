@@ -103,7 +103,7 @@ final class ValidatorText {
   }
 
   private String amount(BigInteger wei) {
-    return isInWei ? wei.toString() : WorkOptions.coins(wei);
+    return isInWei ? wei.toString() : TransactionOptions.coins(wei);
   }
 
   private String next(Member member) {
