@@ -1,0 +1,103 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.chain.etcd.EtcdLedger;
+import dev.mallard.chain.etcd.share.Sharing;
+import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.provider.Ledgers;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+
+/** Which ledger a command is about. */
+final class LedgerOptions {
+  static final String WITH = "The other chain's id, if several are connected.";
+
+  @Parameters(
+      index = "0",
+      paramLabel = "LEDGER",
+      converter = Converter.class,
+      description =
+          "An etcd member and the bridge's prefix, as in chain.ledger: http://host:2379/mallard/. Or a file: file:/srv/blocks.log.")
+  URI url = URI.create("");
+
+  /** Takes the same as {@code chain.ledger} in a node's configuration. */
+  static final class Converter implements CommandLine.ITypeConverter<URI> {
+    @Override
+    public URI convert(String text) {
+      try {
+        return Ledgers.parse(text);
+      } catch (IOException invalid) {
+        throw new CommandLine.TypeConversionException(invalid.getMessage());
+      }
+    }
+  }
+
+  /** What a command does with it. */
+  interface Errand {
+    int run(LedgerDesk desk) throws IOException;
+  }
+
+  int use(Errand errand) throws IOException {
+    return use(url, errand);
+  }
+
+  /** What the ledger's rules refuse is a message, like any other failure. */
+  static int use(URI url, Errand errand) throws IOException {
+    try (LedgerDesk desk = open(url)) {
+      return errand.run(desk);
+    } catch (IllegalArgumentException refused) {
+      throw new IOException(refused.getMessage(), refused);
+    }
+  }
+
+  static LedgerDesk open(URI url) throws IOException {
+    return LedgerDesk.of(Ledgers.open(url), InstantSource.system());
+  }
+
+  static EtcdLedger etcd(LedgerDesk desk) throws IOException {
+    if (desk.ledger() instanceof EtcdLedger etcd) {
+      return etcd;
+    }
+    throw new IOException(desk.ledger().name() + " has no keys to share: this command is for etcd");
+  }
+
+  /** With the chain that is named, or with the only one that is connected and was not given up. */
+  static Sharing sharing(LedgerDesk desk, @Nullable Long with) throws IOException {
+    List<Sharing> all = Sharing.all(etcd(desk), desk);
+    List<Sharing> meant = new ArrayList<>();
+    for (Sharing each : all) {
+      if (with == null
+          ? all.size() == 1 || !each.rules().isEnded()
+          : each.other().value() == with) {
+        meant.add(each);
+      }
+    }
+    if (meant.size() != 1) {
+      throw new IOException(
+          "chain "
+              + desk.rsm()
+              + (all.isEmpty()
+                  ? " is connected to no other yet: see `mallard ledger --help`"
+                  : " is connected to "
+                      + all.stream().map(Sharing::other).toList()
+                      + ": name one of them with --with"));
+    }
+    return meant.getFirst();
+  }
+
+  /** Prints the last words of a command that has succeeded. */
+  static int done(CommandSpec spec, String... lines) {
+    PrintWriter out = spec.commandLine().getOut();
+    Stream.of(lines).forEach(out::println);
+    out.flush();
+    return ExitCode.OK;
+  }
+}
