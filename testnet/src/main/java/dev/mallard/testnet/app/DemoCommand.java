@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.testnet.demo.BridgeDesk;
 import dev.mallard.testnet.demo.CometDemo;
 import dev.mallard.testnet.demo.DemoScript;
 import dev.mallard.testnet.demo.DemoTraffic;
 import dev.mallard.testnet.demo.Order;
+import dev.mallard.testnet.demo.TokenBridgeClient;
 import dev.mallard.testnet.etcd.ContractDemo;
 import dev.mallard.testnet.etcd.MirrorDemo;
 import dev.mallard.testnet.etcd.ReconcileDemo;
@@ -142,7 +142,7 @@ final class DemoCommand implements Callable<Integer> {
     long begin = System.nanoTime();
     return (network, view) -> {
       long startMillis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
-      try (BridgeDesk desk = BridgeDesk.open(network.state())) {
+      try (TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
         Duration halt = Duration.ofSeconds(haltSeconds);
         return new DemoScript(network, desk, desk, view, halt, startMillis).run(orders);
       }

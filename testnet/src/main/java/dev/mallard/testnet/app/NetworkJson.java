@@ -3,7 +3,7 @@ package dev.mallard.testnet.app;
 import dev.mallard.client.NodeFigures;
 import dev.mallard.testnet.demo.NodeWatch;
 import dev.mallard.testnet.demo.ProcessUsage;
-import dev.mallard.testnet.localnet.ChainNodeSight;
+import dev.mallard.testnet.localnet.ChainNodeStatus;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.util.Locale;
@@ -34,7 +34,7 @@ final class NetworkJson {
                   .put("token", contracts.token()));
     }
     ArrayNode chainNodes = json.putArray("chainNodes");
-    for (ChainNodeSight sight : ChainNodeSight.of(network.state())) {
+    for (ChainNodeStatus sight : ChainNodeStatus.of(network.state())) {
       ObjectNode row =
           process(chainNodes, sight.node().process())
               .put("state", sight.condition().toLowerCase(Locale.ROOT))

@@ -4,7 +4,7 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.client.NodeFigures;
 import dev.mallard.testnet.demo.NodeWatch;
 import dev.mallard.testnet.demo.ProcessUsage;
-import dev.mallard.testnet.localnet.ChainNodeSight;
+import dev.mallard.testnet.localnet.ChainNodeStatus;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkState;
@@ -71,7 +71,7 @@ final class NetworkTable {
 
   private static List<String> chainNodes(NetworkState state) {
     TextTable table = new TextTable(List.of("chain node", "state", "block", "memory", "RPC"));
-    for (ChainNodeSight sight : ChainNodeSight.of(state)) {
+    for (ChainNodeStatus sight : ChainNodeStatus.of(state)) {
       NetworkState.Running process = sight.node().process();
       OptionalLong block = sight.block();
       table.row(
@@ -164,6 +164,6 @@ final class NetworkTable {
     watch.refresh();
     return watch.nodes().stream()
             .allMatch(node -> node.figures().map(NodeFigures::ready).orElse(false))
-        && ChainNodeSight.of(network.state()).stream().allMatch(node -> node.block().isPresent());
+        && ChainNodeStatus.of(network.state()).stream().allMatch(node -> node.block().isPresent());
   }
 }

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.evm.validator.EpochOutlook;
-import dev.mallard.testnet.epochs.ValidatorDesk;
+import dev.mallard.testnet.epochs.ValidatorClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class StakeCommand implements Callable<Integer> {
             .findFirst()
             .orElseThrow();
     PrintWriter out = spec.commandLine().getOut();
-    try (ValidatorDesk desk = new ValidatorDesk(network.folder(), side)) {
+    try (ValidatorClient desk = new ValidatorClient(network.folder(), side)) {
       desk.change(changed, amount);
       EpochOutlook outlook = desk.outlook();
       out.println(

@@ -2,7 +2,7 @@ package dev.mallard.testnet.bench;
 
 import dev.mallard.testnet.localnet.Checkout;
 import dev.mallard.testnet.localnet.ChildProcess;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.FreePorts;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
@@ -90,8 +90,8 @@ final class KafkaBrokers implements AutoCloseable {
     Path file = repository.resolve("target/kafka.classpath");
     if (!Files.exists(file)
         || Files.getLastModifiedTime(file).compareTo(Files.getLastModifiedTime(project)) < 0) {
-      Errand maven =
-          Errand.run(
+      CommandResult maven =
+          CommandResult.run(
               List.of(
                   repository.resolve("mvnw").toString(),
                   "-q",

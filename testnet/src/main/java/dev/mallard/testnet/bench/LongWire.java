@@ -1,7 +1,7 @@
 package dev.mallard.testnet.bench;
 
 import dev.mallard.testnet.localnet.Await;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ final class LongWire implements AutoCloseable {
         if (!Await.until(START_PATIENCE, () -> Files.exists(Path.of(socket, "ctl")))) {
           throw new IOException("vde_switch does not start");
         }
-        Errand.must("ip", "link", "set", port, "master", bridge, "up");
+        CommandResult.must("ip", "link", "set", port, "master", bridge, "up");
       }
       start(
           "wirefilter",
@@ -50,7 +50,7 @@ final class LongWire implements AutoCloseable {
 
   /** Why this machine can have none; empty if it can. */
   static Optional<String> obstacle() {
-    return Errand.run(List.of("sh", "-c", "command -v vde_switch wirefilter")).isDone()
+    return CommandResult.run(List.of("sh", "-c", "command -v vde_switch wirefilter")).isDone()
         ? Optional.empty()
         : Optional.of("long distances need vde_switch and wirefilter (Debian's package vde2)");
   }

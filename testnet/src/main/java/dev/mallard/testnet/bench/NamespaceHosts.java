@@ -1,6 +1,6 @@
 package dev.mallard.testnet.bench;
 
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
@@ -84,8 +84,8 @@ final class NamespaceHosts implements Hosts {
 
   /** Why there can be none on this machine; empty if there can. */
   static Optional<String> obstacle() {
-    Errand probe =
-        Errand.run(
+    CommandResult probe =
+        CommandResult.run(
             List.of("sh", "-c", "ip netns add mallard-$$ && ip netns del mallard-$$ && tc -V"));
     return probe.isDone()
         ? Optional.empty()
@@ -101,8 +101,8 @@ final class NamespaceHosts implements Hosts {
   }
 
   private static void makeBridge(String name) throws IOException {
-    Errand.must("ip", "link", "add", name, "type", "bridge");
-    Errand.must("ip", "link", "set", name, "up");
+    CommandResult.must("ip", "link", "add", name, "type", "bridge");
+    CommandResult.must("ip", "link", "set", name, "up");
   }
 
   private synchronized void make(int number) throws IOException {
@@ -111,18 +111,19 @@ final class NamespaceHosts implements Hosts {
     }
     String host = name(number);
     String bridge = prefix + (network instanceof Network.Ocean && !isNear(number) ? "b" : "a");
-    Errand.must("ip", "netns", "add", host);
-    Errand.must("ip", "link", "add", host, "type", "veth", "peer", "name", "eth0", "netns", host);
-    Errand.must("ip", "link", "set", host, "master", bridge, "up");
-    Errand.must("ip", "-n", host, "addr", "add", address(number) + "/24", "dev", "eth0");
-    Errand.must("ip", "-n", host, "link", "set", "eth0", "up");
-    Errand.must("ip", "-n", host, "link", "set", "lo", "up");
+    CommandResult.must("ip", "netns", "add", host);
+    CommandResult.must(
+        "ip", "link", "add", host, "type", "veth", "peer", "name", "eth0", "netns", host);
+    CommandResult.must("ip", "link", "set", host, "master", bridge, "up");
+    CommandResult.must("ip", "-n", host, "addr", "add", address(number) + "/24", "dev", "eth0");
+    CommandResult.must("ip", "-n", host, "link", "set", "eth0", "up");
+    CommandResult.must("ip", "-n", host, "link", "set", "lo", "up");
     switch (network) {
       case Network.Loopback none -> {}
       case Network.Interfaces(String rate) -> {
         String limit = " root tbf rate " + rate + " burst 64kb latency 100ms";
-        Errand.must(("tc -n " + host + " qdisc add dev eth0" + limit).split(" "));
-        Errand.must(("tc qdisc add dev " + host + limit).split(" "));
+        CommandResult.must(("tc -n " + host + " qdisc add dev eth0" + limit).split(" "));
+        CommandResult.must(("tc qdisc add dev " + host + limit).split(" "));
       }
       case Network.Ocean(String rate, int roundTripMillis) -> limitEachPair(number, rate);
     }
@@ -131,14 +132,14 @@ final class NamespaceHosts implements Hosts {
   /** What goes to a host on the other side has a queue of its own. */
   private void limitEachPair(int number, String rate) throws IOException {
     String tc = "tc -n " + name(number);
-    Errand.must((tc + " qdisc add dev eth0 root handle 1: htb").split(" "));
+    CommandResult.must((tc + " qdisc add dev eth0 root handle 1: htb").split(" "));
     for (int other = 0; other < hosts; other++) {
       if (isNear(other) != isNear(number)) {
         String queue = "1:" + Integer.toHexString(other + 1);
-        Errand.must(
+        CommandResult.must(
             (tc + " class add dev eth0 parent 1: classid " + queue + " htb rate " + rate)
                 .split(" "));
-        Errand.must(
+        CommandResult.must(
             (tc
                     + " filter add dev eth0 parent 1: protocol ip u32 match ip dst "
                     + address(other)
@@ -231,10 +232,10 @@ final class NamespaceHosts implements Hosts {
     }
     for (int i = 0; i < hosts; i++) {
       // A namespace stays as long as a socket in it, its interface with it.
-      Errand _ = Errand.run(List.of("ip", "link", "del", name(i)));
-      Errand _ = Errand.run(List.of("ip", "netns", "del", name(i)));
+      CommandResult _ = CommandResult.run(List.of("ip", "link", "del", name(i)));
+      CommandResult _ = CommandResult.run(List.of("ip", "netns", "del", name(i)));
     }
-    Errand _ = Errand.run(List.of("ip", "link", "del", prefix + "a"));
-    Errand _ = Errand.run(List.of("ip", "link", "del", prefix + "b"));
+    CommandResult _ = CommandResult.run(List.of("ip", "link", "del", prefix + "a"));
+    CommandResult _ = CommandResult.run(List.of("ip", "link", "del", prefix + "b"));
   }
 }

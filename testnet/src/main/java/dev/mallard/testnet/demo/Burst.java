@@ -3,8 +3,8 @@ package dev.mallard.testnet.demo;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.Parallel;
 import dev.mallard.testnet.localnet.Progress;
-import dev.mallard.testnet.localnet.SideBySide;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -25,20 +25,20 @@ public final class Burst {
   private static final double MILLIS = 1000.0;
 
   private final LocalNetwork network;
-  private final BridgeDesk desk;
+  private final TokenBridgeClient desk;
   private final Progress progress;
   private final List<Route> routes;
-  private final Directions directions;
+  private final BurstProgress directions;
   private long shownNanos = System.nanoTime();
   private long behindMax;
 
-  private Burst(LocalNetwork network, BridgeDesk desk, Shape shape, Progress progress)
+  private Burst(LocalNetwork network, TokenBridgeClient desk, Shape shape, Progress progress)
       throws IOException {
     this.network = network;
     this.desk = desk;
     this.progress = progress;
     this.routes = shape.routes();
-    this.directions = new Directions(desk, routes);
+    this.directions = new BurstProgress(desk, routes);
   }
 
   /** From where to where. */
@@ -106,7 +106,7 @@ public final class Burst {
    */
   public static Result run(LocalNetwork network, int transfers, Shape shape, Progress progress)
       throws IOException, StartFailedException {
-    try (BridgeDesk desk = BridgeDesk.open(network.state(), /* knowsPast= */ false)) {
+    try (TokenBridgeClient desk = TokenBridgeClient.open(network.state(), /* knowsPast= */ false)) {
       return new Burst(network, desk, shape, progress).run(transfers, shape == Shape.PENT_UP);
     }
   }
@@ -157,7 +157,7 @@ public final class Burst {
       boolean isQuiet = isHalted || !senders.isEmpty();
       senders.add(() -> send(route, each, isQuiet));
     }
-    var _ = SideBySide.run(senders);
+    var _ = Parallel.run(senders);
   }
 
   private long send(Route route, int transfers, boolean isQuiet) throws IOException {

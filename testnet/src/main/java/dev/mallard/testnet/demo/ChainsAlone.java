@@ -5,7 +5,7 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
-import dev.mallard.testnet.localnet.SideBySide;
+import dev.mallard.testnet.localnet.Parallel;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.net.URI;
@@ -147,9 +147,9 @@ public final class ChainsAlone {
       chain.takeBack();
       senders.add(() -> chain.repeat(transactions));
     }
-    try (BridgeDesk desk = BridgeDesk.open(network.state())) {
-      Directions directions = new Directions(desk, Burst.Shape.BOTH_WAYS.routes());
-      var _ = SideBySide.run(senders);
+    try (TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
+      BurstProgress directions = new BurstProgress(desk, Burst.Shape.BOTH_WAYS.routes());
+      var _ = Parallel.run(senders);
       if (!Await.until(PATIENCE, () -> directions.hasExecuted(transfers))) {
         throw new IOException(
             "the chains repeated " + directions.executed() + " of " + transfers + " transfers");

@@ -34,7 +34,7 @@ public final class DemoScript {
   private static final Duration LOOK_PAUSE = Duration.ofMillis(300);
 
   private final LocalNetwork network;
-  private final Teller teller;
+  private final TransferSender teller;
   private final ChainTruth truth;
   private final ProgressView view;
   private final Duration halt;
@@ -55,7 +55,7 @@ public final class DemoScript {
    */
   public DemoScript(
       LocalNetwork network,
-      Teller teller,
+      TransferSender teller,
       ChainTruth truth,
       ProgressView view,
       Duration halt,

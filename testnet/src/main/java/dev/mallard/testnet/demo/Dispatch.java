@@ -29,11 +29,11 @@ final class Dispatch {
 
   private static final long DEADLINE_SECONDS_MAX = 16;
 
-  private final Teller teller;
+  private final TransferSender teller;
   private final TransferBook book;
   private final Function<Route, StreamId> streams;
 
-  Dispatch(Teller teller, TransferBook book, Function<Route, StreamId> streams) {
+  Dispatch(TransferSender teller, TransferBook book, Function<Route, StreamId> streams) {
     this.teller = teller;
     this.book = book;
     this.streams = streams;

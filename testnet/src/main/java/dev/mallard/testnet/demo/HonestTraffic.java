@@ -22,7 +22,7 @@ public final class HonestTraffic implements AutoCloseable {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
 
   private final NetworkState state;
-  private final BridgeDesk desk;
+  private final TokenBridgeClient desk;
   private final List<ChainClient> chains = new ArrayList<>();
   private final List<Sent> sent = new ArrayList<>();
   private final CountDownLatch over = new CountDownLatch(1);
@@ -43,7 +43,7 @@ public final class HonestTraffic implements AutoCloseable {
 
   private HonestTraffic(NetworkState state) throws IOException {
     this.state = state;
-    this.desk = BridgeDesk.open(state);
+    this.desk = TokenBridgeClient.open(state);
     for (NetworkState.Side side : state.sides()) {
       chains.add(ChainClient.open(side.chainId(), side.rpcUrl()));
     }

@@ -26,15 +26,15 @@ final class Turnovers {
   static Turnovers begin(LocalNetwork network, Progress progress) {
     List<FutureTask<ValidatorChange>> chains =
         List.of(
-            task(network, JOINED, progress, Turnover::joinAndLeave),
-            task(network, HANDED_OVER, progress, Turnover::rekeyAndHandOver));
+            task(network, JOINED, progress, ValidatorRotation::joinAndLeave),
+            task(network, HANDED_OVER, progress, ValidatorRotation::rekeyAndHandOver));
     chains.forEach(Thread::startVirtualThread);
     return new Turnovers(chains);
   }
 
   @FunctionalInterface
   private interface Part {
-    void play(Turnover chain) throws IOException, StartFailedException;
+    void play(ValidatorRotation chain) throws IOException, StartFailedException;
   }
 
   private static FutureTask<ValidatorChange> task(
@@ -43,7 +43,7 @@ final class Turnovers {
         () -> {
           List<String> failed = new ArrayList<>();
           List<EpochChange> epochs = new ArrayList<>();
-          try (Turnover chain = new Turnover(network, side, progress)) {
+          try (ValidatorRotation chain = new ValidatorRotation(network, side, progress)) {
             try {
               part.play(chain);
               epochs.addAll(chain.epochs());

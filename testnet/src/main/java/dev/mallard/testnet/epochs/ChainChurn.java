@@ -24,7 +24,7 @@ final class ChainChurn implements AutoCloseable {
   private static final BigInteger PARTS_MIN = BigInteger.valueOf(3);
 
   private final Side side;
-  private final ValidatorDesk desk;
+  private final ValidatorClient desk;
   private final EpochRecords records;
   private final Consumer<String> tell;
   private long told;
@@ -33,7 +33,7 @@ final class ChainChurn implements AutoCloseable {
   ChainChurn(NetworkFolder folder, Side side, List<Side> others, Consumer<String> tell)
       throws IOException {
     this.side = side;
-    this.desk = new ValidatorDesk(folder, side);
+    this.desk = new ValidatorClient(folder, side);
     this.records = new EpochRecords(side, others);
     this.tell = tell;
     this.told = records.newest();
@@ -52,7 +52,7 @@ final class ChainChurn implements AutoCloseable {
     }
     EpochOutlook outlook = desk.outlook();
     for (Node node : side.nodes()) {
-      Optional<Member> member = ValidatorDesk.member(outlook, node);
+      Optional<Member> member = ValidatorClient.member(outlook, node);
       if (member.filter(Member::isListed).isEmpty()) {
         BigInteger before = desk.units(member.map(Member::bonded).orElse(BigInteger.ZERO));
         if (desk.payBack(node)) {
@@ -63,7 +63,7 @@ final class ChainChurn implements AutoCloseable {
     }
     for (int tried = 0; tried < side.nodes().size(); tried++) {
       Node node = side.nodes().get(turn++ % side.nodes().size());
-      BigInteger stake = ValidatorDesk.member(outlook, node).orElseThrow().stake();
+      BigInteger stake = ValidatorClient.member(outlook, node).orElseThrow().stake();
       if (stake.multiply(PARTS_MIN).compareTo(outlook.total()) < 0
           && stake.multiply(PARTS_MAX).compareTo(outlook.total()) >= 0) {
         desk.leave(node);

@@ -16,7 +16,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.ProgressView;
 import dev.mallard.testnet.demo.Report;
 import dev.mallard.testnet.demo.Scorecard;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkState;
@@ -96,7 +96,7 @@ public final class ContractDemo {
   private Report run() throws IOException, StartFailedException {
     view.onCommand(
         "ledger publish " + clusterId + " --contract SharedKeys --out out/ --in in/",
-        Errand.mallard(
+        CommandResult.mallard(
                 "ledger",
                 "publish",
                 cluster.ledger(),

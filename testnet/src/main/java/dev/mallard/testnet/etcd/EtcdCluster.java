@@ -10,7 +10,7 @@ import dev.mallard.chain.etcd.share.SharingStatus;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.ProcessUsage;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.EtcdChain;
 import dev.mallard.testnet.localnet.JavaCommand;
 import dev.mallard.testnet.localnet.LocalNetwork;
@@ -140,7 +140,7 @@ final class EtcdCluster implements AutoCloseable {
 
   /** Starts a mirror of a prefix to a cluster without authentication. */
   void mirror(String prefix, EtcdCluster copy) throws IOException {
-    Errand.mallard(
+    CommandResult.mallard(
             "mirror",
             "start",
             "--primary",

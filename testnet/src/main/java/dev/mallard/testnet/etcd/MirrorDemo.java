@@ -13,7 +13,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.ProgressView;
 import dev.mallard.testnet.demo.Report;
 import dev.mallard.testnet.demo.Scorecard;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.StartFailedException;
@@ -69,7 +69,7 @@ public final class MirrorDemo {
     primary.client().commit(many("old/"));
     view.onCommand(
         "mirror start --primary 1 --copy 2 --prefix " + HERE + "=" + THERE,
-        Errand.mallard(
+        CommandResult.mallard(
                 "mirror",
                 "start",
                 "--primary",
@@ -120,7 +120,7 @@ public final class MirrorDemo {
             "role add app",
             "role grant-permission app --prefix readwrite " + prefix,
             "user grant-role app app")) {
-      Errand.run(cluster.ctl(words)).orThrow();
+      CommandResult.run(cluster.ctl(words)).orThrow();
     }
   }
 
@@ -192,7 +192,7 @@ public final class MirrorDemo {
 
   private void promote(long lease) throws IOException {
     long begin = System.nanoTime();
-    String said = Errand.mallard("mirror", "promote", copy.ledger()).orThrow();
+    String said = CommandResult.mallard("mirror", "promote", copy.ledger()).orThrow();
     report.check("the promoted copy takes writes", mayWrite(copy, THERE), "of user app");
     report.figure(
         "recovery time: from the command to the first write",
@@ -248,7 +248,7 @@ public final class MirrorDemo {
     }
     view.onCommand(
         "mirror start --primary 2 --copy 1 --overwrite",
-        Errand.mallard(
+        CommandResult.mallard(
                 "mirror",
                 "start",
                 "--primary",
@@ -265,7 +265,8 @@ public final class MirrorDemo {
   }
 
   private String status() {
-    String said = Errand.mallard("mirror", "status", primary.ledger(), copy.ledger()).output();
+    String said =
+        CommandResult.mallard("mirror", "status", primary.ledger(), copy.ledger()).output();
     view.onCommand("mirror status 1 2", said);
     return said;
   }

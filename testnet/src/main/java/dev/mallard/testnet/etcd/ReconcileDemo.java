@@ -7,7 +7,7 @@ import dev.mallard.testnet.demo.ProgressView;
 import dev.mallard.testnet.demo.Report;
 import dev.mallard.testnet.demo.Scorecard;
 import dev.mallard.testnet.localnet.Await;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
@@ -86,7 +86,7 @@ public final class ReconcileDemo {
     String theirs = "--theirs=" + there.id() + "/";
     view.onCommand(
         "reconcile start " + here.id() + " " + ours + " " + theirs + " --both=both/",
-        Errand.mallard("reconcile", "start", here.ledger(), ours, theirs, "--both=both/")
+        CommandResult.mallard("reconcile", "start", here.ledger(), ours, theirs, "--both=both/")
             .orThrow());
   }
 
@@ -154,7 +154,8 @@ public final class ReconcileDemo {
   }
 
   private String status(EtcdCluster cluster) {
-    String said = Errand.mallard("reconcile", "status", cluster.ledger(), "--dismiss").output();
+    String said =
+        CommandResult.mallard("reconcile", "status", cluster.ledger(), "--dismiss").output();
     view.onCommand("reconcile status " + cluster.id() + " --dismiss", said);
     return said;
   }

@@ -8,7 +8,7 @@ import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.demo.ProgressView;
 import dev.mallard.testnet.demo.Report;
 import dev.mallard.testnet.demo.Scorecard;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
@@ -125,7 +125,7 @@ public final class SnapshotBench {
         });
     double seconds = (System.nanoTime() - begin) / 1e9;
     for (EtcdCluster cluster : List.of(primary, copy)) {
-      Errand.mallard("ledger", "unshare", cluster.ledger()).orThrow();
+      CommandResult.mallard("ledger", "unshare", cluster.ledger()).orThrow();
     }
     return new Snapshot(seconds, primaryMiB.get(), copyMiB.get());
   }

@@ -50,7 +50,7 @@ final class AvalancheChain implements ContractChain {
       throws StartFailedException, IOException {
     AvalancheChain chain = new AvalancheChain(programs, id, folder, onStarted);
     int port = FreePorts.range(PORTS_PER_NODE * VALIDATORS);
-    Errand.must(
+    CommandResult.must(
         programs.setup().toString(),
         "init",
         "--dir=" + chain.home,

@@ -103,8 +103,8 @@ final class BftChain implements ContractChain {
   private static void writeFolders(
       Path program, RsmId id, List<BigInteger> stakes, Path home, int port)
       throws StartFailedException {
-    Errand init =
-        Errand.run(
+    CommandResult init =
+        CommandResult.run(
             List.of(
                 program.toString(),
                 "init",

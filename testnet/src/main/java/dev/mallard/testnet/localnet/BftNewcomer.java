@@ -68,7 +68,7 @@ final class BftNewcomer {
   private static void writeFolder(String program, long chainId, Path home, int port)
       throws IOException {
     Path alone = home.resolveSibling(home.getFileName() + "-new");
-    Errand.must(
+    CommandResult.must(
         program,
         "init",
         "--chain-id",

@@ -91,7 +91,7 @@ final class BridgeSetup implements Deployment {
     progress.onStep("deploying contracts");
     List<Callable<ChainEnd>> deployments = new ArrayList<>();
     places.forEach(place -> deployments.add(() -> deploy(place)));
-    List<ChainEnd> ends = SideBySide.run(deployments);
+    List<ChainEnd> ends = Parallel.run(deployments);
     progress.onStep("registering validators");
     List<Callable<Boolean>> registrations = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {
@@ -106,15 +106,15 @@ final class BridgeSetup implements Deployment {
         return true;
       });
     }
-    SideBySide.run(registrations);
+    Parallel.run(registrations);
     List<Callable<Boolean>> validatorSets = new ArrayList<>();
     ends.forEach(here -> validatorSets.add(() -> advance(here, others(here, ends))));
-    SideBySide.run(validatorSets);
+    Parallel.run(validatorSets);
     List<Callable<NetworkState.Contracts>> connections = new ArrayList<>();
     for (ChainEnd here : ends) {
       connections.add(() -> connect(here, others(here, ends)));
     }
-    List<NetworkState.Contracts> connected = SideBySide.run(connections);
+    List<NetworkState.Contracts> connected = Parallel.run(connections);
     if (isHandedOver) {
       for (ChainEnd end : ends) {
         carryOut(CouncilClient.handOver(end));

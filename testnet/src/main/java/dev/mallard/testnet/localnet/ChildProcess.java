@@ -116,7 +116,7 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   private void signal(String signal) throws StartFailedException {
-    Errand kill = Errand.run(List.of("sh", "-c", "kill -" + signal + " " + pid()));
+    CommandResult kill = CommandResult.run(List.of("sh", "-c", "kill -" + signal + " " + pid()));
     if (!kill.isDone()) {
       throw new StartFailedException(name + " does not take a signal: " + kill.output());
     }

@@ -40,7 +40,7 @@ public record CometChain(RsmId id, List<ChainNode> nodes, NetworkFolder folder)
     String stem = "chain-" + plan.id(side);
     Path homes = folder.chains().resolve(stem).toAbsolutePath();
     int port = FreePorts.range(BftChain.PORTS_PER_NODE * stakes.size());
-    Errand.must(
+    CommandResult.must(
         program.toString(),
         "init",
         homes.toString(),
@@ -81,7 +81,7 @@ public record CometChain(RsmId id, List<ChainNode> nodes, NetworkFolder folder)
 
   /** The output of such a command, which must succeed. */
   public static String run(ChainNode node, String... words) throws IOException {
-    return Errand.run(command(node, words)).orThrow();
+    return CommandResult.run(command(node, words)).orThrow();
   }
 
   /** Validators vote in turn until more than 2/3 of their first stakes have. */
@@ -96,7 +96,7 @@ public record CometChain(RsmId id, List<ChainNode> nodes, NetworkFolder folder)
   }
 
   static OptionalLong height(ChainNode node) {
-    Errand head = Errand.run(command(node, "head"));
+    CommandResult head = CommandResult.run(command(node, "head"));
     return head.isDone()
         ? OptionalLong.of(Long.parseLong(head.output().split(":", 2)[0]))
         : OptionalLong.empty();

@@ -102,9 +102,10 @@ public final class EtcdChain implements LocalChain {
     network.await(
         "the removal of " + name,
         () -> {
-          for (String row : Errand.run(ctl(living, "member list")).orThrow().lines().toList()) {
+          for (String row :
+              CommandResult.run(ctl(living, "member list")).orThrow().lines().toList()) {
             if (row.contains(", " + name + ", ")) {
-              Errand.run(ctl(living, "member remove " + row.split(",", 2)[0])).orThrow();
+              CommandResult.run(ctl(living, "member remove " + row.split(",", 2)[0])).orThrow();
             }
           }
           return true;
@@ -112,7 +113,7 @@ public final class EtcdChain implements LocalChain {
     int port = FreePorts.range(2);
     String add = "member add " + name + " --peer-urls=" + peerUrl(port);
     StringBuilder said = new StringBuilder();
-    network.await(add, () -> !said.append(Errand.run(ctl(living, add)).orThrow()).isEmpty());
+    network.await(add, () -> !said.append(CommandResult.run(ctl(living, add)).orThrow()).isEmpty());
     String all = said.toString().replaceFirst("(?s).*ETCD_INITIAL_CLUSTER=\"([^\"]*)\".*", "$1");
     NetworkFolder.deleteTree(network.folder().chains().resolve(name + ".etcd"));
     Path program = Path.of(dead.command().getFirst());
@@ -165,7 +166,7 @@ public final class EtcdChain implements LocalChain {
     ChainNode first = nodes.getFirst();
     for (String words :
         login(first).map(root -> List.of("user add " + root, "auth enable")).orElse(List.of())) {
-      Errand errand = Errand.run(ctl(first, words));
+      CommandResult errand = CommandResult.run(ctl(first, words));
       if (!errand.isDone()) {
         throw BftChain.failure(first.process(), "enables no authentication: " + errand.output());
       }

@@ -72,7 +72,7 @@ final class EthChain implements ContractChain {
     Files.writeString(
         home.resolve("geth.toml"), "[Node.P2P]\nListenAddr = \"\"\n", StandardCharsets.UTF_8);
     String program = programs.geth().toString();
-    Errand.must(
+    CommandResult.must(
         program,
         "init",
         "--datadir",

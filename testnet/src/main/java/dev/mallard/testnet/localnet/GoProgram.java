@@ -55,14 +55,14 @@ public final class GoProgram {
   private final Recipe recipe;
   private final Path sources;
   private final Path cache;
-  private final Function<List<String>, Errand> shell;
+  private final Function<List<String>, CommandResult> shell;
 
   /**
    * Nothing is built yet.
    *
    * @param shell runs short commands
    */
-  GoProgram(Recipe recipe, Path sources, Path cache, Function<List<String>, Errand> shell) {
+  GoProgram(Recipe recipe, Path sources, Path cache, Function<List<String>, CommandResult> shell) {
     this.recipe = recipe;
     this.sources = sources;
     this.cache = cache;
@@ -82,7 +82,7 @@ public final class GoProgram {
                         + ", are not below "
                         + Checkout.home()
                         + "; run ./mallard from the repository"));
-    return new GoProgram(recipe, sources, cacheFolder(System.getenv()), Errand::run);
+    return new GoProgram(recipe, sources, cacheFolder(System.getenv()), CommandResult::run);
   }
 
   static Path cacheFolder(Map<String, String> environment) {

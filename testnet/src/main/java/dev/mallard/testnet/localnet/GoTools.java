@@ -21,9 +21,9 @@ final class GoTools {
    *
    * @param shell runs a command
    */
-  static List<String> missing(Function<List<String>, Errand> shell) {
+  static List<String> missing(Function<List<String>, CommandResult> shell) {
     List<String> missing = new ArrayList<>();
-    Errand version = shell.apply(List.of("go", "version"));
+    CommandResult version = shell.apply(List.of("go", "version"));
     if (!version.isDone() || !isNewEnough(version.output())) {
       missing.add(
           String.format(
@@ -34,7 +34,7 @@ final class GoTools {
               PATCH,
               version.isDone() ? " (found: " + version.output() + ")" : ""));
     }
-    Errand chosen = shell.apply(List.of("go", "env", "CC"));
+    CommandResult chosen = shell.apply(List.of("go", "env", "CC"));
     String compiler = chosen.isDone() && !chosen.output().isEmpty() ? chosen.output() : "gcc";
     if (!shell.apply(List.of(compiler.split(" ", -1)[0], "--version")).isDone()) {
       missing.add("the C compiler " + compiler + ": your system's package gcc");

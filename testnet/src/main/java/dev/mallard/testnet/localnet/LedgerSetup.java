@@ -36,14 +36,14 @@ record LedgerSetup(LocalNetwork network) {
         network.await("the first epoch of chain " + ledger.chainId(), desk::hasEpoch);
       }
       Files.writeString(
-          file(ledger), Errand.mallard("ledger", "describe", ledger.rpcUrl()).orThrow());
+          file(ledger), CommandResult.mallard("ledger", "describe", ledger.rpcUrl()).orThrow());
     }
     for (Side ledger : state.ledgers()) {
       for (Side other : state.others(ledger)) {
         if (other.hasContracts()) {
           register(ledger, other);
         }
-        Errand.mallard("ledger", "connect", ledger.rpcUrl(), file(other)).orThrow();
+        CommandResult.mallard("ledger", "connect", ledger.rpcUrl(), file(other)).orThrow();
       }
     }
   }
@@ -89,7 +89,7 @@ record LedgerSetup(LocalNetwork network) {
     Path admin = network.folder().chains();
     new ValidatorKeys(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0)))
         .save(admin, new SecureRandom());
-    Errand.mallard(
+    CommandResult.mallard(
             "connect",
             file(chain),
             file(ledger),

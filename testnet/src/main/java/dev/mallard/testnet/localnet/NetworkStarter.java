@@ -201,7 +201,7 @@ public final class NetworkStarter {
       }
     }
     progress.onStep("writing keys and configuration of " + writes.size() + " nodes");
-    SideBySide.run(writes);
+    Parallel.run(writes);
   }
 
   /** What users' commands need: the chains' files, and an account that owns something. */

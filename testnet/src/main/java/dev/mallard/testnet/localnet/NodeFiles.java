@@ -75,7 +75,8 @@ record NodeFiles(NetworkFolder folder, SecureRandom random) {
             "--listen-host=127.0.0.1",
             "--api-port=" + node.restPort(),
             "--dir=" + save(node, keys));
-    Errand.mallard(Stream.concat(own, others.stream().map(this::remote)).toArray()).orThrow();
+    CommandResult.mallard(Stream.concat(own, others.stream().map(this::remote)).toArray())
+        .orThrow();
   }
 
   private String remote(Side other) {

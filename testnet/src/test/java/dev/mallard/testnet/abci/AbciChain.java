@@ -13,7 +13,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.ChildProcess;
 import dev.mallard.testnet.localnet.CometChain;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.FreePorts;
 import dev.mallard.testnet.localnet.GoProgram;
 import dev.mallard.testnet.localnet.ValidatorKeys;
@@ -108,18 +108,18 @@ final class AbciChain implements AutoCloseable {
 
   /** A command with a validator's key, by way of its node. */
   String run(int node, String... words) {
-    Errand errand = attempt(node, words);
+    CommandResult errand = attempt(node, words);
     assertTrue(errand.isDone(), errand::output);
     return errand.output();
   }
 
-  private Errand attempt(int node, String... words) {
+  private CommandResult attempt(int node, String... words) {
     List<String> command =
         new ArrayList<>(
             List.of(
                 program, "--rpc=" + url(node), "--key=" + home(node).resolve("bridge-key.hex")));
     command.addAll(List.of(words));
-    return Errand.run(command);
+    return CommandResult.run(command);
   }
 
   JsonNode get(String key) {

@@ -20,7 +20,7 @@ import dev.mallard.chain.kit.VerifyingConnectorKit;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.Checkout;
 import dev.mallard.testnet.localnet.CometChain;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -68,7 +68,8 @@ final class AbciKitTest extends VerifyingConnectorKit {
   void theRulesHoldInTheirOwnTests() {
     String sources =
         Checkout.find("testnet/src/main/" + CometChain.PROGRAM.folder()).orElseThrow().toString();
-    Errand tests = Errand.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
+    CommandResult tests =
+        CommandResult.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
     assertTrue(tests.isDone(), tests::output);
   }
 

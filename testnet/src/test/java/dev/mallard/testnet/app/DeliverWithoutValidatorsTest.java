@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.client.NodeApi;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.demo.BridgeDesk;
+import dev.mallard.testnet.demo.TokenBridgeClient;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
@@ -47,7 +47,7 @@ final class DeliverWithoutValidatorsTest {
       String delivered = Typed.run("deliver", id, "--dir", dir);
 
       assertTrue(delivered.contains("message " + id + " is delivered: executed"), delivered);
-      try (BridgeDesk desk = BridgeDesk.open(network.state())) {
+      try (TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
         assertEquals(HolderChains.tokens(3), desk.supplies().getFirst().wrapped());
       }
     } finally {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.localnet.Await;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -73,9 +73,9 @@ final class EtcdTestnetTest {
   }
 
   private static void assertIsMirrored(List<String> etcdctl, String value) throws IOException {
-    Errand.run(words(etcdctl.getFirst() + " put key " + value)).orThrow();
+    CommandResult.run(words(etcdctl.getFirst() + " put key " + value)).orThrow();
     List<String> get = words(etcdctl.getLast() + " get key --print-value-only");
-    assertTrue(Await.until(TIMEOUT, () -> Errand.run(get).output().equals(value)), value);
+    assertTrue(Await.until(TIMEOUT, () -> CommandResult.run(get).output().equals(value)), value);
   }
 
   private Path folder() {

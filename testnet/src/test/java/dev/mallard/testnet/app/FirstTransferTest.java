@@ -8,9 +8,9 @@ import dev.mallard.client.NodeApi;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.demo.BridgeDesk;
 import dev.mallard.testnet.demo.StreamEvidence;
 import dev.mallard.testnet.demo.SupplyEvidence;
+import dev.mallard.testnet.demo.TokenBridgeClient;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
@@ -38,7 +38,7 @@ final class FirstTransferTest {
       assertTrue(sent.contains("sent 31337-31338-1"), sent);
 
       NetworkState state = LocalNetwork.view(new NetworkFolder(Path.of(dir))).state();
-      try (BridgeDesk desk = BridgeDesk.open(state)) {
+      try (TokenBridgeClient desk = TokenBridgeClient.open(state)) {
         assertARepeatedDeliveryLosesTheRace(desk, state.sides().getLast());
         SupplyEvidence nativeToken = desk.supplies().getFirst();
         assertEquals(BigInteger.TEN.pow(18), nativeToken.locked());
@@ -63,8 +63,8 @@ final class FirstTransferTest {
     }
   }
 
-  private static void assertARepeatedDeliveryLosesTheRace(BridgeDesk desk, NetworkState.Side there)
-      throws IOException {
+  private static void assertARepeatedDeliveryLosesTheRace(
+      TokenBridgeClient desk, NetworkState.Side there) throws IOException {
     try (ChainClient chain = ChainClient.open(there.chainId(), there.rpcUrl())) {
       StreamId stream = desk.streams().getFirst();
       String won = desk.deliveries(stream).getFirst().hash();

@@ -26,7 +26,7 @@ final class DispatchTest {
     assertThrows(IOException.class, () -> sendExpiring(new SlowChain(100)));
   }
 
-  private static List<DemoTransfer> sendExpiring(Teller teller) throws IOException {
+  private static List<DemoTransfer> sendExpiring(TransferSender teller) throws IOException {
     TransferBook book = new TransferBook(null);
     Order order =
         new Order(new Route(0, 1), Asset.NATIVE, BigInteger.ONE, Purpose.EXPIRE, Phase.FAULT_FREE);
@@ -36,7 +36,7 @@ final class DispatchTest {
   }
 
   /** Mines its first transactions after their deadlines. */
-  private static final class SlowChain implements Teller {
+  private static final class SlowChain implements TransferSender {
     private final int late;
     private int sent;
 

@@ -80,7 +80,7 @@ final class NodeKillTest {
   void whatLeftANodeOutlivesIt() throws IOException, StartFailedException, InterruptedException {
     NetworkPlan plan = NetworkPlan.of(new NetworkFolder(temp.resolve("net")), STAKES);
     try (LocalNetwork network = NetworkStarter.start(plan, this::tell, begun -> {});
-        BridgeDesk desk = BridgeDesk.open(network.state());
+        TokenBridgeClient desk = TokenBridgeClient.open(network.state());
         FinalInboxes chains = FinalInboxes.open(network.state())) {
       SteadyTraffic traffic = new SteadyTraffic(desk);
       try (Witnesses witnesses = Witnesses.replaceLast(network)) {
@@ -237,7 +237,7 @@ final class NodeKillTest {
         .isPresent();
   }
 
-  private static boolean isDone(NodeWatch watch, BridgeDesk desk) {
+  private static boolean isDone(NodeWatch watch, TokenBridgeClient desk) {
     watch.refresh();
     try {
       for (StreamId stream : desk.streams()) {
@@ -251,7 +251,7 @@ final class NodeKillTest {
     return watch.isQuiet();
   }
 
-  private void checkChains(BridgeDesk desk) throws IOException {
+  private void checkChains(TokenBridgeClient desk) throws IOException {
     for (StreamId stream : desk.streams()) {
       List<Long> sent = desk.sent(stream);
       List<Long> expected = LongStream.rangeClosed(1, sent.size()).boxed().toList();

@@ -43,7 +43,7 @@ final class OperatorMistakesTest {
   void mistakesAreNamedByCheckAndByHealthOnBothSides() throws Exception {
     NetworkPlan plan = NetworkPlan.of(new NetworkFolder(temp.resolve("net")), "1/1");
     try (LocalNetwork network = NetworkStarter.start(plan, text -> {}, begun -> {});
-        BridgeDesk desk = BridgeDesk.open(network.state())) {
+        TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
       for (NetworkState.Side side : network.state().sides()) {
         forgetChainFiles(Path.of(side.nodes().getFirst().config()));
       }
@@ -111,8 +111,8 @@ final class OperatorMistakesTest {
         () -> parts + " in " + unready(network, side));
   }
 
-  private static void anAccountWithoutCoinsIsNamedOnBothSides(LocalNetwork network, BridgeDesk desk)
-      throws Exception {
+  private static void anAccountWithoutCoinsIsNamedOnBothSides(
+      LocalNetwork network, TokenBridgeClient desk) throws Exception {
     NetworkState.Side there = network.state().sides().get(1);
     String account = there.nodes().getFirst().key();
     setBalance(there, account, "0x1");

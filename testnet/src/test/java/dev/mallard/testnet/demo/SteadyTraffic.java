@@ -16,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
 final class SteadyTraffic {
   private static final Duration PAUSE = Duration.ofMillis(400);
 
-  private final BridgeDesk desk;
+  private final TokenBridgeClient desk;
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final CompletableFuture<Void> end;
 
@@ -24,7 +24,7 @@ final class SteadyTraffic {
    * The desk is this traffic's until it is stopped. On a thread of its own: the common pool, which
    * may be one thread, also tells of the ends of processes.
    */
-  SteadyTraffic(BridgeDesk desk) {
+  SteadyTraffic(TokenBridgeClient desk) {
     this.desk = desk;
     this.end =
         CompletableFuture.runAsync(this::send, task -> Thread.ofPlatform().daemon().start(task));

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.testnet.demo.BridgeDesk;
+import dev.mallard.testnet.demo.TokenBridgeClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -24,7 +24,8 @@ final class AvalancheNetworkTest {
   @Test
   void theSetUpToolPassesItsOwnTests() {
     String sources = Checkout.find(AvalanchePrograms.SETUP.sources()).orElseThrow().toString();
-    Errand tests = Errand.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
+    CommandResult tests =
+        CommandResult.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
     assertTrue(tests.isDone(), tests.output());
   }
 
@@ -36,7 +37,7 @@ final class AvalancheNetworkTest {
             StakeSpec.parse("1,1/1", 2),
             ChainFamily.parse("avalanche,evm"));
     try (LocalNetwork network = NetworkStarter.start(plan, BftChainTest::tell, begun -> {});
-        BridgeDesk desk = BridgeDesk.open(network.state())) {
+        TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
       BftChainTest.tell("one of four validators is killed");
       network.killChainNode(0, 3);
       awaitPlugins(3);

@@ -41,7 +41,8 @@ final class BftChainTest {
   void itsOwnTestsHold() throws IOException, StartFailedException {
     program(); // shows its progress, where this takes minutes
     String sources = Checkout.find(BftChain.PROGRAM.sources()).orElseThrow().toString();
-    Errand tests = Errand.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
+    CommandResult tests =
+        CommandResult.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
     assertTrue(tests.isDone(), tests::output);
   }
 

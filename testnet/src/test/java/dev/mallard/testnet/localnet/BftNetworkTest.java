@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.demo.BridgeDesk;
 import dev.mallard.testnet.demo.DemoSend;
 import dev.mallard.testnet.demo.Route;
 import dev.mallard.testnet.demo.StreamEvidence;
+import dev.mallard.testnet.demo.TokenBridgeClient;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class BftNetworkTest {
             StakeSpec.parse("1,1,1,1/1", 2),
             ChainFamily.parse("bft,evm"));
     try (LocalNetwork network = NetworkStarter.start(plan, BftChainTest::tell, begun -> {});
-        BridgeDesk desk = BridgeDesk.open(network.state())) {
+        TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
       assertEquals(4, network.state().sides().getFirst().chainNodes().size());
       send(desk, 0, 1);
       send(desk, 1, BURST);
@@ -52,7 +52,7 @@ final class BftNetworkTest {
 
       BftChainTest.tell("the whole chain is halted and resumed");
       network.haltChain(0);
-      assertTrue(ChainNodeSight.of(network.state()).getFirst().block().isEmpty());
+      assertTrue(ChainNodeStatus.of(network.state()).getFirst().block().isEmpty());
       send(desk, 1, 1);
       network.resumeChain(0);
       awaitArrival(desk);
@@ -60,7 +60,7 @@ final class BftNetworkTest {
           Await.until(
               PATIENCE,
               () ->
-                  ChainNodeSight.of(network.state()).stream()
+                  ChainNodeStatus.of(network.state()).stream()
                       .allMatch(node -> node.block().isPresent())));
       for (StreamId stream : desk.streams()) {
         checkDeliveries(desk.deliveries(stream));
@@ -68,7 +68,7 @@ final class BftNetworkTest {
     }
   }
 
-  static void send(BridgeDesk desk, int side, int transfers) throws IOException {
+  static void send(TokenBridgeClient desk, int side, int transfers) throws IOException {
     String last = "";
     for (int i = 0; i < transfers; i++) {
       last =
@@ -84,7 +84,7 @@ final class BftNetworkTest {
     desk.awaitIndex(side, last);
   }
 
-  static void awaitArrival(BridgeDesk desk) {
+  static void awaitArrival(TokenBridgeClient desk) {
     for (StreamId stream : desk.streams()) {
       assertTrue(
           Await.until(PATIENCE, () -> executed(desk, stream).equals(sent(desk, stream))),
@@ -93,7 +93,7 @@ final class BftNetworkTest {
   }
 
   /** Asked again each time: receipts are sent meanwhile. */
-  private static List<Long> sent(BridgeDesk desk, StreamId stream) {
+  private static List<Long> sent(TokenBridgeClient desk, StreamId stream) {
     try {
       List<Long> sent = desk.sent(stream);
       assertEquals(LongStream.rangeClosed(1, sent.size()).boxed().toList(), sent);
@@ -103,7 +103,7 @@ final class BftNetworkTest {
     }
   }
 
-  private static List<Long> executed(BridgeDesk desk, StreamId stream) {
+  private static List<Long> executed(TokenBridgeClient desk, StreamId stream) {
     try {
       return desk.executions(stream).stream().map(StreamEvidence.Execution::index).toList();
     } catch (IOException away) {

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.demo.BridgeDesk;
 import dev.mallard.testnet.demo.DemoSend;
 import dev.mallard.testnet.demo.DemoTransfer.Asset;
 import dev.mallard.testnet.demo.Route;
 import dev.mallard.testnet.demo.SupplyEvidence;
+import dev.mallard.testnet.demo.TokenBridgeClient;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class BridgeSetupTest {
     try (NodelessNetwork network = new NodelessNetwork(temp, 71, 10, 11, 12)) {
       NetworkState state = network.state();
       network.startClocks();
-      try (BridgeDesk desk = BridgeDesk.open(state)) {
+      try (TokenBridgeClient desk = TokenBridgeClient.open(state)) {
         desk.approve(List.of(Asset.TOKEN));
         String token = state.sides().get(1).contracts().orElseThrow().token();
         assertEquals(1, index(desk, request(new Route(0, 1), DemoSend.NATIVE, desk.user())));
@@ -72,7 +72,7 @@ final class BridgeSetupTest {
     return new DemoSend(route, token, AMOUNT, recipient, 0, "0x");
   }
 
-  private static long index(BridgeDesk desk, DemoSend request) throws IOException {
+  private static long index(TokenBridgeClient desk, DemoSend request) throws IOException {
     return desk.awaitIndex(request.route().from(), desk.send(request));
   }
 

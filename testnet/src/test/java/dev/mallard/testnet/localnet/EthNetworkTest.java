@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.client.NodeApi;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.demo.BridgeDesk;
+import dev.mallard.testnet.demo.TokenBridgeClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -34,7 +34,7 @@ final class EthNetworkTest {
             StakeSpec.parse("1/1", 2),
             ChainFamily.parse("eth,evm"));
     try (LocalNetwork network = NetworkStarter.start(plan, BftChainTest::tell, begun -> {});
-        BridgeDesk desk = BridgeDesk.open(network.state())) {
+        TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
       NetworkState.Side side = network.state().sides().getFirst();
       EvmNode geth = new EvmNode(URI.create(side.rpcUrl()));
       NodeApi node = network.api(side.nodes().getFirst());
@@ -77,7 +77,7 @@ final class EthNetworkTest {
     }
   }
 
-  private static int executed(BridgeDesk desk) {
+  private static int executed(TokenBridgeClient desk) {
     try {
       return desk.executions(OUT).size();
     } catch (IOException away) {

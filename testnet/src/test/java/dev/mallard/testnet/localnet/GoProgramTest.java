@@ -29,7 +29,7 @@ final class GoProgramTest {
     Path sources = Files.createDirectories(temp.resolve("sources"));
     Files.writeString(sources.resolve("go.mod"), "module hello\n\ngo 1.25\n");
     Files.writeString(sources.resolve("main.go"), source);
-    return new GoProgram(BftChain.PROGRAM, sources, temp.resolve("cache"), Errand::run);
+    return new GoProgram(BftChain.PROGRAM, sources, temp.resolve("cache"), CommandResult::run);
   }
 
   private Path ready(GoProgram program) throws IOException, StartFailedException {
@@ -40,7 +40,7 @@ final class GoProgramTest {
   @Tag("system")
   void itIsBuiltOnceForTheSameSources() throws IOException, StartFailedException {
     Path built = ready(program(HELLO));
-    assertEquals("hello", Errand.run(List.of(built.toString())).output());
+    assertEquals("hello", CommandResult.run(List.of(built.toString())).output());
     assertEquals(1, progress.size(), progress::toString);
     assertEquals(built, ready(program(HELLO)));
     assertEquals(1, progress.size(), progress::toString);
@@ -62,10 +62,10 @@ final class GoProgramTest {
     GoProgram.Recipe recipe =
         new GoProgram.Recipe("chain", "other", "a second", "./other", "other");
     Path first = ready(root);
-    Path second = ready(new GoProgram(recipe, sources, temp.resolve("cache"), Errand::run));
+    Path second = ready(new GoProgram(recipe, sources, temp.resolve("cache"), CommandResult::run));
     assertEquals(first.resolveSibling("other"), second);
-    assertEquals("hello", Errand.run(List.of(first.toString())).output());
-    assertEquals("other", Errand.run(List.of(second.toString())).output());
+    assertEquals("hello", CommandResult.run(List.of(first.toString())).output());
+    assertEquals("other", CommandResult.run(List.of(second.toString())).output());
     Files.writeString(sources.resolve("other/main.go"), HELLO);
     assertFalse(root.isBuilt(), "the hash covers all packages");
   }
@@ -87,7 +87,7 @@ final class GoProgramTest {
             BftChain.PROGRAM,
             temp.resolve("sources"),
             temp.resolve("cache"),
-            command -> new Errand(false, "absent"));
+            command -> new CommandResult(false, "absent"));
     StartFailedException refused =
         assertThrows(StartFailedException.class, () -> ready(nothingHere));
     String message = String.valueOf(refused.getMessage());
@@ -111,9 +111,9 @@ final class GoProgramTest {
     assertTrue(missing.getFirst().contains("found: go version " + version), missing::toString);
   }
 
-  private static java.util.function.Function<List<String>, Errand> shell(String version) {
+  private static java.util.function.Function<List<String>, CommandResult> shell(String version) {
     return command ->
-        new Errand(
+        new CommandResult(
             true, command.contains("version") ? "go version " + version + " linux/amd64" : "");
   }
 

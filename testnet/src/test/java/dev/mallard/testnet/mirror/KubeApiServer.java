@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.localnet.ChildProcess;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
@@ -37,7 +37,7 @@ final class KubeApiServer implements AutoCloseable {
   /** It does not run yet. */
   KubeApiServer(NetworkFolder folder, int port) throws IOException, GeneralSecurityException {
     assertTrue(
-        Errand.run(List.of(PROGRAM, "--version")).isDone(),
+        CommandResult.run(List.of(PROGRAM, "--version")).isDone(),
         "kube-apiserver is not on the PATH: see CONTRIBUTING.md, or run .ci/run, which installs it");
     this.folder = folder;
     this.port = port;

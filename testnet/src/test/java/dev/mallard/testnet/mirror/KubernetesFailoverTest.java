@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyValue;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.FreePorts;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import java.io.IOException;
@@ -235,7 +235,7 @@ final class KubernetesFailoverTest {
   }
 
   private static String status(Site site) {
-    return Errand.mallard("mirror", "status", site.ledger()).output();
+    return CommandResult.mallard("mirror", "status", site.ledger()).output();
   }
 
   private static long versionOf(JsonNode object) {

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.mirror;
 
 import dev.mallard.testnet.localnet.Await;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
@@ -18,12 +18,12 @@ final class Operator {
 
   /** Runs a command that must succeed, and returns its output. */
   static String mallard(String... arguments) throws IOException {
-    return Errand.mallard((Object[]) arguments).orThrow();
+    return CommandResult.mallard((Object[]) arguments).orThrow();
   }
 
   /** What {@code mirror status --json} reports about a site's only link. */
   static JsonNode link(Site site) {
-    String status = Errand.mallard("mirror", "status", "--json", site.ledger()).output();
+    String status = CommandResult.mallard("mirror", "status", "--json", site.ledger()).output();
     return JsonMapper.shared().readTree(status).requiredAt("/chains/0/links/0");
   }
 

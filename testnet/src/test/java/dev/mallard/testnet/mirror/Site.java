@@ -10,7 +10,7 @@ import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.client.NodeApi;
 import dev.mallard.testnet.localnet.ChildProcess;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.EtcdChain;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NodeStart;
@@ -141,7 +141,7 @@ final class Site implements AutoCloseable {
       command.add("--initial-cluster=" + initialCluster());
       // The members get new ids, as those that joined a running cluster always do.
       command.add("--initial-cluster-token=restored");
-      Errand.must(command.toArray(String[]::new));
+      CommandResult.must(command.toArray(String[]::new));
     }
 
     private void startMember() throws StartFailedException {
@@ -249,7 +249,7 @@ final class Site implements AutoCloseable {
   /** Runs {@code etcdctl snapshot save}. */
   Path saveSnapshot() throws IOException {
     Path file = folder.chains().resolve("snapshot-" + id + ".db");
-    Errand.must(
+    CommandResult.must(
         etcd.toString(),
         "ctl",
         "--endpoints=" + hosts.getFirst().clientUrl(),

@@ -3,7 +3,7 @@ package dev.mallard.testnet.upgrade;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.localnet.Checkout;
-import dev.mallard.testnet.localnet.Errand;
+import dev.mallard.testnet.localnet.CommandResult;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ public final class ReleasedProgram {
 
   /** Runs a command, which must succeed. Nodes that it starts run the release too. */
   public static void run(String... arguments) throws IOException {
-    Errand done = Errand.run(command(arguments));
+    CommandResult done = CommandResult.run(command(arguments));
     assertTrue(done.isDone(), done::output);
   }
 

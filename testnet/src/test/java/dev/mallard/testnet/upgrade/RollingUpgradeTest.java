@@ -8,11 +8,11 @@ import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.demo.BridgeDesk;
 import dev.mallard.testnet.demo.HonestTraffic;
 import dev.mallard.testnet.demo.StreamEvidence;
 import dev.mallard.testnet.demo.StreamEvidence.DeliveryTransaction;
 import dev.mallard.testnet.demo.SupplyEvidence;
+import dev.mallard.testnet.demo.TokenBridgeClient;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
@@ -54,7 +54,7 @@ final class RollingUpgradeTest {
     String dir = "--dir=" + folder.root();
     ReleasedProgram.run("testnet", "up", "--stakes=1,1,1,1/1,1,1,1", dir);
     try (LocalNetwork network = LocalNetwork.view(folder);
-        BridgeDesk desk = BridgeDesk.open(network.state())) {
+        TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
       assertReleasedContracts(network.state());
       try (HonestTraffic traffic = HonestTraffic.start(network.state())) {
         awaitRecovery(network, traffic);

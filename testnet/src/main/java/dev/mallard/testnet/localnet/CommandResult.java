@@ -14,20 +14,20 @@ import java.util.stream.Stream;
  * @param isDone it said that it succeeded
  * @param output all that it printed, or why it did not run
  */
-public record Errand(boolean isDone, String output) {
+public record CommandResult(boolean isDone, String output) {
   /** Runs it in the current folder and waits. */
-  public static Errand run(List<String> command) {
+  public static CommandResult run(List<String> command) {
     try {
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
       process.getOutputStream().close();
       String output =
           new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-      return new Errand(process.waitFor() == 0, output);
+      return new CommandResult(process.waitFor() == 0, output);
     } catch (IOException absent) {
-      return new Errand(false, String.valueOf(absent.getMessage()));
+      return new CommandResult(false, String.valueOf(absent.getMessage()));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
-      return new Errand(false, "interrupted");
+      return new CommandResult(false, "interrupted");
     }
   }
 
@@ -37,19 +37,19 @@ public record Errand(boolean isDone, String output) {
    * @throws IOException with what it said, if it does not
    */
   public static void must(String... command) throws IOException {
-    Errand errand = run(List.of(command));
+    CommandResult errand = run(List.of(command));
     if (!errand.isDone()) {
       throw new IOException(String.join(" ", command) + ": " + errand.output());
     }
   }
 
   /** Runs a command of {@code mallard} in this process. */
-  public static Errand mallard(Object... arguments) {
+  public static CommandResult mallard(Object... arguments) {
     StringWriter said = new StringWriter();
     PrintWriter out = new PrintWriter(said);
     String[] words = Stream.of(arguments).map(String::valueOf).toArray(String[]::new);
     int code = Mallard.commandLineFor(words).setOut(out).setErr(out).execute(words);
-    return new Errand(code == 0, said.toString());
+    return new CommandResult(code == 0, said.toString());
   }
 
   /** The output of one that has succeeded; otherwise that is the exception's message. */

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Sends the demo's transfers. */
-public interface Teller {
+public interface TransferSender {
   /**
    * Hands a transfer to its chain; its transaction. Does not wait.
    *

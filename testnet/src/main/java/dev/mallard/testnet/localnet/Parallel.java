@@ -10,8 +10,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Runs a few tasks at once and waits for all of them. */
-public final class SideBySide {
-  private SideBySide() {}
+public final class Parallel {
+  private Parallel() {}
 
   /** The results in order; the first failure is thrown once all have ended. */
   public static <T> List<T> run(List<Callable<T>> tasks) throws IOException, StartFailedException {

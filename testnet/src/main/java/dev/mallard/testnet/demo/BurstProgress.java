@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The ways that a burst goes, and what the chains have of it so far. */
-final class Directions {
-  private final BridgeDesk desk;
+final class BurstProgress {
+  private final TokenBridgeClient desk;
   private final List<Direction> directions = new ArrayList<>();
 
   /**
@@ -21,7 +21,7 @@ final class Directions {
       StreamId stream, long sentBefore, long executedBefore, long lastBefore) {}
 
   /** From now on. */
-  Directions(BridgeDesk desk, List<Route> routes) throws IOException {
+  BurstProgress(TokenBridgeClient desk, List<Route> routes) throws IOException {
     this.desk = desk;
     for (Route route : routes) {
       StreamId stream = desk.stream(route);

@@ -11,10 +11,10 @@ import java.util.OptionalLong;
  * @param condition a word for tables
  * @param block the newest that it has; empty if it makes none
  */
-public record ChainNodeSight(NetworkState.ChainNode node, String condition, OptionalLong block) {
+public record ChainNodeStatus(NetworkState.ChainNode node, String condition, OptionalLong block) {
 
   /** Looks at all of a network at once: a node that hangs takes seconds. */
-  public static List<ChainNodeSight> of(NetworkState state) {
+  public static List<ChainNodeStatus> of(NetworkState state) {
     return state.sides().stream()
         .flatMap(side -> side.chainNodes().stream().map(node -> Map.entry(side, node)))
         .toList()
@@ -23,15 +23,15 @@ public record ChainNodeSight(NetworkState.ChainNode node, String condition, Opti
         .toList();
   }
 
-  private static ChainNodeSight of(NetworkState.Side side, NetworkState.ChainNode node) {
+  private static ChainNodeStatus of(NetworkState.Side side, NetworkState.ChainNode node) {
     Optional<ChildProcess> process = node.process().attach();
     if (process.isEmpty()) {
-      return new ChainNodeSight(node, "DOWN", OptionalLong.empty());
+      return new ChainNodeStatus(node, "DOWN", OptionalLong.empty());
     }
     if (process.get().isPaused()) {
-      return new ChainNodeSight(node, "HALTED", OptionalLong.empty());
+      return new ChainNodeStatus(node, "HALTED", OptionalLong.empty());
     }
     OptionalLong block = side.height(node);
-    return new ChainNodeSight(node, block.isPresent() ? "runs" : "SILENT", block);
+    return new ChainNodeStatus(node, block.isPresent() ? "runs" : "SILENT", block);
   }
 }

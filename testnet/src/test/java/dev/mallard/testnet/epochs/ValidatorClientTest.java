@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("system")
-final class ValidatorDeskTest {
+final class ValidatorClientTest {
   private static final Duration EPOCH = Duration.ofSeconds(11);
 
   /** A bond is paid back whole, so less stake is a new bond. */
@@ -30,14 +30,14 @@ final class ValidatorDeskTest {
       Node node = side.nodes().get(2);
       network.sayAwake();
       network.pass(0, EPOCH);
-      try (ValidatorDesk desk = new ValidatorDesk(network.folder(), side)) {
+      try (ValidatorClient desk = new ValidatorClient(network.folder(), side)) {
         desk.change(node, BigInteger.ZERO);
         desk.endEpoch();
         assertEquals(BigInteger.valueOf(90), desk.outlook().total());
         network.takeUp(0);
         network.pass(0, EPOCH);
         desk.change(node, BigInteger.TEN);
-        EpochOutlook.Member back = ValidatorDesk.member(desk.outlook(), node).orElseThrow();
+        EpochOutlook.Member back = ValidatorClient.member(desk.outlook(), node).orElseThrow();
         assertEquals(BigInteger.TEN, back.bonded());
         network.pass(0, EPOCH);
         desk.endEpoch();
@@ -56,7 +56,7 @@ final class ValidatorDeskTest {
       Side side = running.state().sides().getFirst();
       network.sayAwake();
       network.pass(0, EPOCH);
-      try (ValidatorDesk desk = new ValidatorDesk(network.folder(), side);
+      try (ValidatorClient desk = new ValidatorClient(network.folder(), side);
           EpochRecords records = new EpochRecords(side, running.state().others(side))) {
         desk.fund(next);
         desk.replaceKey(side.nodes().get(1), next);

@@ -28,7 +28,7 @@ import org.web3j.utils.Numeric;
  * Sends through the TokenBridge contracts of all chains as a test account, and reads what came of
  * it.
  */
-public final class BridgeDesk implements Teller, ChainTruth, AutoCloseable {
+public final class TokenBridgeClient implements TransferSender, ChainTruth, AutoCloseable {
   private static final String NATIVE = "0x0000000000000000000000000000000000000000";
 
   /** Who gets refunds, unless somebody else is named. */
@@ -45,9 +45,9 @@ public final class BridgeDesk implements Teller, ChainTruth, AutoCloseable {
   private static final BigInteger UNLIMITED = BigInteger.TWO.pow(255);
 
   private final List<Counter> counters;
-  private final SupplyBooks supplies;
+  private final SupplyAccounting supplies;
 
-  private BridgeDesk(List<Counter> counters, SupplyBooks supplies) {
+  private TokenBridgeClient(List<Counter> counters, SupplyAccounting supplies) {
     this.counters = List.copyOf(counters);
     this.supplies = supplies;
   }
@@ -83,12 +83,12 @@ public final class BridgeDesk implements Teller, ChainTruth, AutoCloseable {
   }
 
   /** A desk for a running network. */
-  public static BridgeDesk open(NetworkState state) throws IOException {
+  public static TokenBridgeClient open(NetworkState state) throws IOException {
     return open(state, /* knowsPast= */ true);
   }
 
   /** Without the past it reads no blocks before the newest: an old network has many. */
-  static BridgeDesk open(NetworkState state, boolean knowsPast) throws IOException {
+  static TokenBridgeClient open(NetworkState state, boolean knowsPast) throws IOException {
     List<Counter> counters = new ArrayList<>();
     for (NetworkState.Side side : state.sides()) {
       ChainClient chain = ChainClient.open(side.chainId(), rpcUrl(side));
@@ -98,7 +98,7 @@ public final class BridgeDesk implements Teller, ChainTruth, AutoCloseable {
               chain, contracts, knowsPast ? contracts.deploymentBlock() : chain.latestBlock());
       counters.add(new Counter(side, chain, Wallet.open(chain, NetworkPlan.USER), logs));
     }
-    return new BridgeDesk(counters, SupplyBooks.open(counters));
+    return new TokenBridgeClient(counters, SupplyAccounting.open(counters));
   }
 
   private static String rpcUrl(NetworkState.Side side) {

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.testnet.demo.BridgeDesk.Counter;
+import dev.mallard.testnet.demo.TokenBridgeClient.Counter;
 import dev.mallard.testnet.localnet.NetworkState;
 import dev.mallard.testnet.localnet.NetworkState.Contracts;
 import java.io.IOException;
@@ -15,13 +15,13 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
  * follow the one account that sends: what it had is what it has, what it paid for gas and to the
  * Outbox, and what stands for its coins on the others.
  */
-final class SupplyBooks {
+final class SupplyAccounting {
   private final List<Counter> counters;
   private final List<BigInteger> coinsBefore;
   private final List<BigInteger> tokensBefore;
   private final List<List<String>> paid = new ArrayList<>();
 
-  private SupplyBooks(
+  private SupplyAccounting(
       List<Counter> counters, List<BigInteger> coinsBefore, List<BigInteger> tokensBefore) {
     this.counters = List.copyOf(counters);
     this.coinsBefore = List.copyOf(coinsBefore);
@@ -29,14 +29,14 @@ final class SupplyBooks {
     counters.forEach(counter -> paid.add(new ArrayList<>()));
   }
 
-  static SupplyBooks open(List<Counter> counters) throws IOException {
+  static SupplyAccounting open(List<Counter> counters) throws IOException {
     List<BigInteger> coins = new ArrayList<>();
     List<BigInteger> tokens = new ArrayList<>();
     for (Counter home : counters) {
       coins.add(coins(home).add(wrapped(counters, home, NetworkState.Wrapped::coin)));
       tokens.add(tokens(counters, home));
     }
-    return new SupplyBooks(counters, coins, tokens);
+    return new SupplyAccounting(counters, coins, tokens);
   }
 
   /** A transaction of the account whose gas it pays. */

@@ -27,7 +27,7 @@ import org.web3j.tx.gas.DefaultGasProvider;
  * account that has set the chain up; where the chain has a staking module, validators' operators
  * delegate there instead.
  */
-public final class ValidatorDesk implements AutoCloseable {
+public final class ValidatorClient implements AutoCloseable {
   /** For an epoch to end, all chains to hear of it, and the bond to be free. */
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -46,7 +46,7 @@ public final class ValidatorDesk implements AutoCloseable {
   private final Optional<Path> homes;
 
   /** Opens the chain of a side. */
-  public ValidatorDesk(NetworkFolder folder, Side side) {
+  public ValidatorClient(NetworkFolder folder, Side side) {
     this.folder = folder;
     this.chain = ChainClient.open(side.chainId(), side.rpcUrl());
     this.address = BridgeAddress.fromHex(side.contracts().orElseThrow().registry());

@@ -3,7 +3,7 @@ package dev.mallard.testnet.demo;
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.testnet.epochs.EpochChange;
 import dev.mallard.testnet.epochs.EpochRecords;
-import dev.mallard.testnet.epochs.ValidatorDesk;
+import dev.mallard.testnet.epochs.ValidatorClient;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState.Node;
@@ -21,7 +21,7 @@ import java.util.OptionalInt;
  * Changes who validates one chain of a running network. Each new key gets a node of its own; nodes
  * of who has left run on.
  */
-final class Turnover implements AutoCloseable {
+final class ValidatorRotation implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   /** Between two looks at all validators, which are many questions. */
@@ -30,14 +30,14 @@ final class Turnover implements AutoCloseable {
   private final LocalNetwork network;
   private final int side;
   private final Progress progress;
-  private final ValidatorDesk desk;
+  private final ValidatorClient desk;
   private final List<String> impossible = new ArrayList<>();
 
-  Turnover(LocalNetwork network, int side, Progress progress) {
+  ValidatorRotation(LocalNetwork network, int side, Progress progress) {
     this.network = network;
     this.side = side;
     this.progress = progress;
-    this.desk = new ValidatorDesk(network.folder(), side());
+    this.desk = new ValidatorClient(network.folder(), side());
   }
 
   private Side side() {
@@ -124,7 +124,7 @@ final class Turnover implements AutoCloseable {
         "an epoch begins with the new validators",
         () -> {
           EpochOutlook outlook = desk.outlook();
-          if (outlook.members().stream().allMatch(Turnover::isInForce)) {
+          if (outlook.members().stream().allMatch(ValidatorRotation::isInForce)) {
             return true;
           }
           if (outlook.members().stream().allMatch(member -> counts(member, outlook))) {
