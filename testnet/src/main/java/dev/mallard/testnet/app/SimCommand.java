@@ -5,7 +5,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.Shrinker;
 import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.mutants.Mutants;
-import dev.mallard.testnet.sim.mutants.Planted;
+import dev.mallard.testnet.sim.mutants.NamedMutant;
 import dev.mallard.testnet.sim.plan.PlanException;
 import dev.mallard.testnet.sim.plan.PlanFile;
 import dev.mallard.testnet.sim.plan.SideSpec;
@@ -161,21 +161,21 @@ final class SimCommand implements Callable<Integer> {
     }
   }
 
-  private Mutant planted() {
+  private Mutant mutant() {
     String name = options.mutant;
     if (name == null) {
       return Mutant.NONE;
     }
     return Mutants.all().stream()
-        .filter(planted -> planted.name().equals(name))
+        .filter(named -> named.name().equals(name))
         .findFirst()
-        .map(Planted::mutant)
+        .map(NamedMutant::mutant)
         .orElseThrow(() ->
             wrong(
                 "--mutant: there is no '"
                     + name
                     + "'; there are "
-                    + String.join(", ", Mutants.all().stream().map(Planted::name).toList())));
+                    + String.join(", ", Mutants.all().stream().map(NamedMutant::name).toList())));
   }
 
   private ParameterException wrong(String message) {
@@ -240,7 +240,7 @@ final class SimCommand implements Callable<Integer> {
 
   private int tell(SimPlan plan, PrintWriter out) throws IOException {
     boolean isTraced = options.isTold() || options.svg != null;
-    Simulation.Result result = Simulation.run(plan, planted(), isTraced);
+    Simulation.Result result = Simulation.run(plan, mutant(), isTraced);
     TraceText.Detail detail = options.isAll() ? TraceText.Detail.ALL : TraceText.Detail.FOLDED;
     if (options.isTold()) {
       out.print(TraceText.of(result, detail));
@@ -270,7 +270,7 @@ final class SimCommand implements Callable<Integer> {
   }
 
   private int shrink(SimPlan plan, RunLog log) throws IOException {
-    Optional<Shrinker.Shrunk> shrunk = Shrinker.of(planted(), options.runs, log::say).shrink(plan);
+    Optional<Shrinker.Shrunk> shrunk = Shrinker.of(mutant(), options.runs, log::say).shrink(plan);
     if (shrunk.isEmpty()) {
       log.say("seed " + plan.seed() + " breaks no guarantee: there is nothing to shrink");
       return Exit.OK;

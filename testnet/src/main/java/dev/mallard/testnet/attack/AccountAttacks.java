@@ -87,7 +87,7 @@ final class AccountAttacks {
       scene.say(
           transactions * burst.messages()
               + " messages cost "
-              + coins(before.subtract(chain.balance(wallet.address())))
+              + tokens(before.subtract(chain.balance(wallet.address())))
               + " native tokens");
     }
   }
@@ -96,7 +96,7 @@ final class AccountAttacks {
     node.order("evm_setBlockGasLimit", "0x" + Long.toHexString(gas));
   }
 
-  private static String coins(BigInteger wei) {
+  private static String tokens(BigInteger wei) {
     return new BigDecimal(wei, 18).setScale(3, RoundingMode.UP).toPlainString();
   }
 

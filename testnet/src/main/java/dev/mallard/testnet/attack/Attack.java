@@ -18,7 +18,7 @@ public record Attack(String name, Attacker attacker, String what, Deed deed) {
     CLIENT("a REST client"),
     /** One validator of each side, with its real keys: its own node is stopped meanwhile. */
     VALIDATOR("a validator"),
-    /** Has an account and some coins. */
+    /** Has an account and a balance. */
     ACCOUNT("an account");
 
     private final String words;

@@ -82,9 +82,9 @@ public record AttackResult(
     return complaints().isEmpty();
   }
 
-  private static void check(List<String> found, boolean held, String mistake) {
+  private static void check(List<String> found, boolean held, String complaint) {
     if (!held) {
-      found.add(mistake);
+      found.add(complaint);
     }
   }
 }

@@ -24,8 +24,8 @@ import java.util.OptionalInt;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
- * Attacks on one network, while honest transfers go on. One validator of each side lies if an
- * attack needs it: its node is stopped until the end.
+ * Attacks on one network, while honest transfers go on. One validator of each side is Byzantine if
+ * an attack needs it: its node is stopped until the end.
  */
 public final class AttackRun implements AutoCloseable {
   private static final Duration USUAL = Duration.ofSeconds(20);
@@ -34,25 +34,25 @@ public final class AttackRun implements AutoCloseable {
   /** In which the largest backlog that attackers pay for is delivered. */
   private static final Duration BACKLOG = Duration.ofMinutes(5);
 
-  private static final Duration START_PATIENCE = Duration.ofMinutes(2);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final LocalNetwork network;
   private final Progress progress;
-  private final Duration patience;
+  private final Duration timeout;
   private final NodeWatch watch;
   private final HonestTraffic traffic;
-  private final List<LyingNode> liars = new ArrayList<>();
+  private final List<ByzantineValidator> attackers = new ArrayList<>();
   private Latencies usual = new Latencies(0, 0, 0, 0);
 
   /**
    * Begins with honest transfers.
    *
-   * @param patience until all must be as before, from an attack's end on
+   * @param timeout until all must be as before, from an attack's end on
    */
-  public AttackRun(LocalNetwork network, Progress progress, Duration patience) throws IOException {
+  public AttackRun(LocalNetwork network, Progress progress, Duration timeout) throws IOException {
     this.network = network;
     this.progress = progress;
-    this.patience = patience;
+    this.timeout = timeout;
     this.watch = new NodeWatch(network);
     this.traffic = HonestTraffic.start(network.state());
   }
@@ -62,28 +62,28 @@ public final class AttackRun implements AutoCloseable {
     long begin = System.currentTimeMillis();
     progress.onStep("sending honest transfers, to know how long they take");
     Await.until(
-        START_PATIENCE,
+        START_TIMEOUT,
         () ->
             System.currentTimeMillis() - begin > USUAL.toMillis()
                 && traffic.hasCrossedSince(begin));
     usual = traffic.times(begin, begin + USUAL.toMillis() / 2);
   }
 
-  /** Takes the places of the validators that will lie; the others have time to notice. */
-  private void becomeLiars() throws IOException {
+  /** Takes the places of the validators that will be Byzantine; the others have time to notice. */
+  private void replaceValidators() throws IOException {
     List<NetworkState.Side> sides = network.state().sides();
     for (int side = 0; side < sides.size(); side++) {
-      becomeLiar(side, sides.get(side));
+      replaceValidator(side, sides.get(side));
     }
   }
 
-  private void becomeLiar(int number, NetworkState.Side side) throws IOException {
+  private void replaceValidator(int number, NetworkState.Side side) throws IOException {
     OptionalInt index =
         Victims.choose(side.nodes().stream().map(node -> new BigInteger(node.stake())).toList());
     if (index.isPresent()) {
       NetworkState.Node node = side.nodes().get(index.getAsInt());
       network.killNode(number, index.getAsInt());
-      liars.add(new LyingNode(side, network.state().others(side), node));
+      attackers.add(new ByzantineValidator(side, network.state().others(side), node));
       progress.onStep(node.process().name() + " is stopped; a Byzantine node has its keys");
     }
   }
@@ -91,9 +91,9 @@ public final class AttackRun implements AutoCloseable {
   /** Runs attacks at once and for so long, and waits until all is as before. */
   public AttackResult run(String name, List<Attack> attacks, Duration time)
       throws IOException, StartFailedException {
-    boolean withLiars = attacks.stream().anyMatch(a -> a.attacker() == Attacker.VALIDATOR);
-    if (withLiars && liars.isEmpty()) {
-      becomeLiars();
+    boolean withByzantine = attacks.stream().anyMatch(a -> a.attacker() == Attacker.VALIDATOR);
+    if (withByzantine && attackers.isEmpty()) {
+      replaceValidators();
     }
     progress.onStep(
         name
@@ -105,9 +105,9 @@ public final class AttackRun implements AutoCloseable {
     long begin = System.currentTimeMillis();
     long beginNanos = System.nanoTime();
     double cpuBefore = ownCpuSeconds();
-    try (Scene scene = new Scene(network, watch, liars, progress)) {
+    try (Scene scene = new Scene(network, watch, attackers, progress)) {
       honest().forEach(watched -> meters.add(new NodeMeter(current(watched))));
-      if (withLiars) {
+      if (withByzantine) {
         scene.lanes().open();
       }
       for (Attack attack : attacks) {
@@ -123,7 +123,7 @@ public final class AttackRun implements AutoCloseable {
     long end = System.currentTimeMillis();
     boolean paid = attacks.stream().anyMatch(a -> a.attacker() == Attacker.ACCOUNT);
     boolean recovered =
-        Await.until(paid ? BACKLOG : patience, () -> isWell() && traffic.isSettledBefore(end));
+        Await.until(paid ? BACKLOG : timeout, () -> isWell() && traffic.isSettledBefore(end));
     long recoveredMillis = recovered ? System.currentTimeMillis() - end : -1;
     AttackResult result =
         new AttackResult(
@@ -135,7 +135,7 @@ public final class AttackRun implements AutoCloseable {
             paid,
             cpuPercent);
     if (!recovered) {
-      mend();
+      repair();
     }
     return result;
   }
@@ -150,7 +150,7 @@ public final class AttackRun implements AutoCloseable {
 
   private List<NodeWatch.Watched> honest() {
     return watch.nodes().stream()
-        .filter(watched -> liars.stream().noneMatch(liar -> liar.isAt(watched.node())))
+        .filter(watched -> attackers.stream().noneMatch(attacker -> attacker.isAt(watched.node())))
         .toList();
   }
 
@@ -186,7 +186,7 @@ public final class AttackRun implements AutoCloseable {
    *
    * @return whether all is well then
    */
-  private boolean mend() throws IOException, StartFailedException {
+  private boolean repair() throws IOException, StartFailedException {
     watch.refresh();
     for (NodeWatch.Watched watched : honest()) {
       if (!isWell(watched)) {
@@ -194,7 +194,7 @@ public final class AttackRun implements AutoCloseable {
       }
     }
     long now = System.currentTimeMillis();
-    boolean well = Await.until(START_PATIENCE, () -> isWell() && traffic.hasCrossedSince(now));
+    boolean well = Await.until(START_TIMEOUT, () -> isWell() && traffic.hasCrossedSince(now));
     if (!well) {
       progress.onStep("the network does not recover; its logs are in " + network.folder().logs());
     }
@@ -210,27 +210,27 @@ public final class AttackRun implements AutoCloseable {
   }
 
   /**
-   * Gives the liars' places back to their own nodes, while strangers stand in the way: a validator
-   * that starts again must reach its peers all the same.
+   * Gives the Byzantine validators' places back to their own nodes, while unauthenticated clients
+   * stand in the way: a validator that starts again must reach its peers all the same.
    *
    * @return whether all nodes but the slashed ones are ready then, and transfers arrive
    */
   public boolean restore() throws IOException, StartFailedException {
-    if (liars.isEmpty()) {
-      becomeLiars();
+    if (attackers.isEmpty()) {
+      replaceValidators();
     }
-    for (LyingNode liar : List.copyOf(liars)) {
-      if (isSlashed(liar)) {
-        progress.onStep(liar.node().process().name() + " was slashed for equivocation");
+    for (ByzantineValidator attacker : List.copyOf(attackers)) {
+      if (isSlashed(attacker)) {
+        progress.onStep(attacker.node().process().name() + " was slashed for equivocation");
       } else {
-        liars.remove(liar);
+        attackers.remove(attacker);
       }
     }
     progress.onStep(
         "the stopped nodes come back, while unauthenticated clients fill all peer ports");
     try (Scene crowd = new Scene(network, watch, List.of(), progress)) {
       StrangerAttacks.crowd(crowd, honest().stream().map(NodeWatch.Watched::node).toList());
-      boolean isWell = mend();
+      boolean isWell = repair();
       for (NodeWatch.Watched watched : watch.nodes()) {
         if (!honest().contains(watched)) {
           restart(watched); // commands need every process of the network
@@ -241,13 +241,13 @@ public final class AttackRun implements AutoCloseable {
   }
 
   /** Its node would not be ready again: it is no validator from the next epoch on. */
-  private boolean isSlashed(LyingNode liar) throws IOException {
-    NetworkState.Side side = network.state().side(liar.id().rsm().value());
+  private boolean isSlashed(ByzantineValidator attacker) throws IOException {
+    NetworkState.Side side = network.state().side(attacker.id().rsm().value());
     String registry = side.contracts().orElseThrow().registry();
     try (ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl())) {
       return Views.ask(
           StakeRegistry.load(registry, chain.web3j(), chain.reader(), new DefaultGasProvider())
-              .isSlashed(liar.node().key()));
+              .isSlashed(attacker.node().key()));
     }
   }
 

@@ -13,8 +13,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one liar tells one node. There is one connection between two validators, so attacks take
- * turns at it.
+ * What one Byzantine validator tells one node. There is one connection between two validators, so
+ * attacks take turns at it.
  */
 final class Lane {
   private static final long TURN_NANOS = Duration.ofSeconds(1).toNanos();
@@ -25,7 +25,7 @@ final class Lane {
   private static final int CONNECT_MILLIS_MAX = 2_000;
 
   private final Scene scene;
-  private final LyingNode liar;
+  private final ByzantineValidator attacker;
   private final ReplicaId victim;
   private final NetworkState.Node node;
   private final Falsehoods falsehoods;
@@ -34,22 +34,22 @@ final class Lane {
   private volatile long turnNanos;
   private int told;
 
-  Lane(Scene scene, LyingNode liar, ReplicaId victim, NetworkState.Node node) {
+  Lane(Scene scene, ByzantineValidator attacker, ReplicaId victim, NetworkState.Node node) {
     this.scene = scene;
-    this.liar = liar;
+    this.attacker = attacker;
     this.victim = victim;
     this.node = node;
-    this.falsehoods = new Falsehoods(31L * liar.id().hashCode() + victim.hashCode());
+    this.falsehoods = new Falsehoods(31L * attacker.id().hashCode() + victim.hashCode());
   }
 
   /** A part of an attack, said again and again. */
   @FunctionalInterface
-  interface Lie {
+  interface Step {
     void tell(Lane lane, PeerLine line) throws IOException;
   }
 
-  LyingNode liar() {
-    return liar;
+  ByzantineValidator attacker() {
+    return attacker;
   }
 
   ReplicaId victim() {
@@ -58,7 +58,7 @@ final class Lane {
 
   /** Whether both validate the same chain. */
   boolean isLocal() {
-    return victim.rsm().equals(liar.id().rsm());
+    return victim.rsm().equals(attacker.id().rsm());
   }
 
   /** All honest nodes. */
@@ -87,14 +87,14 @@ final class Lane {
     line = called;
   }
 
-  /** Tells a lie for a while, as soon as it is its turn. */
-  void take(Lie lie, Duration pause) throws IOException {
+  /** Repeats a step for a while, as soon as it is its turn. */
+  void take(Step step, Duration pause) throws IOException {
     turns.lock();
     try {
       turnNanos = System.nanoTime();
       PeerLine open = open();
       while (!scene.isOver() && System.nanoTime() - turnNanos < TURN_NANOS) {
-        lie.tell(this, open);
+        step.tell(this, open);
         scene.pause(pause);
       }
     } finally {
@@ -107,7 +107,7 @@ final class Lane {
     if (current != null && current.isOpen()) {
       return current;
     }
-    if (liar.id().compareTo(victim) > 0) {
+    if (attacker.id().compareTo(victim) > 0) {
       throw new IOException(victim + " has not called yet");
     }
     Socket socket = new Socket();
@@ -115,7 +115,7 @@ final class Lane {
       socket.connect(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), node.peerPort()),
           CONNECT_MILLIS_MAX);
-      PeerLine dialed = PeerLine.dial(scene, liar, this, socket);
+      PeerLine dialed = PeerLine.dial(scene, attacker, this, socket);
       line = dialed;
       return dialed;
     } catch (IOException refused) {

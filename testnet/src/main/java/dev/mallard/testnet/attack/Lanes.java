@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The connections of liars with all honest nodes; answers at the liars' ports. */
+/**
+ * The connections of Byzantine validators with all honest nodes; answers at the Byzantine
+ * validators' ports.
+ */
 final class Lanes {
   private static final int BACKLOG = 64;
 
@@ -21,13 +24,13 @@ final class Lanes {
 
   Lanes(Scene scene) {
     this.scene = scene;
-    for (LyingNode liar : scene.liars()) {
+    for (ByzantineValidator attacker : scene.attackers()) {
       for (NetworkState.Side side : scene.network().state().sides()) {
         for (NetworkState.Node node : side.nodes()) {
           if (scene.isHonest(node)) {
             ReplicaId victim =
                 new ReplicaId(new RsmId(side.chainId()), BridgeAddress.fromHex(node.key()));
-            lanes.add(new Lane(scene, liar, victim, node));
+            lanes.add(new Lane(scene, attacker, victim, node));
           }
         }
       }
@@ -38,29 +41,30 @@ final class Lanes {
     return lanes;
   }
 
-  /** Takes calls from nodes that dial the liars. */
+  /** Takes calls from nodes that dial the Byzantine validators. */
   void open() throws IOException {
-    for (LyingNode liar : scene.liars()) {
+    for (ByzantineValidator attacker : scene.attackers()) {
       ServerSocket door =
           scene.keep(
-              new ServerSocket(liar.node().peerPort(), BACKLOG, InetAddress.getLoopbackAddress()));
-      scene.repeat(1, Duration.ZERO, number -> answer(liar, door.accept()));
+              new ServerSocket(
+                  attacker.node().peerPort(), BACKLOG, InetAddress.getLoopbackAddress()));
+      scene.repeat(1, Duration.ZERO, number -> answer(attacker, door.accept()));
     }
   }
 
-  private void answer(LyingNode liar, Socket accepted) {
+  private void answer(ByzantineValidator attacker, Socket accepted) {
     scene.start(() -> {
       try {
-        onCall(liar, PeerLine.answer(scene, liar, accepted));
+        onCall(attacker, PeerLine.answer(scene, attacker, accepted));
       } catch (IOException gone) {
         // it will call again
       }
     });
   }
 
-  private void onCall(LyingNode liar, PeerLine line) {
+  private void onCall(ByzantineValidator attacker, PeerLine line) {
     lanes.stream()
-        .filter(lane -> lane.liar() == liar && lane.victim().key().equals(line.caller()))
+        .filter(lane -> lane.attacker() == attacker && lane.victim().key().equals(line.caller()))
         .forEach(lane -> lane.onCall(line));
   }
 

@@ -21,8 +21,8 @@ import javax.net.ssl.SSLSocket;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * A liar's connection with a node. It begins as it should, with a Hello of the validator's own key;
- * from there on it carries whatever it is given, frames or not.
+ * A Byzantine validator's connection with a node. It begins as it should, with a Hello of the
+ * validator's own key; from there on it carries whatever it is given, frames or not.
  */
 final class PeerLine implements Closeable {
   private static final FrameCodec CODEC = new FrameCodec(WireLimits.defaults());
@@ -46,25 +46,27 @@ final class PeerLine implements Closeable {
     this.in = new DataInputStream(tls.getInputStream());
   }
 
-  /** The liar calls a node. */
-  static PeerLine dial(Scene scene, LyingNode liar, Lane lane, Socket connected)
+  /** The Byzantine validator calls a node. */
+  static PeerLine dial(Scene scene, ByzantineValidator attacker, Lane lane, Socket connected)
       throws IOException {
-    PeerLine line = secure(scene, liar, connected, true);
-    line.send(List.of(liar.hello(lane.victim())));
+    PeerLine line = secure(scene, attacker, connected, true);
+    line.send(List.of(attacker.hello(lane.victim())));
     line.readHello();
     return line.begin();
   }
 
-  /** A node has called the liar; its Hello says who. */
-  static PeerLine answer(Scene scene, LyingNode liar, Socket accepted) throws IOException {
-    PeerLine line = secure(scene, liar, accepted, false);
+  /** A node has called the Byzantine validator; its Hello says who. */
+  static PeerLine answer(Scene scene, ByzantineValidator attacker, Socket accepted)
+      throws IOException {
+    PeerLine line = secure(scene, attacker, accepted, false);
     PeerMessage.Hello hello = line.readHello();
-    line.caller = LyingNode.signer(hello, line.keyOfNode());
-    line.send(List.of(liar.hello(new ReplicaId(hello.said().rsm(), line.caller))));
+    line.caller = ByzantineValidator.signer(hello, line.keyOfNode());
+    line.send(List.of(attacker.hello(new ReplicaId(hello.said().rsm(), line.caller))));
     return line.begin();
   }
 
-  private static PeerLine secure(Scene scene, LyingNode liar, Socket socket, boolean asClient)
+  private static PeerLine secure(
+      Scene scene, ByzantineValidator attacker, Socket socket, boolean asClient)
       throws IOException {
     socket.setTcpNoDelay(true);
     socket.setSoTimeout(GREETING_MILLIS_MAX);
@@ -72,7 +74,10 @@ final class PeerLine implements Closeable {
     scene.keep(socket);
     SSLSocket tls =
         (SSLSocket)
-            liar.tls().getSocketFactory().createSocket(socket, "localhost", socket.getPort(), true);
+            attacker
+                .tls()
+                .getSocketFactory()
+                .createSocket(socket, "localhost", socket.getPort(), true);
     tls.setUseClientMode(asClient);
     tls.setNeedClientAuth(!asClient);
     tls.startHandshake();

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 final class Scene implements AutoCloseable {
   private final LocalNetwork network;
   private final NodeWatch watch;
-  private final List<LyingNode> liars;
+  private final List<ByzantineValidator> attackers;
   private final CountDownLatch over = new CountDownLatch(1);
   private final Progress progress;
   private final Lanes lanes;
@@ -36,10 +36,14 @@ final class Scene implements AutoCloseable {
    *
    * @param watch asked again every now and then by whoever runs the attacks
    */
-  Scene(LocalNetwork network, NodeWatch watch, List<LyingNode> liars, Progress progress) {
+  Scene(
+      LocalNetwork network,
+      NodeWatch watch,
+      List<ByzantineValidator> attackers,
+      Progress progress) {
     this.network = network;
     this.watch = watch;
-    this.liars = List.copyOf(liars);
+    this.attackers = List.copyOf(attackers);
     this.progress = progress;
     this.lanes = new Lanes(this);
   }
@@ -60,11 +64,11 @@ final class Scene implements AutoCloseable {
     return watch;
   }
 
-  List<LyingNode> liars() {
-    return liars;
+  List<ByzantineValidator> attackers() {
+    return attackers;
   }
 
-  /** From each liar to each honest node. */
+  /** From each Byzantine validator to each honest node. */
   Lanes lanes() {
     return lanes;
   }
@@ -79,7 +83,7 @@ final class Scene implements AutoCloseable {
   }
 
   boolean isHonest(NetworkState.Node node) {
-    return liars.stream().noneMatch(liar -> liar.isAt(node));
+    return attackers.stream().noneMatch(attacker -> attacker.isAt(node));
   }
 
   /** To whoever looks on. */
@@ -128,7 +132,7 @@ final class Scene implements AutoCloseable {
   }
 
   /**
-   * Keeps so many attempts under way, each on its own thread, until the scene is over.
+   * Keeps so many attempts in flight, each on its own thread, until the scene is over.
    *
    * @param pause after each, so that attackers don't win by using up this machine
    */

@@ -42,72 +42,72 @@ final class ValidatorAttacks {
 
   static List<Attack> all() {
     return List.of(
-        lie(
+        attack(
             "junk-certificates",
             "sends certificates with 4096 signatures that nobody made",
             Duration.ofMillis(50),
             ValidatorAttacks::tellJunkCertificate),
-        lie(
+        attack(
             "false-bundles",
             "sends bundles that nobody sent",
             Duration.ofMillis(20),
             ValidatorAttacks::tellFalseBundles),
-        lie(
+        attack(
             "bad-signatures",
             "sends acks and attestations that nobody signed",
             Duration.ofMillis(20),
             ValidatorAttacks::tellBadSignatures),
-        lie(
+        attack(
             "far-attestations",
             "signs bundles far ahead of its chain",
             Duration.ofMillis(20),
             ValidatorAttacks::tellFarAttestations),
-        lie(
+        attack(
             "equivocation",
             "signs two different bundles for each number",
             Duration.ofMillis(20),
             ValidatorAttacks::tellTwoStories),
-        lie(
+        attack(
             "false-acks",
             "acknowledges what was never sent, and nothing, in turn",
             Duration.ofMillis(20),
             ValidatorAttacks::tellFalseAcks),
-        lie(
+        attack(
             "false-news",
             "announces bundles that there will never be, and asks for all there were",
             Duration.ofMillis(10),
             ValidatorAttacks::tellFalseNews),
-        lie(
+        attack(
             "other-epochs",
             "speaks for epochs that are over, and for those to come",
             Duration.ofMillis(20),
             ValidatorAttacks::tellOfOtherEpochs),
-        lie(
+        attack(
             "renewals",
             "asks for new signatures of all there was, and signs what nobody has asked for",
             Duration.ofMillis(10),
             ValidatorAttacks::tellOfRenewals),
-        lie(
+        attack(
             "false-facts",
             "asks about all messages there were, and answers what nobody has asked",
             Duration.ofMillis(10),
             ValidatorAttacks::tellFalseFacts),
-        lie(
+        attack(
             "false-contacts",
             "tells that others are where nobody is",
             Duration.ofMillis(20),
             ValidatorAttacks::tellFalseContacts),
-        lie(
+        attack(
             "bad-frames",
             "sends frames that are too large, half, or no frames",
             Duration.ofMillis(10),
             ValidatorAttacks::tellBadFrames),
-        lie(
+        attack(
             "deaf",
             "asks for answers and reads none",
             Duration.ofMillis(10),
             ValidatorAttacks::askAndNotListen),
-        lie(
+        attack(
             "reconnects",
             "connects again and again",
             Duration.ofMillis(10),
@@ -117,7 +117,7 @@ final class ValidatorAttacks {
             }));
   }
 
-  private static Attack lie(String name, String what, Duration pause, Lane.Lie lie) {
+  private static Attack attack(String name, String what, Duration pause, Lane.Step step) {
     return new Attack(
         name,
         Attacker.VALIDATOR,
@@ -126,7 +126,7 @@ final class ValidatorAttacks {
             scene
                 .lanes()
                 .all()
-                .forEach(lane -> scene.repeat(1, BEFORE_RETURN, number -> lane.take(lie, pause))));
+                .forEach(lane -> scene.repeat(1, BEFORE_RETURN, number -> lane.take(step, pause))));
   }
 
   private static List<PeerMessage> several(IntFunction<PeerMessage> message) {
@@ -138,8 +138,8 @@ final class ValidatorAttacks {
   }
 
   private static Attestation ahead(Lane lane, int distance) {
-    long built = lane.built(lane.liar().outgoing());
-    return lane.falsehoods().attestation(lane.liar().outgoing(), built + distance);
+    long built = lane.built(lane.attacker().outgoing());
+    return lane.falsehoods().attestation(lane.attacker().outgoing(), built + distance);
   }
 
   private static void tellJunkCertificate(Lane lane, PeerLine line) throws IOException {
@@ -157,7 +157,7 @@ final class ValidatorAttacks {
 
   /** In the stream that the victim receives: from the source's side, or passed on. */
   private static PeerMessage falseBundle(Lane lane, int distance, int signers) {
-    var stream = lane.isLocal() ? lane.liar().incoming() : lane.liar().outgoing();
+    var stream = lane.isLocal() ? lane.attacker().incoming() : lane.attacker().outgoing();
     long sequence = lane.built(stream) + distance;
     return new PeerMessage.BundleMessage(
         lane.falsehoods().bundle(stream, sequence, signers), sequence, 0);
@@ -171,7 +171,10 @@ final class ValidatorAttacks {
                     new SignedAttestation(ahead(lane, 1 + i), lane.falsehoods().signature()))
                 : ack(
                     new SignedAck(
-                        lane.liar().incoming(), Epoch.FIRST, i, lane.falsehoods().signature()))));
+                        lane.attacker().incoming(),
+                        Epoch.FIRST,
+                        i,
+                        lane.falsehoods().signature()))));
   }
 
   private static void tellFarAttestations(Lane lane, PeerLine line) throws IOException {
@@ -184,13 +187,14 @@ final class ValidatorAttacks {
   }
 
   private static PeerMessage attest(Lane lane, Attestation statement) {
-    return new PeerMessage.AttestationMessage(lane.liar().sign(statement));
+    return new PeerMessage.AttestationMessage(lane.attacker().sign(statement));
   }
 
   private static void tellFalseAcks(Lane lane, PeerLine line) throws IOException {
-    long built = lane.built(lane.liar().incoming());
+    long built = lane.built(lane.attacker().incoming());
     line.send(
-        List.of(ack(lane.liar().signAck(built + lane.next(FAR))), ack(lane.liar().signAck(0))));
+        List.of(
+            ack(lane.attacker().signAck(built + lane.next(FAR))), ack(lane.attacker().signAck(0))));
   }
 
   private static PeerMessage ack(SignedAck signed) {
@@ -203,16 +207,16 @@ final class ValidatorAttacks {
     line.send(
         several(i ->
             lane.isLocal()
-                ? new PeerMessage.FetchMessage(lane.liar().incoming(), 1, SIGNERS_MAX)
+                ? new PeerMessage.FetchMessage(lane.attacker().incoming(), 1, SIGNERS_MAX)
                 : new PeerMessage.AnnounceMessage(
-                    lane.liar().outgoing(), Long.MAX_VALUE - i, Long.MAX_VALUE - i)));
+                    lane.attacker().outgoing(), Long.MAX_VALUE - i, Long.MAX_VALUE - i)));
   }
 
   private static void tellOfOtherEpochs(Lane lane, PeerLine line) throws IOException {
     List<PeerMessage> messages = new ArrayList<>();
     for (int i = 0; i < AT_ONCE; i++) {
       Epoch epoch = new Epoch(i % 2 == 0 ? 1 + i : Long.MAX_VALUE - lane.next(FAR));
-      var stream = lane.isLocal() ? lane.liar().incoming() : lane.liar().outgoing();
+      var stream = lane.isLocal() ? lane.attacker().incoming() : lane.attacker().outgoing();
       long sequence = lane.built(stream) + 1 + i;
       messages.add(
           new PeerMessage.BundleMessage(
@@ -223,16 +227,18 @@ final class ValidatorAttacks {
                   lane,
                   lane.falsehoods()
                       .attestation(
-                          lane.liar().outgoing(), epoch, lane.built(lane.liar().outgoing()) + i))
-              : ack(lane.liar().signAck(epoch, lane.built(lane.liar().incoming()) + i)));
+                          lane.attacker().outgoing(),
+                          epoch,
+                          lane.built(lane.attacker().outgoing()) + i))
+              : ack(lane.attacker().signAck(epoch, lane.built(lane.attacker().incoming()) + i)));
     }
     line.send(messages);
   }
 
-  /** In the name of a chain that believes others now, and of those whom it would believe. */
+  /** In the name of a chain that trusts others now, and of those whom it would trust. */
   private static void tellOfRenewals(Lane lane, PeerLine line) throws IOException {
-    StreamId asked = lane.liar().incoming();
-    StreamId signed = lane.liar().outgoing();
+    StreamId asked = lane.attacker().incoming();
+    StreamId signed = lane.attacker().outgoing();
     int epochs = lane.next(FAR);
     line.send(
         several(
@@ -243,8 +249,8 @@ final class ValidatorAttacks {
 
   /** What people read may not become false by it, nor the node busy. */
   private static void tellFalseFacts(Lane lane, PeerLine line) throws IOException {
-    StreamId in = lane.liar().incoming();
-    StreamId out = lane.liar().outgoing();
+    StreamId in = lane.attacker().incoming();
+    StreamId out = lane.attacker().outgoing();
     line.send(several(i -> new PeerMessage.AskMessage(in, 1L + i)));
     line.send(
         several(i ->
@@ -260,14 +266,15 @@ final class ValidatorAttacks {
                         Optional.empty())))));
   }
 
-  /** Of the victim's own peers: whoever believes it calls nobody any more. */
+  /** Of the victim's own peers: whoever trusts it calls nobody any more. */
   private static void tellFalseContacts(Lane lane, PeerLine line) throws IOException {
     Endpoint nowhere = new Endpoint("127.0.0.1", 1);
     line.send(
         several(i ->
             new PeerMessage.ContactsMessage(
                 lane.peers().stream()
-                    .map(peer -> lane.liar().contact(peer, nowhere, lane.falsehoods().signature()))
+                    .map(peer ->
+                        lane.attacker().contact(peer, nowhere, lane.falsehoods().signature()))
                     .toList())));
   }
 
@@ -283,11 +290,11 @@ final class ValidatorAttacks {
   /** Who attests again what is settled is sent the certificate. */
   private static void askAndNotListen(Lane lane, PeerLine line) throws IOException {
     line.setReading(false);
-    long built = lane.built(lane.liar().outgoing());
+    long built = lane.built(lane.attacker().outgoing());
     line.send(
         several(i ->
             lane.isLocal()
-                ? new PeerMessage.FetchMessage(lane.liar().incoming(), 1 + i, SIGNERS_MAX)
-                : ack(lane.liar().signAck(Math.max(0, built - i)))));
+                ? new PeerMessage.FetchMessage(lane.attacker().incoming(), 1 + i, SIGNERS_MAX)
+                : ack(lane.attacker().signAck(Math.max(0, built - i)))));
   }
 }

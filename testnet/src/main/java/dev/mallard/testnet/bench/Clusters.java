@@ -112,7 +112,7 @@ final class Clusters implements AutoCloseable {
       clusters.listen(clusters.sources, clusters.source, protection, folder);
       clusters.connect();
       clusters.all().stream()
-          .filter(replica -> scene.lie().isEmpty() && scene.isFaulty(replica.index()))
+          .filter(replica -> scene.falseAck().isEmpty() && scene.isFaulty(replica.index()))
           .forEach(Replica::crash);
       isConnected = true;
       return clusters;

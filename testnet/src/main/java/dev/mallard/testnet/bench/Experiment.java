@@ -63,7 +63,7 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
         overOcean(),
         byStake(),
         withDead(),
-        withLiars());
+        withByzantine());
   }
 
   private static Experiment bySize(
@@ -121,17 +121,17 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
         List.of(MallardContender.PLAIN));
   }
 
-  private static Experiment withLiars() {
+  private static Experiment withByzantine() {
     List<Step> steps = new ArrayList<>(List.of(new Step("all honest", Scene.of(4, SMALL))));
-    for (Lie lie : Lie.values()) {
+    for (FalseAck falseAck : FalseAck.values()) {
       for (int bits : new int[] {1, 16, 256}) {
         steps.add(
             new Step(
                 "says "
-                    + lie.name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                    + falseAck.name().toLowerCase(Locale.ROOT).replace('_', ' ')
                     + ", phi-lists of "
                     + bits,
-                Scene.of(4, SMALL).withThirdLying(lie, bits)));
+                Scene.of(4, SMALL).withThirdByzantine(falseAck, bits)));
       }
     }
     return new Experiment(

@@ -33,10 +33,10 @@ final class KafkaContender implements Contender {
   static final Contender KAFKA = new KafkaContender();
 
   private static final String TOPIC = "log";
-  private static final Duration START_PATIENCE = Duration.ofMinutes(1);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
   /** Over an ocean what is in the buffers needs a minute. */
-  private static final Duration ARRIVAL_PATIENCE = Duration.ofMinutes(3);
+  private static final Duration ARRIVAL_TIMEOUT = Duration.ofMinutes(3);
 
   private static final Duration POLL = Duration.ofMillis(100);
   private static final int WARM_MILLIS = 8_000;
@@ -120,7 +120,7 @@ final class KafkaContender implements Contender {
           () -> {
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers.addresses()))) {
               boolean isThere =
-                  Await.until(START_PATIENCE, () -> brokersIn(admin) == KafkaBrokers.COUNT);
+                  Await.until(START_TIMEOUT, () -> brokersIn(admin) == KafkaBrokers.COUNT);
               if (!isThere) {
                 brokers.check();
                 throw new IOException("Kafka's brokers do not find each other");
@@ -159,14 +159,14 @@ final class KafkaContender implements Contender {
     }
 
     void write(int share, Batches batches, Goal goal) {
-      int patienceMillis = (int) ARRIVAL_PATIENCE.toMillis();
+      int timeoutMillis = (int) ARRIVAL_TIMEOUT.toMillis();
       Map<String, Object> options =
           Map.ofEntries(
               Map.entry("bootstrap.servers", brokers.addresses()),
               Map.entry("acks", "all"),
-              Map.entry("request.timeout.ms", patienceMillis),
-              Map.entry("delivery.timeout.ms", patienceMillis + 1_000),
-              Map.entry("max.block.ms", patienceMillis),
+              Map.entry("request.timeout.ms", timeoutMillis),
+              Map.entry("delivery.timeout.ms", timeoutMillis + 1_000),
+              Map.entry("max.block.ms", timeoutMillis),
               Map.entry("linger.ms", 5),
               Map.entry("buffer.memory", 8L << 20),
               Map.entry("batch.size", 1 << 19),

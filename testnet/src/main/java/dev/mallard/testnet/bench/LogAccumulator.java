@@ -12,8 +12,8 @@ import org.apache.tuweni.bytes.Bytes;
 
 /**
  * The hash chain of a replicated log that no contract has to follow ([OUT-1]): over whole batches,
- * with what processors have instructions for. SHA-256 where somebody may lie, a checksum where
- * nobody does.
+ * with what processors have instructions for. SHA-256 where replicas may be Byzantine, a checksum
+ * where none is.
  */
 enum LogAccumulator implements Accumulator {
   /** SHA-256. */

@@ -15,7 +15,7 @@ import java.util.Optional;
  * are missing on many machines, so that programs of Debian's package vde2 do it.
  */
 final class LongWire implements AutoCloseable {
-  private static final Duration START_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
 
   private final List<Process> processes = new ArrayList<>();
 
@@ -31,7 +31,7 @@ final class LongWire implements AutoCloseable {
         String socket = folder.resolve(bridge).toString();
         String port = bridge + "w";
         start("vde_switch", "-s", socket, "-t", port);
-        if (!Await.until(START_PATIENCE, () -> Files.exists(Path.of(socket, "ctl")))) {
+        if (!Await.until(START_TIMEOUT, () -> Files.exists(Path.of(socket, "ctl")))) {
           throw new IOException("vde_switch does not start");
         }
         CommandResult.must("ip", "link", "set", port, "master", bridge, "up");

@@ -41,7 +41,7 @@ import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreLimits;
-import dev.mallard.testnet.sim.forward.SilentIndex;
+import dev.mallard.testnet.sim.forward.NoOpIndex;
 import dev.mallard.testnet.sim.plan.Altered;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -240,8 +240,8 @@ enum MallardContender implements Contender {
       return isSource || !scene.isFaulty(replica.index())
           ? replica.network()
           : scene
-              .lie()
-              .<PeerTransport>map(lie -> lie.told(replica.network(), signer))
+              .falseAck()
+              .<PeerTransport>map(falseAck -> falseAck.told(replica.network(), signer))
               .orElse(replica.network());
     }
 
@@ -260,7 +260,7 @@ enum MallardContender implements Contender {
     private MessageIndex index() {
       return MallardContender.this == VALIDATOR && journal instanceof BridgeStore store
           ? store.messages()
-          : new SilentIndex();
+          : new NoOpIndex();
     }
 
     void start() {

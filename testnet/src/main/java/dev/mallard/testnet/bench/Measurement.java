@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  */
 record Measurement(Contender contender, Scene scene, int millis) {
 
-  /** For what is under way when the source ends. */
+  /** For what is in flight when the source ends. */
   private static final Duration ARRIVAL = Duration.ofMinutes(3);
 
   private static final Duration TIDY_UP = Duration.ofSeconds(2);

@@ -66,7 +66,7 @@ final class Replica implements PeerListener {
     return network.get() != null;
   }
 
-  /** Ends all its connections, for good. */
+  /** Ends all its connections, permanently. */
   void crash() {
     PeerNetwork ended = network.getAndSet(null);
     if (ended != null) {

@@ -11,8 +11,9 @@ import java.util.Optional;
  * @param stakes of the replicas of either cluster
  * @param messageBytes of a message
  * @param network between the replicas
- * @param faulty replicas of each cluster, the last ones, that have crashed before it begins, or lie
- * @param lie what those of the destination say; empty if they have crashed
+ * @param faulty replicas of each cluster, the last ones, that have crashed before it begins, or are
+ *     Byzantine
+ * @param falseAck what those of the destination say; empty if they have crashed
  * @param phiBits bundles that a phi-list speaks of ([ACK-1])
  */
 record Scene(
@@ -20,7 +21,7 @@ record Scene(
     int messageBytes,
     Network network,
     int faulty,
-    Optional<Lie> lie,
+    Optional<FalseAck> falseAck,
     int phiBits) {
   /** Equal replicas over loopback, all well. */
   static Scene of(int replicas, int messageBytes) {
@@ -40,12 +41,12 @@ record Scene(
 
   /** The same with other messages. */
   Scene of(int bytes) {
-    return new Scene(stakes, bytes, network, faulty, lie, phiBits);
+    return new Scene(stakes, bytes, network, faulty, falseAck, phiBits);
   }
 
   /** The same elsewhere. */
   Scene over(Network other) {
-    return new Scene(stakes, messageBytes, other, faulty, lie, phiBits);
+    return new Scene(stakes, messageBytes, other, faulty, falseAck, phiBits);
   }
 
   /** The same with as many dead as there may be. */
@@ -53,8 +54,8 @@ record Scene(
     return new Scene(stakes, messageBytes, network, third(), Optional.empty(), phiBits);
   }
 
-  /** The same with as many liars as there may be. */
-  Scene withThirdLying(Lie told, int bits) {
+  /** The same with as many Byzantine replicas as there may be. */
+  Scene withThirdByzantine(FalseAck told, int bits) {
     return new Scene(stakes, messageBytes, network, third(), Optional.of(told), bits);
   }
 

@@ -40,7 +40,7 @@ public final class Shrinker {
     this.progress = progress;
   }
 
-  /** A shrinker for runs with a planted fault, or with {@link Mutant#NONE}. */
+  /** A shrinker for runs with a mutant, or with {@link Mutant#NONE}. */
   public static Shrinker of(Mutant mutant, int runsMax, Consumer<String> progress) {
     return new Shrinker(plan -> Simulation.run(plan, mutant, false).violation(), runsMax, progress);
   }
@@ -122,7 +122,7 @@ public final class Shrinker {
             plan.sides().get(0).table().size(),
             plan.sides().get(1).table().size(),
             plan.faults().size(),
-            plan.liars().size(),
+            plan.byzantine().size(),
             plan.traffic().transfers(),
             plan.healAtMillis()));
   }

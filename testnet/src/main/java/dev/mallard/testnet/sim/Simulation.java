@@ -2,7 +2,7 @@ package dev.mallard.testnet.sim;
 
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.check.Guarantees;
-import dev.mallard.testnet.sim.plan.PlanDraw;
+import dev.mallard.testnet.sim.plan.PlanGenerator;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Coverage;
 import dev.mallard.testnet.sim.spec.Violation;
@@ -63,7 +63,7 @@ public final class Simulation {
 
   /** Runs the plan of a seed. */
   public static Result run(long seed) {
-    return run(PlanDraw.draw(seed), Mutant.NONE, false);
+    return run(PlanGenerator.draw(seed), Mutant.NONE, false);
   }
 
   /**
@@ -72,7 +72,7 @@ public final class Simulation {
    * @param tables of both sides, instead of drawn ones
    */
   public static SimPlan plan(long seed, Optional<List<StakeTable>> tables) {
-    return PlanDraw.draw(seed, tables);
+    return PlanGenerator.draw(seed, tables);
   }
 
   /**
@@ -118,7 +118,7 @@ public final class Simulation {
         violation,
         pairs.stream().mapToLong(pair -> pair.trace().digest()).reduce(0, (a, b) -> 31 * a + b),
         pairs.stream().mapToLong(pair -> pair.trace().count()).sum(),
-        pairs.stream().mapToLong(pair -> pair.truth(0).count() + pair.truth(1).count()).sum(),
+        pairs.stream().mapToLong(pair -> pair.bundles(0).count() + pair.bundles(1).count()).sum(),
         world.time.now(),
         world.coverage,
         pairs.stream().map(Pair::trace).toList());

@@ -32,7 +32,7 @@ import dev.mallard.status.NodeView;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.testnet.app.HolderBridge.Side;
-import dev.mallard.testnet.sim.forward.SilentIndex;
+import dev.mallard.testnet.sim.forward.NoOpIndex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -183,7 +183,7 @@ final class CertifyingNode implements NodeView, AutoCloseable {
 
   @Override
   public MessageIndex messages() {
-    return new SilentIndex();
+    return new NoOpIndex();
   }
 
   @Override

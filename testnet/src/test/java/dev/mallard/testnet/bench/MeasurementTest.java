@@ -60,10 +60,10 @@ final class MeasurementTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Lie.class)
+  @EnumSource(FalseAck.class)
   @Tag("system")
-  void aThirdMayLie(Lie lie) throws IOException {
-    Scene scene = Scene.of(4, 1_000).withThirdLying(lie, 256);
+  void aThirdMayBeByzantine(FalseAck falseAck) throws IOException {
+    Scene scene = Scene.of(4, 1_000).withThirdByzantine(falseAck, 256);
     Figures figures = new Measurement(MallardContender.SIGNED, scene, 1_000).run();
     assertTrue(figures.messagesASecond() > 0, figures::toString);
   }

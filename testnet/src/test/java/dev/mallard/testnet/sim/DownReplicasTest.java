@@ -49,7 +49,9 @@ class DownReplicasTest {
     crossings.forEach((bundle, millis) -> assertTrue(millis <= 800, bundle + ": " + crossings));
   }
 
-  /** Only a liar's word keeps the receivers awake; the last bundle must not need it. */
+  /**
+   * Only a Byzantine replica's word keeps the receivers awake; the last bundle must not need it.
+   */
   @Test
   @Tag("LOSS-1")
   void aLostLastBundleIsFoundWithinTheUsualTime() {

@@ -25,7 +25,7 @@ class FoundSeedsTest {
   @Tag("DLV-2")
   void aTakeoverThatDoesNotWaitForABroadcastMayPayTwice() {
     SimPlan plan = PlanFileTest.plan("early-takeover.json");
-    assertFalse(plan.isTakeoverPatient(0));
+    assertFalse(plan.isTakeoverTimeoutSafe(0));
     assertEquals(Optional.empty(), Simulation.run(plan, Mutant.NONE, false).violation());
   }
 
@@ -89,7 +89,7 @@ class FoundSeedsTest {
       return false;
     }
     Attestation said = attestation.signed().attestation();
-    Attestation first = to.pair().truth(to.side()).attestation(said.sequence());
+    Attestation first = to.pair().bundles(to.side()).attestation(said.sequence());
     return first != null && said.epoch().compareTo(first.epoch()) > 0;
   }
 }

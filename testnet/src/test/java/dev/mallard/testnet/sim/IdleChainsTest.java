@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.testnet.sim.chain.BlockProduction;
 import dev.mallard.testnet.sim.chain.ChainProfile;
 import dev.mallard.testnet.sim.mutants.Mutants;
-import dev.mallard.testnet.sim.plan.Act;
 import dev.mallard.testnet.sim.plan.Fault;
-import dev.mallard.testnet.sim.plan.PlanDraft;
+import dev.mallard.testnet.sim.plan.Misbehaviour;
+import dev.mallard.testnet.sim.plan.PlanBuilder;
 import dev.mallard.testnet.sim.plan.PlanFileTest;
 import dev.mallard.testnet.sim.plan.Reduction;
 import dev.mallard.testnet.sim.plan.SimPlan;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("G-2")
 @Tag("compute")
 final class IdleChainsTest {
-  private static SimPlan plan(ChainProfile chain, Consumer<PlanDraft> more) {
+  private static SimPlan plan(ChainProfile chain, Consumer<PlanBuilder> more) {
     return Reduction.with(
         PlanFileTest.plan("calm.json", "\"transfers\": 400", "\"transfers\": 30"),
         draft -> {
@@ -40,12 +40,12 @@ final class IdleChainsTest {
   }
 
   private static void assertOnlyTimeResolves(
-      BlockProduction production, Consumer<PlanDraft> fault) {
+      BlockProduction production, Consumer<PlanBuilder> fault) {
     SimPlan plan = plan(ChainProfile.calm(400, 0).withProduction(production), fault);
     assertEquals(Optional.empty(), Simulation.run(plan, Mutant.NONE, false).violation());
     Mutant blocksOnly =
         Mutants.all().stream()
-            .filter(planted -> planted.name().equals("deadlines-in-blocks"))
+            .filter(named -> named.name().equals("deadlines-in-blocks"))
             .findFirst()
             .orElseThrow()
             .mutant();
@@ -80,7 +80,8 @@ final class IdleChainsTest {
   @ParameterizedTest
   @EnumSource(names = {"ON_DEMAND", "ON_DEMAND_UNDETECTED"})
   void aSilentSubmitterIsReplaced(BlockProduction production) {
-    assertOnlyTimeResolves(production, draft -> draft.liars.put(5, Set.of(Act.SILENT_SUBMITTER)));
+    assertOnlyTimeResolves(
+        production, draft -> draft.byzantine.put(5, Set.of(Misbehaviour.SILENT_SUBMITTER)));
   }
 
   @ParameterizedTest

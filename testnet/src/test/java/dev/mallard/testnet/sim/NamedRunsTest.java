@@ -3,9 +3,9 @@ package dev.mallard.testnet.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.sim.plan.Act;
 import dev.mallard.testnet.sim.plan.Fault;
-import dev.mallard.testnet.sim.plan.PlanDraft;
+import dev.mallard.testnet.sim.plan.Misbehaviour;
+import dev.mallard.testnet.sim.plan.PlanBuilder;
 import dev.mallard.testnet.sim.plan.PlanFileTest;
 import dev.mallard.testnet.sim.plan.Reduction;
 import dev.mallard.testnet.sim.plan.SimPlan;
@@ -34,13 +34,13 @@ final class NamedRunsTest {
   private static final double SETTLED = 0.6;
 
   /**
-   * Of both streams: what is under way, or follows before the first late copy was heard of, for
+   * Of both streams: what is in flight, or follows before the first late copy was heard of, for
    * each sender by itself.
    */
   private static final int LEARNING_RESENDS_MAX = 50;
 
   /** Every sending of a bundle after its first: the part of its stream that came before it. */
-  private static List<Double> resends(Consumer<PlanDraft> more) {
+  private static List<Double> resends(Consumer<PlanBuilder> more) {
     SimPlan plan = Reduction.with(PlanFileTest.plan("calm.json"), more);
     Simulation.Result result = Simulation.run(plan, Mutant.NONE, true);
     assertEquals(Optional.empty(), result.violation());
@@ -67,8 +67,8 @@ final class NamedRunsTest {
   @ParameterizedTest
   @EnumSource(names = {"ACKS_LOW", "ACKS_HIGH", "ACKS_RANDOM", "NO_ACKS"})
   @Tag("LOSS-1")
-  void aLiarWhoComplainsAboutEverythingCausesNoResend(Act act) {
-    assertEquals(List.of(), resends(draft -> draft.liars.put(6, Set.of(act))));
+  void aByzantineReplicaThatComplainsAboutEverythingCausesNoResend(Misbehaviour act) {
+    assertEquals(List.of(), resends(draft -> draft.byzantine.put(6, Set.of(act))));
   }
 
   /** Networks that lose nothing. Nodes 0 to 3 are senders, and 4 to 7 receivers, of a stream. */

@@ -11,9 +11,9 @@ import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.plan.Altered;
-import dev.mallard.testnet.sim.plan.PlanDraw;
 import dev.mallard.testnet.sim.plan.PlanException;
 import dev.mallard.testnet.sim.plan.PlanFile;
+import dev.mallard.testnet.sim.plan.PlanGenerator;
 import dev.mallard.testnet.sim.plan.PlanRules;
 import dev.mallard.testnet.sim.plan.Reduction;
 import dev.mallard.testnet.sim.plan.SimPlan;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class ShrinkerTest {
   private static final int RUNS_MAX = 600;
 
-  /** A source replica believes that no replica of the other side lies or fails. */
+  /** A source replica trusts that no replica of the other side is Byzantine or fails. */
   private static final Mutant TRUSTING =
       new Mutant() {
         @Override
@@ -65,20 +65,20 @@ class ShrinkerTest {
   }
 
   @Test
-  void aFaultThatNeedsALiarKeepsOne() {
-    SimPlan plan = busyPlanWithLiars();
+  void aFaultThatNeedsAByzantineReplicaKeepsOne() {
+    SimPlan plan = busyByzantinePlan();
     String clause = Simulation.run(plan, TRUSTING, false).violation().orElseThrow().clause();
     Shrinker.Shrunk shrunk = Shrinker.of(TRUSTING, RUNS_MAX, line -> {}).shrink(plan).orElseThrow();
     assertEquals(clause, shrunk.violation().clause());
     assertEquals("QUACK-1", clause);
-    assertEquals(1, shrunk.plan().liars().size());
+    assertEquals(1, shrunk.plan().byzantine().size());
     assertTrue(shrunk.plan().nodes() < plan.nodes());
     assertTrue(shrunk.plan().faults().size() < plan.faults().size() || plan.faults().isEmpty());
     assertTrue(shrunk.runs() <= RUNS_MAX);
   }
 
   @Test
-  void aKeptPlanFailsAgainAndOnlyWithThePlantedFault() throws PlanException {
+  void aKeptPlanFailsAgainAndOnlyWithTheMutant() throws PlanException {
     Shrinker.Shrunk shrunk =
         Shrinker.of(EarlyJournal.MUTANT, RUNS_MAX, line -> {}).shrink(busyPlan()).orElseThrow();
     SimPlan kept = PlanFile.read(PlanFile.write(shrunk.plan()));
@@ -90,7 +90,8 @@ class ShrinkerTest {
 
   @Test
   void aPlanThatHoldsHasNothingToShrink() {
-    assertTrue(Shrinker.of(Mutant.NONE, RUNS_MAX, line -> {}).shrink(PlanDraw.draw(1)).isEmpty());
+    assertTrue(
+        Shrinker.of(Mutant.NONE, RUNS_MAX, line -> {}).shrink(PlanGenerator.draw(1)).isEmpty());
   }
 
   @Test
@@ -123,7 +124,7 @@ class ShrinkerTest {
   @Test
   void everyProposalIsAPlanThatCanBeKept() throws PlanException {
     for (long seed = 0; seed < 60; seed++) {
-      SimPlan plan = PlanDraw.draw(seed);
+      SimPlan plan = PlanGenerator.draw(seed);
       for (Reduction reduction : Reduction.values()) {
         for (SimPlan proposal : reduction.of(plan)) {
           if (PlanRules.objection(proposal).isEmpty()) {
@@ -136,17 +137,17 @@ class ShrinkerTest {
 
   private static SimPlan busyPlan() {
     return LongStream.range(0, 3_000)
-        .mapToObj(PlanDraw::draw)
+        .mapToObj(PlanGenerator::draw)
         .filter(plan -> plan.faults().size() > 5 && plan.nodes() > 6)
         .filter(plan -> violates("CERT-1", plan, EarlyJournal.MUTANT))
         .findFirst()
         .orElseThrow();
   }
 
-  private static SimPlan busyPlanWithLiars() {
+  private static SimPlan busyByzantinePlan() {
     return LongStream.range(0, 3_000)
-        .mapToObj(PlanDraw::draw)
-        .filter(plan -> !plan.liars().isEmpty() && plan.nodes() < 12)
+        .mapToObj(PlanGenerator::draw)
+        .filter(plan -> !plan.byzantine().isEmpty() && plan.nodes() < 12)
         .filter(plan -> violates("QUACK-1", plan, TRUSTING))
         .findFirst()
         .orElseThrow();

@@ -7,7 +7,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTables;
 
 /**
- * How the contracts of a chain behave towards one other chain, replaceable by planted faults.
+ * How the contracts of a chain behave towards one other chain, replaceable by mutants.
  *
  * @param rules of the Inbox
  * @param application that dapps use

@@ -70,7 +70,7 @@ final class EntryRunner {
     return Outcome.FAILED;
   }
 
-  /** Takes up what the other chain's Inbox reports; what cannot be read harms nobody ([DLV-4]). */
+  /** Applies what the other chain's Inbox reports; what cannot be read harms nobody ([DLV-4]). */
   private Outcome runSystem(OutboxEntry entry) {
     if (TableUpdate.isIn(entry)) {
       return Outcome.EXECUTED; // the Inbox has taken it up

@@ -6,8 +6,8 @@ import dev.mallard.stake.Epoch;
 
 /**
  * What Inbox.sol demands of a delivery ([DLV-1], [DLV-3]), condition by condition; {@link
- * VirtualInbox} asks in the contract's order. The defaults are the contract's. A planted fault
- * answers one of them wrongly.
+ * VirtualInbox} asks in the contract's order. The defaults are the contract's. A mutant answers one
+ * of them wrongly.
  */
 public interface InboxRules {
   /** Entries at a delivery's head that are passed over because they were accepted before. */

@@ -35,7 +35,7 @@ final class Pool {
     return waiting.size();
   }
 
-  /** Of a client or of the chain itself: always taken up by the next block. */
+  /** Of a client or of the chain itself: always included in the next block. */
   void send(Transaction.Call call) {
     waiting.add(new Transaction(call, nextHash(), 0, Transaction.State.POOLED, 0));
   }
@@ -109,7 +109,7 @@ final class Pool {
     return waiting.stream().anyMatch(each -> each.isReadyFor(Long.MAX_VALUE) && isNext(each));
   }
 
-  /** Takes out what a block takes up, at most {@code max}. */
+  /** Takes out what a block includes, at most {@code max}. */
   List<Transaction> takeFor(long block, int max) {
     if (waiting.isEmpty() || max == 0) {
       return List.of();

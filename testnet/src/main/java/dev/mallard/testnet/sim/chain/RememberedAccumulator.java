@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * anything is hashed. For one thread.
  */
 public final class RememberedAccumulator implements Accumulator {
-  /** Beyond the last remembered one; an index that a liar made up is hashed and forgotten. */
+  /**
+   * Beyond the last remembered one; an index that a Byzantine replica made up is hashed and
+   * forgotten.
+   */
   private static final int AHEAD_MAX = 4096;
 
   private record Link(OutboxEntry entry, Hash32 before, Hash32 after) {}

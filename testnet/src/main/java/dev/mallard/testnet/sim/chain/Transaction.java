@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 final class Transaction {
   /** Where it is. */
   enum State {
-    /** In the pool; a block takes it up. */
+    /** In the pool; a block includes it. */
     POOLED,
-    /** In the pool, but pays too little to be taken up. */
+    /** In the pool, but pays too little to be included. */
     STUCK,
     /** In a block. */
     MINED,

@@ -47,7 +47,7 @@ final class VirtualAccount {
     this.nextNonce = chain.pool().pendingCount(replica);
   }
 
-  // --- what is under way ---
+  // --- what is in flight ---
 
   /** Frees the nonces of deliveries that begin at an entry or behind it. */
   void giveUp(VirtualContracts to, long firstIndex) {
@@ -66,7 +66,7 @@ final class VirtualAccount {
     holes.tailSet(nextNonce).clear();
   }
 
-  /** The newest delivery to an Inbox that is under way. */
+  /** The newest delivery to an Inbox that is in flight. */
   Optional<Transaction> last(VirtualContracts to) {
     return flights.reversed().stream()
         .filter(flight -> flight.isOf(to))

@@ -94,8 +94,8 @@ public final class VirtualChain {
     return new VirtualRpc(this, replica, faults(replica), false);
   }
 
-  /** A connector that takes every reading for whole: for planted faults. */
-  public VirtualRpc believingRpc(int replica) {
+  /** A connector that takes every reading for whole: for mutants. */
+  public VirtualRpc trustingRpc(int replica) {
     return new VirtualRpc(this, replica, faults(replica), true);
   }
 

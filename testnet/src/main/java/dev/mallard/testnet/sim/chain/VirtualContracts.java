@@ -165,7 +165,7 @@ public final class VirtualContracts {
   }
 
   /**
-   * From a moment on the Inbox believes nobody any more but whom its council names ([EPOCH-5]).
+   * From a moment on the Inbox trusts only the set that its council names ([EPOCH-5]).
    *
    * @param seconds by the chain's time
    */
@@ -173,7 +173,7 @@ public final class VirtualContracts {
     inbox.endTables(seconds);
   }
 
-  /** Until when the Inbox believes those of an epoch; empty if for ever. */
+  /** Until when the Inbox trusts those of an epoch; empty if for ever. */
   public Optional<Instant> believesUntil(Epoch epoch) {
     return inbox.end(epoch).map(Instant::ofEpochSecond);
   }

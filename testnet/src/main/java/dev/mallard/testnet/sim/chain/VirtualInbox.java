@@ -43,7 +43,7 @@ final class VirtualInbox {
   /** In seconds: when the tables end that are known by then. */
   private long end = Long.MAX_VALUE;
 
-  /** The first epoch that was taken up after that. */
+  /** The first epoch that was adopted after that. */
   private Optional<Epoch> endless = Optional.empty();
 
   /**

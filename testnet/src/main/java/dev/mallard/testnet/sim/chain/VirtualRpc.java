@@ -35,7 +35,7 @@ public final class VirtualRpc implements ChainConnector {
   private final VirtualChain chain;
   private final int replica;
   private final RpcFaults faults;
-  private final boolean isBelieving;
+  private final boolean isTrusting;
   private long finalizedSeen;
   private long failures;
   private long suspects;
@@ -43,11 +43,11 @@ public final class VirtualRpc implements ChainConnector {
   private @Nullable Runnable hint;
   private final VirtualAccount account;
 
-  VirtualRpc(VirtualChain chain, int replica, RpcFaults faults, boolean isBelieving) {
+  VirtualRpc(VirtualChain chain, int replica, RpcFaults faults, boolean isTrusting) {
     this.chain = chain;
     this.replica = replica;
     this.faults = faults;
-    this.isBelieving = isBelieving;
+    this.isTrusting = isTrusting;
     this.account = new VirtualAccount(chain, this, replica);
   }
 
@@ -129,7 +129,7 @@ public final class VirtualRpc implements ChainConnector {
   /** A sound connector sees what is missing: entries count up, and are hashed ([OUT-2]). */
   private OutboxRead judge(OutboxCursor cursor, List<BlockEntries> read, OutboxCursor claimed) {
     long entries = read.stream().mapToLong(block -> block.entries().size()).sum();
-    return isBelieving || entries == claimed.count() - cursor.count()
+    return isTrusting || entries == claimed.count() - cursor.count()
         ? new OutboxRead.Progress(read, claimed)
         : new OutboxRead.Suspect(entries + " entries lead to " + claimed.count());
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * One replica's way into an Inbox, as EvmSubmitter goes it: simulates at the newest block it knows,
- * as if what is under way were accepted, and hands what would be taken to the {@link
+ * as if what is in flight were accepted, and hands what would be taken to the {@link
  * VirtualAccount}.
  */
 final class VirtualSubmitter implements DeliverySubmitter {

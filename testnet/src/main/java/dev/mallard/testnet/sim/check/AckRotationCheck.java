@@ -47,7 +47,7 @@ final class AckRotationCheck extends PairCheck {
           .forEach(to ->
               check(
                   Clause.ACK_2,
-                  told[acknowledger * nodes + to] || pair.truth(1 - side).count() == 0,
+                  told[acknowledger * nodes + to] || pair.bundles(1 - side).count() == 0,
                   () -> plan.nameOf(acknowledger) + " never acknowledges to " + plan.nameOf(to)));
     }
   }

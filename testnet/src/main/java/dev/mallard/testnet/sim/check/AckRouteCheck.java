@@ -3,9 +3,9 @@ package dev.mallard.testnet.sim.check;
 import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.world.FinalizedBundles;
 import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.testnet.sim.world.Truth;
 import dev.mallard.wire.PeerMessage;
 import java.util.BitSet;
 import java.util.List;
@@ -81,9 +81,9 @@ final class AckRouteCheck extends PairCheck {
     BridgeReplica running = replica.replica();
     if (running != null && plan.isFaultless()) {
       long next = running.destination().core().held() + 1;
-      Truth source = pair.truth(1 - replica.side());
-      long patience = 2L * plan.c3b().lossTimeoutMillisInitial();
-      if (next <= source.count() && pair.time().now() - source.finalizedAt(next) >= patience) {
+      FinalizedBundles source = pair.bundles(1 - replica.side());
+      long timeout = 2L * plan.c3b().lossTimeoutMillisInitial();
+      if (next <= source.count() && pair.time().now() - source.finalizedAt(next) >= timeout) {
         wasBehind.set(replica.node());
       }
     }
@@ -102,7 +102,7 @@ final class AckRouteCheck extends PairCheck {
   private void checkAcksTo(int to) {
     int side = plan.sideOf(to);
     long collected =
-        LongStream.rangeClosed(1, pair.truth(side).count())
+        LongStream.rangeClosed(1, pair.bundles(side).count())
             .filter(k -> schedules.get(side).collectors(k).contains(plan.indexOf(to)))
             .count();
     long heartbeats = pair.time().now() / plan.c3b().heartbeatMillis() + 1;

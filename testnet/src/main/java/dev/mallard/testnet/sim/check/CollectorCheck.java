@@ -5,7 +5,7 @@ import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.certify.CollectorOrder;
 import dev.mallard.certify.Collectors;
 import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.testnet.sim.plan.Act;
+import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.Pair;
@@ -49,7 +49,7 @@ final class CollectorCheck extends PairCheck {
   private final Map<Key, BitSet> shared = new HashMap<>();
   private final Set<Key> received = new HashSet<>();
 
-  /** Attestations that first left in the step that is under way. */
+  /** Attestations that first left in the step that is in flight. */
   private final Set<Key> fresh = new HashSet<>();
 
   /** Nodes that had a timeout, and so may suspect collectors. */
@@ -63,7 +63,8 @@ final class CollectorCheck extends PairCheck {
     this.isFaultless = plan.isFaultless();
     this.isConnected =
         plan.faults().isEmpty()
-            && plan.liars().values().stream().noneMatch(acts -> acts.contains(Act.HANGS_UP));
+            && plan.byzantine().values().stream()
+                .noneMatch(acts -> acts.contains(Misbehaviour.HANGS_UP));
     this.connectedBy = connectedBy(plan);
   }
 
@@ -172,7 +173,7 @@ final class CollectorCheck extends PairCheck {
     Key key = new Key(replica, sequence);
     boolean isCollected =
         isFaultless
-            && pair.truth(replica.side()).finalizedAt(sequence) > connectedBy
+            && pair.bundles(replica.side()).finalizedAt(sequence) > connectedBy
             && !received.contains(key)
             && orders.get(replica.side()).of(sequence).contains(plan.replicaOf(replica.node()));
     if (isCollected) {

@@ -32,15 +32,15 @@ final class CrossingCheck extends PairCheck {
 
   private final BitSet[] missed;
   private final List<TransmissionSchedule> schedules;
-  private final StandIns standIns;
+  private final Substitutes substitutes;
   private final List<Map<Long, Sends>> sends = List.of(new HashMap<>(), new HashMap<>());
 
   /** What replicas have asked the other side for, because nobody of theirs has it ([EPOCH-4]). */
   private final Set<Asked> asked = new HashSet<>();
 
-  CrossingCheck(Pair pair, List<TransmissionSchedule> schedules, StandIns standIns) {
+  CrossingCheck(Pair pair, List<TransmissionSchedule> schedules, Substitutes substitutes) {
     super(pair);
-    this.standIns = standIns;
+    this.substitutes = substitutes;
     this.schedules = schedules;
     this.missed = new BitSet[plan.nodes()];
     Arrays.setAll(missed, node -> new BitSet());
@@ -62,7 +62,7 @@ final class CrossingCheck extends PairCheck {
         check(
             Clause.SEND_3,
             announce.quacked() <= announce.top()
-                && announce.top() <= pair.truth(from.side()).count(),
+                && announce.top() <= pair.bundles(from.side()).count(),
             () -> from.name() + " announces " + announce);
       }
       case PeerMessage.FetchMessage fetch -> {
@@ -97,11 +97,11 @@ final class CrossingCheck extends PairCheck {
     }
     SendPair ends = new SendPair(from.index(), plan.indexOf(to));
     List<SendPair> pairs = schedules.get(from.side()).pairs(sequence);
-    boolean isStandIn = standIns.isStandIn(from, to, sequence);
+    boolean isSubstitute = substitutes.isSubstitute(from, to, sequence);
     count(Clause.SCHED_5);
     check(
         Clause.SEND_1,
-        pairs.contains(ends) || isStandIn || !plan.isSteady(),
+        pairs.contains(ends) || isSubstitute || !plan.isSteady(),
         () ->
             text(
                 "%s sends %s to %s, whose turn it never is",
@@ -113,7 +113,7 @@ final class CrossingCheck extends PairCheck {
     Sends of = sendsOf(from.side(), sequence);
     of.crossings++;
     if (plan.isSteady()) {
-      onRepeat(from, sequence, ends, of, isStandIn);
+      onRepeat(from, sequence, ends, of, isSubstitute);
     }
   }
 
@@ -121,7 +121,7 @@ final class CrossingCheck extends PairCheck {
   @Override
   public void onArrival(int from, SimReplica to, PeerMessage message) {
     if (message instanceof PeerMessage.FetchMessage fetch && !to.isLocal(from)) {
-      long last = Math.min(fetch.from() + fetch.count() - 1L, pair.truth(to.side()).count());
+      long last = Math.min(fetch.from() + fetch.count() - 1L, pair.bundles(to.side()).count());
       for (long k = Math.max(1, fetch.from()); k <= last; k++) {
         asked.add(new Asked(from, to.node(), k));
       }
@@ -137,16 +137,16 @@ final class CrossingCheck extends PairCheck {
   }
 
   private void onRepeat(
-      SimReplica from, long sequence, SendPair ends, Sends of, boolean isStandIn) {
+      SimReplica from, long sequence, SendPair ends, Sends of, boolean isSubstitute) {
     SendPair first = schedules.get(from.side()).firstPair(sequence);
     if (of.crossings == 1 && ends.equals(first)) {
       count(Clause.SCHED_2);
       return;
     }
-    count(isStandIn ? Clause.DLV_5 : Clause.LOSS_2);
+    count(isSubstitute ? Clause.DLV_5 : Clause.LOSS_2);
     check(
         Clause.LOSS_1,
-        ends.equals(first) || isStandIn || missed[from.node()].get(Math.toIntExact(sequence)),
+        ends.equals(first) || isSubstitute || missed[from.node()].get(Math.toIntExact(sequence)),
         () ->
             from.name()
                 + " resends "
@@ -169,7 +169,7 @@ final class CrossingCheck extends PairCheck {
         continue;
       }
       int peers = plan.sides().get(1 - side).table().size() - 1;
-      for (long k = 1; k <= pair.truth(side).count(); k++) {
+      for (long k = 1; k <= pair.bundles(side).count(); k++) {
         Sends of = sendsOf(side, k);
         long sequence = k;
         check(

@@ -49,14 +49,14 @@ final class EvidenceCheck extends PairCheck {
   public void onDurable(SimReplica replica, List<StoreWrite> writes) {
     for (StoreWrite write : writes) {
       if (write instanceof StoreWrite.Evidence evidence) {
-        int liar = pair.nodeOf(evidence.replica());
+        int node = pair.nodeOf(evidence.replica());
         check(
             Clause.CERT_3,
-            !pair.replica(liar).isHonest()
+            !pair.replica(node).isHonest()
                 && EquivocationEvidence.contradict(
                     evidence.one().attestation(), evidence.other().attestation()),
-            () -> replica.name() + " accuses " + plan.nameOf(liar) + " falsely");
-        kept.add(replica.node() + "/" + liar);
+            () -> replica.name() + " accuses " + plan.nameOf(node) + " falsely");
+        kept.add(replica.node() + "/" + node);
       }
     }
   }

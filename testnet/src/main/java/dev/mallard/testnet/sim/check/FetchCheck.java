@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * Who catches up asks only for what somebody honest said was quacked ([GC-2]), a few requests at a
- * time, each to another peer and for other bundles, until it is answered or its patience ends
+ * time, each to another peer and for other bundles, until it is answered or its timeout ends
  * ([CATCH-1]): an outage of one replica is no burst of traffic for the others.
  */
 final class FetchCheck extends PairCheck {
@@ -30,14 +30,14 @@ final class FetchCheck extends PairCheck {
   }
 
   private final long batch;
-  private final long patienceMillis;
+  private final long timeoutMillis;
   private final Asker[] askers;
   private final long[] quackedMax = new long[2];
 
   FetchCheck(Pair pair) {
     super(pair);
     this.batch = plan.c3b().fetchBatchBundles();
-    this.patienceMillis = plan.c3b().lossTimeoutMillisMin();
+    this.timeoutMillis = plan.c3b().lossTimeoutMillisMin();
     this.askers = new Asker[plan.nodes()];
     for (int node = 0; node < askers.length; node++) {
       askers[node] = new Asker();
@@ -56,7 +56,7 @@ final class FetchCheck extends PairCheck {
   public void onArrival(int from, SimReplica to, PeerMessage message) {
     if (message instanceof PeerMessage.BundleMessage bundle) {
       long sequence = bundle.bundle().header().sequence();
-      if (sequence >= 1 && sequence <= pair.truth(1 - to.side()).count()) {
+      if (sequence >= 1 && sequence <= pair.bundles(1 - to.side()).count()) {
         askers[to.node()].arrived.set((int) sequence);
       }
     }
@@ -96,7 +96,7 @@ final class FetchCheck extends PairCheck {
   /** Whether the one who asked may have what it asked for, or has waited long enough for it. */
   private boolean isOver(SimReplica asker, Request request) {
     boolean isForgotten = !asker.isLocal(request.peer()) && !asker.isInOffice(request.peer());
-    if (isForgotten || pair.time().now() - request.at() >= patienceMillis) {
+    if (isForgotten || pair.time().now() - request.at() >= timeoutMillis) {
       return true;
     }
     long executed = pair.contracts(asker.side()).inboxFinalized().sequence();

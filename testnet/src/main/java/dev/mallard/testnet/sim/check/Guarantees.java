@@ -15,15 +15,15 @@ public final class Guarantees {
   public static List<Checker> of(Pair pair) {
     List<TransmissionSchedule> schedules = schedules(pair.plan());
     ReceiveCheck receivers = new ReceiveCheck(pair);
-    StandIns standIns = new StandIns(pair, schedules);
+    Substitutes substitutes = new Substitutes(pair, schedules);
     return List.of(
         receivers,
         new SourceCheck(pair, receivers),
         new AckRotationCheck(pair),
         new AckRouteCheck(pair, schedules),
-        new CrossingCheck(pair, schedules, standIns),
-        new WalkCheck(pair, schedules, standIns),
-        new ChatterCheck(pair),
+        new CrossingCheck(pair, schedules, substitutes),
+        new ResendOrderCheck(pair, schedules, substitutes),
+        new ControlTrafficCheck(pair),
         new ServingCheck(pair),
         new FetchCheck(pair),
         new SubmissionCheck(pair),

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Every queue and table behind the ports stays within its limit ([G-4], docs/LIMITS.md), whatever
- * liars pour in: what waits on the loops, on the workers and for the disk, what is not verified
- * yet, and what certification remembers.
+ * Byzantine replicas pour in: what waits on the loops, on the workers and for the disk, what is not
+ * verified yet, and what certification remembers.
  */
 final class QueueCheck extends PairCheck {
   /** Heads of the chain, deliveries and readings that may wait on a loop. */
@@ -56,7 +56,7 @@ final class QueueCheck extends PairCheck {
     check(Clause.G_4, holds, () -> text(replica));
   }
 
-  /** Unbelieved bytes within two windows', but for a single bundle that is larger. */
+  /** Unverified bytes within two windows', but for a single bundle that is larger. */
   private boolean isReceiverWithin(StreamReceiver receiver) {
     return receiver.pendingBundles() <= 2 * window
         && receiver.unverifiedCopies() <= 2 * window * (1 + PendingBundle.ALTERNATES_MAX)
@@ -71,7 +71,7 @@ final class QueueCheck extends PairCheck {
         && source.attestedBundles() <= attestedMax;
   }
 
-  /** What was under way when the disk fell behind is written all the same. */
+  /** What was in flight when the disk fell behind is written all the same. */
   private boolean isWithin(@Nullable CommitQueue commits, StoreLimits limits) {
     return commits == null
         || (commits.waitingCommits() <= limits.journalQueueCommitsMax() + completionsMax

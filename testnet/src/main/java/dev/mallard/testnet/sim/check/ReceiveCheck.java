@@ -17,7 +17,7 @@ import java.util.List;
  * ([G-3], [ACK-1], [RECV-3]), what was acknowledged is there after any crash.
  */
 final class ReceiveCheck extends PairCheck {
-  private final HeldRecord[] held;
+  private final HeldBundles[] held;
   private final long[] acked;
   private final long[] executed;
   private final long[] dropped;
@@ -25,17 +25,17 @@ final class ReceiveCheck extends PairCheck {
   ReceiveCheck(Pair pair) {
     super(pair);
     int nodes = plan.nodes();
-    this.held = new HeldRecord[nodes];
+    this.held = new HeldBundles[nodes];
     this.acked = new long[nodes];
     this.executed = new long[nodes];
     this.dropped = new long[nodes];
     for (int i = 0; i < nodes; i++) {
-      held[i] = new HeldRecord();
+      held[i] = new HeldBundles();
     }
   }
 
   /** What a node has durably. */
-  HeldRecord heldOf(int node) {
+  HeldBundles heldOf(int node) {
     return held[node];
   }
 
@@ -68,7 +68,7 @@ final class ReceiveCheck extends PairCheck {
     BundleHeader header = bundle.header();
     check(
         Clause.G_1,
-        pair.truth(1 - replica.side()).isTrue(header),
+        pair.bundles(1 - replica.side()).isTrue(header),
         () -> replica.name() + " takes a bundle that was never transmitted: " + header);
     check(
         Clause.RECV_1,
@@ -111,7 +111,7 @@ final class ReceiveCheck extends PairCheck {
   }
 
   private void onAck(SimReplica from, PeerMessage.AckMessage ack) {
-    HeldRecord mine = held[from.node()];
+    HeldBundles mine = held[from.node()];
     mine.execute(pair.contracts(from.side()).inboxFinalized().sequence());
     long p = ack.ack().cumulative();
     check(
@@ -129,7 +129,7 @@ final class ReceiveCheck extends PairCheck {
         () -> from.name() + " sends an ack that nobody can check");
   }
 
-  private static boolean isPhiTrue(HeldRecord mine, PeerMessage.AckMessage ack) {
+  private static boolean isPhiTrue(HeldBundles mine, PeerMessage.AckMessage ack) {
     for (int i = 0; i < ack.phi().length(); i++) {
       if (ack.phi().isHeld(i) && !mine.isHeld(ack.ack().cumulative() + 1 + i)) {
         return false;
@@ -141,10 +141,10 @@ final class ReceiveCheck extends PairCheck {
   @Override
   public void onStart(
       SimReplica replica, RecoveredSource source, RecoveredDestination destination) {
-    HeldRecord mine = held[replica.node()];
+    HeldBundles mine = held[replica.node()];
     mine.execute(destination.executedSequence());
     destination.held().forEach(header -> mine.hold(header.sequence()));
-    HeldRecord found = new HeldRecord();
+    HeldBundles found = new HeldBundles();
     found.execute(destination.executedSequence());
     destination.held().forEach(header -> found.hold(header.sequence()));
     found.execute(pair.contracts(replica.side()).inboxFinalized().sequence());

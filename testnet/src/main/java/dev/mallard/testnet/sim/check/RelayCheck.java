@@ -6,7 +6,7 @@ import dev.mallard.certify.Collectors;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.store.journal.StoreWrite;
-import dev.mallard.testnet.sim.plan.Act;
+import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
@@ -48,7 +48,8 @@ final class RelayCheck extends PairCheck {
     this.isLossless =
         plan.faults().isEmpty()
             && plan.isAllTaken()
-            && plan.liars().values().stream().noneMatch(acts -> acts.contains(Act.FLOODS));
+            && plan.byzantine().values().stream()
+                .noneMatch(acts -> acts.contains(Misbehaviour.FLOODS));
   }
 
   private boolean isWatched(SimReplica replica) {
@@ -96,7 +97,7 @@ final class RelayCheck extends PairCheck {
       unrelayed.remove(told);
     } else if (isWatched(to)
         && attested.getOrDefault(to.node(), 0L) == sequence
-        && !said.equals(pair.truth(to.side()).attestation(sequence))
+        && !said.equals(pair.bundles(to.side()).attestation(sequence))
         && orders.get(to.side()).of(sequence).stream()
             .limit(Collectors.FIRST)
             .map(pair::nodeOf)

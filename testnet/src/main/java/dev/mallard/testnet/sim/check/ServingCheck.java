@@ -42,7 +42,7 @@ final class ServingCheck extends PairCheck {
     this.batch = plan.c3b().fetchBatchBundles();
     this.refillMillis = plan.c3b().ackIntervalMillis();
     this.nodes = plan.nodes();
-    this.budgetMax = (ServeBudget.BURST_REQUESTS + underWay()) * batch;
+    this.budgetMax = (ServeBudget.BURST_REQUESTS + inFlight()) * batch;
     this.budget = new long[nodes * nodes];
     this.refilledAt = new long[nodes * nodes];
     Arrays.fill(budget, budgetMax);
@@ -52,7 +52,7 @@ final class ServingCheck extends PairCheck {
    * Requests granted that the disk has yet to answer: as many as are earned while a worker is busy,
    * and one that was earned just now.
    */
-  private long underWay() {
+  private long inFlight() {
     return plan.machine().workMillis() / refillMillis + 1;
   }
 
@@ -70,7 +70,7 @@ final class ServingCheck extends PairCheck {
         of.broadcasts[peer]++;
       }
     } else if (message instanceof PeerMessage.FetchMessage fetch && to.isLocal(from)) {
-      long last = Math.min(fetch.from() + fetch.count() - 1L, pair.truth(1 - to.side()).count());
+      long last = Math.min(fetch.from() + fetch.count() - 1L, pair.bundles(1 - to.side()).count());
       for (long k = Math.max(1, fetch.from()); k <= last; k++) {
         owedBy(to.node(), k).asked[from]++;
       }

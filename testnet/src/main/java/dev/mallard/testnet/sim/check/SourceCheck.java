@@ -42,7 +42,7 @@ final class SourceCheck extends PairCheck {
           count(Clause.OUT_2);
           check(
               Clause.OUT_3,
-              pair.truth(replica.side()).isTrue(built.header()),
+              pair.bundles(replica.side()).isTrue(built.header()),
               () -> replica.name() + " built another bundle than the chain: " + built.header());
         }
         case StoreWrite.OutboundCertified made ->
@@ -101,7 +101,7 @@ final class SourceCheck extends PairCheck {
 
   /** What it repeats in a later epoch. */
   private Attestation first(SimReplica from, Attestation renewed) {
-    Attestation first = pair.truth(from.side()).attestation(renewed.sequence());
+    Attestation first = pair.bundles(from.side()).attestation(renewed.sequence());
     if (first == null || renewed.epoch().equals(first.epoch())) {
       return renewed;
     }
@@ -129,7 +129,7 @@ final class SourceCheck extends PairCheck {
                 from.name(), sequence, highWater[from.node()]));
     check(
         Clause.G_1,
-        attestation.equals(pair.truth(from.side()).attestation(sequence)),
+        attestation.equals(pair.bundles(from.side()).attestation(sequence)),
         () -> from.name() + " attests what the chain does not hold: " + attestation);
     attested[from.node()] = Math.max(attested[from.node()], sequence);
   }

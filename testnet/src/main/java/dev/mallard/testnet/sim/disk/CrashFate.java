@@ -9,18 +9,18 @@ package dev.mallard.testnet.sim.disk;
 @FunctionalInterface
 public interface CrashFate {
   /** Only what was confirmed is left. */
-  CrashFate LOST = underWay -> 0;
+  CrashFate LOST = inFlight -> 0;
 
   /** Everything had reached the disk, confirmed or not. */
-  CrashFate KEPT = underWay -> underWay;
+  CrashFate KEPT = inFlight -> inFlight;
 
   /**
-   * How many of the oldest survive, 0 to {@code underWay}; not asked when nothing was under way.
+   * How many of the oldest survive, 0 to {@code inFlight}; not asked when nothing was in flight.
    */
-  int kept(int underWay);
+  int kept(int inFlight);
 
   /** The log is torn behind so many batches. */
   static CrashFate tornBehind(int batches) {
-    return underWay -> Math.min(batches, underWay);
+    return inFlight -> Math.min(batches, inFlight);
   }
 }

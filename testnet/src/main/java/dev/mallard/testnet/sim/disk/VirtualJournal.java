@@ -38,7 +38,7 @@ public final class VirtualJournal implements Journal {
   private final StoreRecovery recovery;
   private final CommitQueue queue;
   private final JournalSteps steps;
-  private List<QueuedCommit> underWay = List.of();
+  private List<QueuedCommit> inFlight = List.of();
   private State state = State.IDLE;
 
   private enum State {
@@ -46,7 +46,7 @@ public final class VirtualJournal implements Journal {
     IDLE,
     /** Commits of this moment gather before their group begins. */
     GATHERING,
-    /** A group's fsync is under way; commits gather for the next. */
+    /** A group's fsync is in flight; commits gather for the next. */
     SYNCING,
     /** This life is over. */
     CRASHED
@@ -139,7 +139,7 @@ public final class VirtualJournal implements Journal {
   }
 
   /**
-   * Ends this life at once: no future of it completes any more. The group that is under way, if
+   * Ends this life at once: no future of it completes any more. The group that is in flight, if
    * there is one, is the newest of the batches whose fate is asked for.
    */
   public void crash(CrashFate fate) {
@@ -169,8 +169,8 @@ public final class VirtualJournal implements Journal {
       return;
     }
     state = State.SYNCING;
-    underWay = queue.takeGroup();
-    underWay.forEach(steps::add);
+    inFlight = queue.takeGroup();
+    inFlight.forEach(steps::add);
     timeline.after(syncMillis.getAsLong(), this::finish);
   }
 
@@ -179,8 +179,8 @@ public final class VirtualJournal implements Journal {
       return;
     }
     List<JournalSteps.Settled> settled = steps.write();
-    queue.release(underWay);
-    underWay = List.of();
+    queue.release(inFlight);
+    inFlight = List.of();
     state = State.IDLE;
     beginIfIdle();
     for (JournalSteps.Settled commit : settled) {

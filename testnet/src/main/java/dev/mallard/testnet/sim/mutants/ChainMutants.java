@@ -108,8 +108,8 @@ final class ChainMutants {
   }
 
   /** Takes what an RPC says for whole, whatever is missing. */
-  static Mutant believingReader() {
-    return Replacing.chain((node, sound) -> node.believingConnector());
+  static Mutant trustingReader() {
+    return Replacing.chain((node, sound) -> node.trustingConnector());
   }
 
   /** Takes the newest block for final. */

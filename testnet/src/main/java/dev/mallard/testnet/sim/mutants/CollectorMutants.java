@@ -21,43 +21,43 @@ import java.util.function.UnaryOperator;
 final class CollectorMutants {
   private CollectorMutants() {}
 
-  static List<Planted> all() {
+  static List<NamedMutant> all() {
     return List.of(
-        new Planted(
+        new NamedMutant(
             "attests-to-all",
             "attestations go to every peer in a large set too",
             routing(sound -> Routing.ALL_TO_ALL)),
-        new Planted(
+        new NamedMutant(
             "released-left-out",
             "released nodes are taken for collectors, and miss attestations",
             routing(sound ->
                 new Routing(
                     sound.allToAllMax(), sound.quantum(), peer -> Routing.Link.COLLECTING))),
-        new Planted(
+        new NamedMutant(
             "sender-skipped",
             "the scheduled sender gets no attestations, as if suspicion removed it",
             attestingTo(rank -> rank != 0)),
-        new Planted(
+        new NamedMutant(
             "never-widens",
             "attestations go to the first collectors only",
             attestingTo(rank -> rank >= 0 && rank < Collectors.FIRST)),
-        new Planted(
+        new NamedMutant(
             "never-shares",
             "collectors keep certificates to themselves",
             MessageMutants.without(PeerMessage.CertificateMessage.class)),
-        new Planted(
+        new NamedMutant(
             "shares-each-tick",
             "the last certificate is shared again with every tick",
-            ChatterMutants.eachTick(PeerMessage.CertificateMessage.class::isInstance)),
-        new Planted(
+            ControlTrafficMutants.eachTick(PeerMessage.CertificateMessage.class::isInstance)),
+        new NamedMutant(
             "collectors-believed",
             "a collector's certificate needs only half of the stake",
-            believing()),
-        new Planted(
+            trusting()),
+        new NamedMutant(
             "conflicts-unrelayed",
             "a statement that differs from the own bundle is not relayed",
             withoutConflictsOf(1)),
-        new Planted(
+        new NamedMutant(
             "evidence-unshared",
             "evidence stays with the replica that found it",
             withoutConflictsOf(2)));
@@ -94,7 +94,7 @@ final class CollectorMutants {
         .indexOf(peer);
   }
 
-  private static Mutant believing() {
+  private static Mutant trusting() {
     return Replacing.machines(
         new StateMachines() {
           @Override

@@ -34,14 +34,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes that believe the wrong epoch's validators. */
+/** Nodes that trust the wrong epoch's validators. */
 final class EpochMutants {
   private EpochMutants() {}
 
   /** Replicas judge a certificate by the table that its epoch had. */
   static Mutant receivers() {
     return new Mutant() {
-      private final Map<Signed, BridgeAddress> believed = new HashMap<>();
+      private final Map<Signed, BridgeAddress> accepted = new HashMap<>();
 
       @Override
       public @Nullable PeerMessage arrival(SimReplica to, int from, PeerMessage message) {
@@ -72,7 +72,7 @@ final class EpochMutants {
         BitSet signers = theirs.signers();
         int next = 0;
         for (int i = signers.nextSetBit(0); i >= 0; i = signers.nextSetBit(i + 1)) {
-          believed.put(new Signed(digest, theirs.signatures().get(next++)), table.keyOf(i));
+          accepted.put(new Signed(digest, theirs.signatures().get(next++)), table.keyOf(i));
         }
         return new OfferedBundle(
             header, offered.body(), new Certificate(attestation, signers, theirs.signatures()));
@@ -81,16 +81,16 @@ final class EpochMutants {
       @Override
       public ReplicaPorts ports(SimReplica replica, ReplicaPorts ports) {
         SignerRecovery sound = ports.scheme();
-        SignerRecovery believing =
+        SignerRecovery trusting =
             (digest, signature) ->
-                Optional.ofNullable(believed.get(new Signed(digest, signature)))
+                Optional.ofNullable(accepted.get(new Signed(digest, signature)))
                     .or(() -> sound.recover(digest, signature));
-        return Altered.of(ports, "scheme", believing);
+        return Altered.of(ports, "scheme", trusting);
       }
     };
   }
 
-  /** What the own Inbox says of who validates the other chain is not taken up. */
+  /** What the own Inbox says of who validates the other chain is not adopted. */
   static Mutant deafToInbox() {
     return Replacing.chain((node, sound) -> {
       return new ForwardingConnector(sound) {

@@ -74,7 +74,7 @@ final class MachineMutants {
         quacked);
   }
 
-  /** The receiver believes announcements by another table of the source. */
+  /** The receiver trusts announcements by another table of the source. */
   static Mutant receiver(UnaryOperator<StakeTable> wrong) {
     return Replacing.receiver(
         (values, held) -> Replacing.SOUND.receiver(with(values, same -> same, wrong), held));

@@ -14,9 +14,11 @@ final class Models {
 
   /** The same validators under another fault model. */
   static StakeTable with(StakeTable table, BigInteger u, BigInteger r) {
-    BigInteger lies = r.min(u).max(BigInteger.ZERO);
+    BigInteger byzantine = r.min(u).max(BigInteger.ZERO);
     return rebuilt(
-        table, table.stakes(), new FaultModel(new Stake(u.max(BigInteger.ZERO)), new Stake(lies)));
+        table,
+        table.stakes(),
+        new FaultModel(new Stake(u.max(BigInteger.ZERO)), new Stake(byzantine)));
   }
 
   /** One unit less may fail than the model says. */
@@ -25,8 +27,8 @@ final class Models {
     return with(table, u, table.faultModel().r().units());
   }
 
-  /** One unit less may lie than the model says. */
-  static StakeTable oneLiesLess(StakeTable table) {
+  /** One unit less may be Byzantine than the model says. */
+  static StakeTable oneByzantineLess(StakeTable table) {
     BigInteger r = table.faultModel().r().units().subtract(BigInteger.ONE);
     return with(table, table.faultModel().u().units(), r);
   }
@@ -36,7 +38,7 @@ final class Models {
     return with(table, BigInteger.ZERO, BigInteger.ZERO);
   }
 
-  /** Nobody lies, and just under half may crash. */
+  /** No stake is Byzantine, and just under half may crash. */
   static StakeTable crashOnly(StakeTable table) {
     return rebuilt(table, table.stakes(), FaultModel.cft(table.total()));
   }

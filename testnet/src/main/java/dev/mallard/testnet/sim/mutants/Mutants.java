@@ -14,14 +14,14 @@ public final class Mutants {
   private Mutants() {}
 
   /** All of them. */
-  public static List<Planted> all() {
+  public static List<NamedMutant> all() {
     return Stream.of(
             thresholds(),
             schedules(),
             parameters(),
             disks(),
             messages(),
-            chatter(),
+            counts(),
             CollectorMutants.all(),
             QuackMutants.all(),
             queues(),
@@ -33,346 +33,348 @@ public final class Mutants {
         .toList();
   }
 
-  private static List<Planted> thresholds() {
+  private static List<NamedMutant> thresholds() {
     return List.of(
-        new Planted(
+        new NamedMutant(
             "quack-at-u",
             "a quack takes u stake instead of more than u",
             MachineMutants.sender(Models::oneLess)),
-        new Planted(
+        new NamedMutant(
             "quack-at-one",
             "the ack of one replica lets the source forget",
             MachineMutants.sender(Models::trusting)),
-        new Planted(
+        new NamedMutant(
             "quack-by-heads",
             "acks are counted by heads and not by stake",
             MachineMutants.sender(Models::byHeads)),
-        new Planted(
+        new NamedMutant(
             "complaint-at-r",
             "complaints of r stake open a resend round",
-            MachineMutants.sender(Models::oneLiesLess)),
-        new Planted(
+            MachineMutants.sender(Models::oneByzantineLess)),
+        new NamedMutant(
             "announcements-believed",
             "what one sender says was quacked is fetched",
             MachineMutants.receiver(Models::trusting)),
-        new Planted(
+        new NamedMutant(
             "certificate-of-half",
             "attestations of just over half the stake are taken for a certificate",
             MachineMutants.certifier(Models::crashOnly)),
-        new Planted(
+        new NamedMutant(
             "certificate-by-heads",
             "the certifier counts heads and not stake",
             MachineMutants.certifier(Models::byHeads)),
-        new Planted(
+        new NamedMutant(
             "verify-by-heads",
             "the receiver counts signers and not their stake",
             MachineMutants.verifier(Models::byHeads)));
   }
 
-  private static List<Planted> schedules() {
+  private static List<NamedMutant> schedules() {
     return List.of(
-        new Planted(
+        new NamedMutant(
             "rotation-skips",
             "the last receiver is left out of the rotation",
             MachineMutants.schedule(MachineMutants::skippingLastReceiver)),
-        new Planted(
+        new NamedMutant(
             "pair-lost",
             "the walk over resend pairs ends one pair early",
             MachineMutants.schedule(MachineMutants::withoutLastPair)),
-        new Planted(
+        new NamedMutant(
             "equal-stakes-lost",
             "a resend pair with equal stake is lost in scaling",
             MachineMutants.schedule(MachineMutants::equalStakesLost)),
-        new Planted(
+        new NamedMutant(
             "same-pair-for-ever",
             "every resend round belongs to the first pair",
             MachineMutants.schedule(MachineMutants::firstPairOnly)),
-        new Planted(
+        new NamedMutant(
             "other-quantum",
             "replicas apportion another number of slots than was agreed",
             ValueMutants.parameters(ValueMutants::otherQuantum)));
   }
 
-  private static List<Planted> parameters() {
+  private static List<NamedMutant> parameters() {
     return List.of(
-        new Planted(
+        new NamedMutant(
             "window-unchecked",
             "four windows are in flight",
             ValueMutants.parameters(ValueMutants::wideWindow)),
-        new Planted(
+        new NamedMutant(
             "impatient",
             "bundles count as lost before an ack can be there",
             ValueMutants.parameters(ValueMutants::impatient)),
-        new Planted(
+        new NamedMutant(
             "fetches-too-much",
             "who catches up asks for more than a batch",
             ValueMutants.parameters(ValueMutants::greedy)),
-        new Planted(
+        new NamedMutant(
             "retention-short",
             "inbound bundles are dropped one too early",
             ValueMutants.retention(-1)));
   }
 
-  private static List<Planted> disks() {
+  private static List<NamedMutant> disks() {
     return List.of(
-        new Planted(
+        new NamedMutant(
             "ack-before-fsync",
             "bundles are acknowledged before they are durable",
             WrongJournal.in(j -> WrongJournal.early(j, w -> w instanceof StoreWrite.Inbound))),
-        new Planted(
+        new NamedMutant(
             "sign-before-fsync",
             "attestations leave before the high-water mark is durable",
             WrongJournal.in(j -> WrongJournal.early(j, w -> w instanceof StoreWrite.HighWater))),
-        new Planted(
+        new NamedMutant(
             "no-high-water",
             "the high-water mark is not written",
             WrongJournal.in(j -> WrongJournal.without(j, w -> w instanceof StoreWrite.HighWater))),
-        new Planted(
+        new NamedMutant(
             "never-forgets",
             "what was executed long ago is never dropped from the disk",
             WrongJournal.in(
                 j -> WrongJournal.without(j, w -> w instanceof StoreWrite.InboundDropped))),
-        new Planted(
+        new NamedMutant(
             "evidence-lost",
             "proofs of equivocation are not kept",
             WrongJournal.in(j -> WrongJournal.without(j, w -> w instanceof StoreWrite.Evidence))),
-        new Planted(
+        new NamedMutant(
             "accumulator-forgotten",
             "after a restart the accumulator is reset",
             WrongJournal.in(j -> WrongJournal.remembering(j, Mutants::withoutAccumulator))),
-        new Planted(
+        new NamedMutant(
             "sequence-skipped",
             "after a restart a bundle number is left out",
             WrongJournal.in(j -> WrongJournal.remembering(j, Mutants::aheadByOne))),
-        new Planted(
+        new NamedMutant(
             "outbound-forgotten",
             "what was built and not quacked is forgotten at a restart",
             WrongJournal.in(j -> WrongJournal.remembering(j, Mutants::withoutOutbound))));
   }
 
-  private static List<Planted> messages() {
+  private static List<NamedMutant> messages() {
     return List.of(
-        new Planted(
+        new NamedMutant(
             "phi-off-by-one",
             "the phi-list is shifted by one bundle",
             MessageMutants.sending(MessageMutants::phiOffByOne)),
-        new Planted(
+        new NamedMutant(
             "ack-one-ahead",
             "acks name the bundle that is expected, not the last one held",
             MessageMutants.sending(MessageMutants::oneAhead)),
-        new Planted(
+        new NamedMutant(
             "no-broadcast",
             "what crossed is not shown to local peers",
             MessageMutants.sending(MessageMutants::noBroadcast)),
-        new Planted(
+        new NamedMutant(
             "broadcast-passed-on",
             "local copies are broadcast once more",
             MessageMutants.rebroadcasting()),
-        new Planted(
+        new NamedMutant(
             "acks-to-one",
             "acks do not rotate over the source",
             MessageMutants.sending(MessageMutants::acksToOne)),
-        new Planted(
+        new NamedMutant(
             "no-announcements",
             "senders never say how far they are",
             MessageMutants.without(PeerMessage.AnnounceMessage.class)),
-        new Planted(
+        new NamedMutant(
             "sends-twice",
             "whatever crosses is sent twice",
             MessageMutants.repeating(2, PeerMessage.BundleMessage.class)),
-        new Planted(
+        new NamedMutant(
             "other-epoch-taken",
             "replicas take certificates of another epoch's validators",
             EpochMutants.receivers()),
-        new Planted(
+        new NamedMutant(
             "signatures-unbound",
             "signatures are not compared with what was signed",
             SchemeMutants.unbound()));
   }
 
-  private static List<Planted> chatter() {
+  private static List<NamedMutant> counts() {
     return List.of(
-        new Planted(
+        new NamedMutant(
             "acks-repeated",
             "every ack is told five times",
             MessageMutants.repeating(5, PeerMessage.AckMessage.class)),
-        new Planted(
+        new NamedMutant(
             "acks-each-tick",
             "an ack leaves with every tick, news or not",
             ValueMutants.parameters(ValueMutants::ackingEachTick)),
-        new Planted(
-            "down-unseen", "a replica stands in for a peer that is up", ChatterMutants.blindTo(0)),
-        new Planted(
+        new NamedMutant(
+            "down-unseen",
+            "a replica stands in for a peer that is up",
+            ControlTrafficMutants.blindTo(0)),
+        new NamedMutant(
             "phi-of-all",
             "the phi-list begins at the first bundle and grows with the stream",
-            MessageMutants.sending(ChatterMutants::phiOfAll)),
-        new Planted(
+            MessageMutants.sending(ControlTrafficMutants::phiOfAll)),
+        new NamedMutant(
             "attests-each-tick",
             "the last attestation is told to all again with every tick",
-            ChatterMutants.eachTick(PeerMessage.AttestationMessage.class::isInstance)),
-        new Planted(
+            ControlTrafficMutants.eachTick(PeerMessage.AttestationMessage.class::isInstance)),
+        new NamedMutant(
             "announces-each-tick",
             "the last announcement is told again with every tick",
-            ChatterMutants.eachTick(PeerMessage.AnnounceMessage.class::isInstance)));
+            ControlTrafficMutants.eachTick(PeerMessage.AnnounceMessage.class::isInstance)));
   }
 
-  private static List<Planted> queues() {
+  private static List<NamedMutant> queues() {
     return List.of(
-        new Planted(
+        new NamedMutant(
             "inbox-unbounded",
             "a loop takes whatever peers send, however much waits",
             QueueMutants.endlessInbox()),
-        new Planted(
+        new NamedMutant(
             "copies-unbounded",
             "unverified copies are kept, however many bytes they have",
             QueueMutants.endlessCopies()),
-        new Planted(
+        new NamedMutant(
             "attested-unbounded",
             "attestations are kept, however far ahead their bundle is",
             QueueMutants.endlessAttestations()));
   }
 
-  private static List<Planted> catchUp() {
+  private static List<NamedMutant> catchUp() {
     return List.of(
-        new Planted(
+        new NamedMutant(
             "serves-unlimited", "a peer is served as often as it asks", CatchUpMutants.unlimited()),
-        new Planted(
+        new NamedMutant(
             "serves-everything",
             "a peer that asks for some bundles is shown all that follow too",
             CatchUpMutants.everything()),
-        new Planted(
+        new NamedMutant(
             "fetches-unquacked",
             "what was only announced is fetched from local peers",
             CatchUpMutants.announcedIsQuacked()),
-        new Planted(
+        new NamedMutant(
             "asks-everybody",
             "who catches up asks all its peers at once for the same",
             CatchUpMutants.askingAll()));
   }
 
-  private static List<Planted> chains() {
+  private static List<NamedMutant> chains() {
     return List.of(
-        new Planted(
+        new NamedMutant(
             "hasty-reader", "the newest block is taken for final", ChainMutants.hastyReader()),
-        new Planted(
-            "logs-believed", "what an RPC left out is not noticed", ChainMutants.believingReader()),
-        new Planted(
+        new NamedMutant(
+            "logs-believed", "what an RPC left out is not noticed", ChainMutants.trustingReader()),
+        new NamedMutant(
             "never-takes-over",
             "nobody submits in another's place",
             ValueMutants.takeover(1_000_000)),
-        new Planted(
+        new NamedMutant(
             "deadlines-in-blocks",
             "back-off and takeover wait for blocks, which an idle chain does not produce",
             ValueMutants.blocksOnly()),
-        new Planted(
+        new NamedMutant(
             "everybody-submits",
             "every replica submits everything",
             MachineMutants.everybodySubmits()),
-        new Planted(
+        new NamedMutant(
             "sent-forgotten",
             "after a crash between sending and recording, what was sent is sent again at once",
             MachineMutants.sentForgotten()),
-        new Planted(
+        new NamedMutant(
             "inbox-recounts",
             "the Inbox executes again what it has executed",
             ChainMutants.contracts(ChainMutants::recounting)),
-        new Planted(
+        new NamedMutant(
             "inbox-trusts",
             "the Inbox takes any certificate",
             ChainMutants.contracts(ChainMutants::trusting)),
-        new Planted(
+        new NamedMutant(
             "refunds-always",
             "a receipt refunds whatever it says",
             ChainMutants.contracts(ChainMutants::refundingAlways)));
   }
 
-  private static List<Planted> epochs() {
+  private static List<NamedMutant> epochs() {
     return List.of(
-        new Planted(
+        new NamedMutant(
             "epochs-endless",
             "former validators are trusted beyond the end of their epoch",
             TableMutants.endlessEpochs()),
-        new Planted(
+        new NamedMutant(
             "inbox-timeless",
             "the Inbox takes certificates of former validators",
             ChainMutants.contracts(ChainMutants::timeless)),
-        new Planted(
+        new NamedMutant(
             "formers-untold",
             "who validates no more hears no acks for what it still sends",
             MessageMutants.forgettingFormer(PeerMessage.AckMessage.class)),
-        new Planted(
+        new NamedMutant(
             "only-neighbours-asked",
             "what no present neighbour has is fetched from nobody: neither from those who left nor from the source",
             MessageMutants.askingNeighboursOnly()),
-        new Planted(
+        new NamedMutant(
             "renewals-unasked",
             "bundles certified by an expired validator set are not re-signed",
             MessageMutants.without(PeerMessage.RenewMessage.class)),
-        new Planted(
+        new NamedMutant(
             "epochs-forgotten",
             "after a restart it is not known who certifies",
             WrongJournal.in(j -> WrongJournal.without(j, w -> w instanceof StoreWrite.Stakes))),
-        new Planted(
+        new NamedMutant(
             "certifiers-of-today",
             "what was built in a former epoch is certified by those who validate now",
             TableMutants.certifierOfToday()),
-        new Planted(
+        new NamedMutant(
             "schedule-of-today",
             "what was built in a former epoch crosses by today's schedule",
             TableMutants.scheduleOfToday()),
-        new Planted(
+        new NamedMutant(
             "acks-of-formers",
             "acks weigh as in the first epoch, whoever validates now",
             TableMutants.acksOfFormers()),
-        new Planted(
+        new NamedMutant(
             "announcements-of-formers",
             "announcements weigh as in the first epoch, whoever validates now",
             TableMutants.announcementsOfFormers()),
-        new Planted(
+        new NamedMutant(
             "turns-of-formers",
             "turns to submit stay with those of the first epoch",
             TableMutants.turnsOfFormers()),
-        new Planted(
+        new NamedMutant(
             "schedule-of-formers",
             "whatever is built crosses, and is resent, by the first epoch's schedule",
             TableMutants.scheduleOfFormers()),
-        new Planted(
+        new NamedMutant(
             "inbox-unheard",
             "a node does not adopt the current validator set from its own Inbox",
             EpochMutants.deafToInbox()),
-        new Planted(
+        new NamedMutant(
             "leavers-stop-at-once",
             "who validates no more says nothing from that moment on",
             MessageMutants.leaverSilent(PeerMessage.class)),
-        new Planted(
+        new NamedMutant(
             "leavers-sign-nothing",
             "who validates no more does not attest what was built in its epoch",
             MessageMutants.leaverSilent(PeerMessage.AttestationMessage.class)),
-        new Planted(
+        new NamedMutant(
             "leavers-send-nothing",
             "who validates no more neither sends nor serves bundles",
             MessageMutants.leaverSilent(PeerMessage.BundleMessage.class)),
-        new Planted(
+        new NamedMutant(
             "leavers-unheard",
             "what those say who validate no more is passed over",
             MessageMutants.deafToFormer()));
   }
 
-  private static List<Planted> neighbours() {
+  private static List<NamedMutant> neighbours() {
     return List.of(
-        new Planted(
+        new NamedMutant(
             "outbox-of-another",
             "a node reads the Outbox towards another chain",
             NeighbourMutants.wrongOutbox()),
-        new Planted(
+        new NamedMutant(
             "inbox-of-another",
             "a node takes deliveries of another chain for those of this one",
             NeighbourMutants.wrongInbox()),
-        new Planted(
+        new NamedMutant(
             "records-of-another",
             "a node goes on with what it remembers of another chain",
             NeighbourMutants.wrongRecords()),
-        new Planted(
+        new NamedMutant(
             "speaks-for-another",
             "a chain's replicas are trusted about the traffic with another one",
             NeighbourMutants.wrongSpeaker()));

@@ -23,29 +23,29 @@ import org.jspecify.annotations.Nullable;
 final class QuackMutants {
   private QuackMutants() {}
 
-  static List<Planted> all() {
+  static List<NamedMutant> all() {
     return List.of(
-        new Planted(
+        new NamedMutant(
             "shared-quack-unverified",
             "the signatures of a quack that a local peer shares are not checked",
             unverified()),
-        new Planted(
+        new NamedMutant(
             "shared-quack-short",
             "a collector shares a quack with one ack too few",
             MessageMutants.sending(QuackMutants::withoutAnAck)),
-        new Planted(
+        new NamedMutant(
             "shared-quack-repeated",
             "a collector shares its last quack again with every tick",
-            ChatterMutants.eachTick(PeerMessage.QuackMessage.class::isInstance)),
-        new Planted(
+            ControlTrafficMutants.eachTick(PeerMessage.QuackMessage.class::isInstance)),
+        new NamedMutant(
             "acks-beside-collectors",
             "what a collector is told goes to every source replica too",
             MessageMutants.sending(QuackMutants::toEverybody)),
-        new Planted(
+        new NamedMutant(
             "never-polls",
             "in a set with collectors no sender asks for acks",
             MessageMutants.sending(QuackMutants::withoutPolls)),
-        new Planted(
+        new NamedMutant(
             "last-turn-first",
             "in a set with collectors the last resend pair comes due first",
             backwards()));

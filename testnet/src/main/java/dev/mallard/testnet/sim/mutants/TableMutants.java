@@ -23,7 +23,7 @@ import java.util.Optional;
 final class TableMutants {
   private TableMutants() {}
 
-  /** Former validators are believed beyond the end of their epoch. */
+  /** Former validators are trusted beyond the end of their epoch. */
   static Mutant endlessEpochs() {
     return Replacing.machines(
         new StateMachines() {

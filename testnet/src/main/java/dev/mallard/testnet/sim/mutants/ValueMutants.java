@@ -59,7 +59,7 @@ final class ValueMutants {
     return Altered.of(p, Map.of("ackIntervalMillis", 1, "heartbeatMillis", 1));
   }
 
-  /** Losses are believed before an ack can be there. */
+  /** Losses are assumed before an ack can be there. */
   static C3bParameters impatient(C3bParameters p) {
     return Altered.of(
         p,

@@ -1,4 +1,4 @@
-/** Planted faults: the proof that the simulator can fail. */
+/** Mutants: the proof that the simulator can fail. */
 @NullMarked
 package dev.mallard.testnet.sim.mutants;
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Records in which something is replaced: what a planted fault hands out is else as it was. */
+/** Records in which something is replaced: what a mutant hands out is else as it was. */
 public final class Altered {
   private Altered() {}
 

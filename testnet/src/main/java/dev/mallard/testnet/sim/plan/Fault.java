@@ -66,8 +66,8 @@ public sealed interface Fault {
   record ChainHalt(int side, long from, long to) implements Fault {}
 
   /**
-   * A chain has heard of no newer validators of the others for so long that it believes nobody any
-   * more ([EPOCH-5]); at the end its council names who validates there now ([EPOCH-8]).
+   * A chain has heard of no newer validators of the others for so long that it trusts no validator
+   * set ([EPOCH-5]); at the end its council names who validates there now ([EPOCH-8]).
    */
   record TablesEnd(int side, long from, long to) implements Fault {}
 
@@ -85,9 +85,9 @@ public sealed interface Fault {
     }
   }
 
-  /** A node's disk takes no writes; the process is started anew at the end. */
+  /** A node's disk takes no writes; the process is restarted at the end. */
   record DiskFull(int node, long from, long to) implements Fault {}
 
-  /** A node's disk answers reads with errors; the process is started anew at the end. */
+  /** A node's disk answers reads with errors; the process is restarted at the end. */
   record DiskReads(int node, long from, long to) implements Fault {}
 }

@@ -15,5 +15,5 @@ enum FaultKind {
   DISK_READS,
   REORGS,
   POOL,
-  LIARS
+  BYZANTINE
 }

@@ -3,7 +3,7 @@ package dev.mallard.testnet.sim.plan;
 /**
  * What the network does to every message while faults last.
  *
- * @param delayMillis least time under way
+ * @param delayMillis least time in flight
  * @param jitterMillis at most so much more, each message by itself
  * @param lossPermille messages lost
  * @param duplicatePermille messages that arrive twice

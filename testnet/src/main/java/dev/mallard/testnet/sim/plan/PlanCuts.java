@@ -22,7 +22,7 @@ final class PlanCuts {
   private PlanCuts() {}
 
   /** Without a replica; what it did and suffered goes too. */
-  static void removeNode(PlanDraft draft, SimPlan plan, int gone) {
+  static void removeNode(PlanBuilder draft, SimPlan plan, int gone) {
     int side = plan.sideOf(gone);
     StakeTable table = plan.sides().get(side).table();
     List<Stake> stakes = new ArrayList<>(table.stakes());
@@ -32,7 +32,7 @@ final class PlanCuts {
   }
 
   /** Without a chain and its replicas; what befell them alone goes too. */
-  static void removeSide(PlanDraft draft, int gone) {
+  static void removeSide(PlanBuilder draft, int gone) {
     int first = draft.plan().nodeOf(gone, 0);
     int size = draft.sides.get(gone).table().size();
     draft.sides.remove(gone);
@@ -42,26 +42,27 @@ final class PlanCuts {
         fault -> fault instanceof Fault.Partition cut && cut.group().size() == nodes);
   }
 
-  private static void renumber(PlanDraft draft, IntUnaryOperator nodes, IntUnaryOperator sides) {
+  private static void renumber(PlanBuilder draft, IntUnaryOperator nodes, IntUnaryOperator sides) {
     List<Fault> faults = new ArrayList<>();
     draft.faults.forEach(fault -> renumbered(fault, nodes, sides).ifPresent(faults::add));
     draft.faults.clear();
     draft.faults.addAll(faults);
-    Map<Integer, Set<Act>> liars = new TreeMap<>();
-    draft.liars.forEach((node, acts) -> at(node, nodes).ifPresent(n -> liars.put(n, acts)));
-    draft.liars.clear();
-    draft.liars.putAll(liars);
+    Map<Integer, Set<Misbehaviour>> byzantine = new TreeMap<>();
+    draft.byzantine.forEach((node, acts) -> at(node, nodes).ifPresent(n -> byzantine.put(n, acts)));
+    draft.byzantine.clear();
+    draft.byzantine.putAll(byzantine);
   }
 
   /** Every replica that has stake has one unit. */
-  static void equalStakes(PlanDraft draft, SimPlan plan, int side) {
+  static void equalStakes(PlanBuilder draft, SimPlan plan, int side) {
     StakeTable table = plan.sides().get(side).table();
     List<Stake> stakes =
         table.stakes().stream().map(stake -> stake.isZero() ? stake : Stake.of(1)).toList();
     setStakes(draft, side, stakes, table);
   }
 
-  private static void setStakes(PlanDraft draft, int side, List<Stake> stakes, StakeTable before) {
+  private static void setStakes(
+      PlanBuilder draft, int side, List<Stake> stakes, StakeTable before) {
     Stake total =
         new Stake(stakes.stream().map(Stake::units).reduce(BigInteger.ZERO, BigInteger::add));
     if (total.isZero()) {
@@ -127,7 +128,7 @@ final class PlanCuts {
   // --- time ---
 
   /** Heals earlier; faults that would begin later go, others end by then. */
-  static void healAt(PlanDraft draft, long millis) {
+  static void healAt(PlanBuilder draft, long millis) {
     draft.healAtMillis = millis;
     draft.faults.removeIf(fault -> fault.from() >= millis);
     draft.faults.replaceAll(

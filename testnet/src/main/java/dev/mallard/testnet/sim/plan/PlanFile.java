@@ -59,7 +59,7 @@ public final class PlanFile {
       MachinePlan machine,
       TrafficPlan traffic,
       List<Fault> faults,
-      Map<Integer, Set<Act>> liars,
+      Map<Integer, Set<Misbehaviour>> liars,
       long healAtMillis,
       WirePlan wire) {}
 
@@ -67,8 +67,8 @@ public final class PlanFile {
 
   /** Writes a plan; reading the text gives the same plan. */
   public static String write(SimPlan plan) {
-    Map<Integer, Set<Act>> liars = new TreeMap<>();
-    plan.liars().forEach((node, acts) -> liars.put(node, new TreeSet<>(acts)));
+    Map<Integer, Set<Misbehaviour>> liars = new TreeMap<>();
+    plan.byzantine().forEach((node, acts) -> liars.put(node, new TreeSet<>(acts)));
     Content content =
         new Content(
             plan.seed(),

@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a plan must keep to for the guarantees to be owed: lies within r, failures within u, faults
- * before healing.
+ * What a plan must keep to for the guarantees to be owed: Byzantine stake within r, failures within
+ * u, faults before healing.
  */
 public final class PlanRules {
   private static final int COUNT_MAX = 1_000_000;
@@ -39,16 +39,17 @@ public final class PlanRules {
         .orElse("");
   }
 
-  /** Who lies or is gone in one epoch of a side may be too much; empty if not. */
+  /** Why too much stake is Byzantine or gone in one epoch of a side; empty if not. */
   private static String stakes(SimPlan plan, int side, StakeTable table) {
     FaultModel model = table.faultModel();
     String name = plan.sideName(side);
-    BigInteger lying = stake(plan, table, plan.nodesOf(side).filter(plan.liars()::containsKey));
-    if (lying.compareTo(model.r().units()) > 0) {
+    BigInteger byzantineStake =
+        stake(plan, table, plan.nodesOf(side).filter(plan.byzantine()::containsKey));
+    if (byzantineStake.compareTo(model.r().units()) > 0) {
       return "Byzantine replicas of side "
           + name
           + " have stake "
-          + lying
+          + byzantineStake
           + ", at most r = "
           + model.r();
     }
@@ -57,7 +58,7 @@ public final class PlanRules {
             plan,
             table,
             plan.nodesOf(side)
-                .filter(node -> plan.liars().containsKey(node) || plan.isLostForEver(node)));
+                .filter(node -> plan.byzantine().containsKey(node) || plan.isLostForEver(node)));
     return failing.compareTo(model.u().units()) <= 0
         ? ""
         : "Byzantine replicas of side "
@@ -94,7 +95,7 @@ public final class PlanRules {
       return "healAtMillis must be 0 to " + MILLIS_MAX + ", not " + plan.healAtMillis();
     }
     return Stream.concat(
-            plan.liars().keySet().stream(),
+            plan.byzantine().keySet().stream(),
             plan.faults().stream().flatMap(fault -> fault.nodes().stream()))
         .filter(node -> node < 0 || node >= plan.nodes())
         .findFirst()

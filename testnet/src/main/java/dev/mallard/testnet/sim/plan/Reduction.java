@@ -28,14 +28,14 @@ public enum Reduction {
       return smaller;
     }
   },
-  /** Fewer liars. */
-  LIARS {
+  /** Fewer Byzantine replicas. */
+  BYZANTINE {
     @Override
     public List<SimPlan> of(SimPlan plan) {
       List<SimPlan> smaller = new ArrayList<>();
-      smaller.add(with(plan, draft -> draft.liars.clear()));
-      for (int liar : new TreeSet<>(plan.liars().keySet())) {
-        smaller.add(with(plan, draft -> draft.liars.remove(liar)));
+      smaller.add(with(plan, draft -> draft.byzantine.clear()));
+      for (int node : new TreeSet<>(plan.byzantine().keySet())) {
+        smaller.add(with(plan, draft -> draft.byzantine.remove(node)));
       }
       return smaller;
     }
@@ -87,17 +87,17 @@ public enum Reduction {
       return smaller;
     }
   },
-  /** Fewer things that a liar does. */
+  /** Fewer things that a Byzantine replica does. */
   ACTS {
     @Override
     public List<SimPlan> of(SimPlan plan) {
       List<SimPlan> smaller = new ArrayList<>();
-      for (int liar : new TreeSet<>(plan.liars().keySet())) {
-        Set<Act> acts = EnumSet.copyOf(plan.liars().getOrDefault(liar, Set.of()));
-        for (Act act : acts.size() < 2 ? Set.<Act>of() : acts) {
-          Set<Act> fewer = EnumSet.copyOf(acts);
+      for (int node : new TreeSet<>(plan.byzantine().keySet())) {
+        Set<Misbehaviour> acts = EnumSet.copyOf(plan.byzantine().getOrDefault(node, Set.of()));
+        for (Misbehaviour act : acts.size() < 2 ? Set.<Misbehaviour>of() : acts) {
+          Set<Misbehaviour> fewer = EnumSet.copyOf(acts);
           fewer.remove(act);
-          smaller.add(with(plan, draft -> draft.liars.put(liar, fewer)));
+          smaller.add(with(plan, draft -> draft.byzantine.put(node, fewer)));
         }
       }
       return smaller;
@@ -172,8 +172,8 @@ public enum Reduction {
   public abstract List<SimPlan> of(SimPlan plan);
 
   /** A changed copy of the plan. */
-  public static SimPlan with(SimPlan plan, Consumer<PlanDraft> change) {
-    PlanDraft draft = new PlanDraft(plan);
+  public static SimPlan with(SimPlan plan, Consumer<PlanBuilder> change) {
+    PlanBuilder draft = new PlanBuilder(plan);
     change.accept(draft);
     return draft.plan();
   }

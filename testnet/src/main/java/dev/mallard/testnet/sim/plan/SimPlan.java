@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * @param sides the RSMs, each connected to all others; nodes are numbered through, those of the
  *     first side first
  * @param faults until {@code healAtMillis}, then all but crashes for ever are over
- * @param liars Byzantine nodes and what they do; they go on after healing
+ * @param byzantine Byzantine nodes and what they do; they go on after healing
  */
 public record SimPlan(
     long seed,
@@ -38,7 +38,7 @@ public record SimPlan(
     MachinePlan machine,
     TrafficPlan traffic,
     List<Fault> faults,
-    Map<Integer, Set<Act>> liars,
+    Map<Integer, Set<Misbehaviour>> byzantine,
     long healAtMillis,
     WirePlan wire) {
 
@@ -62,7 +62,7 @@ public record SimPlan(
   public SimPlan {
     sides = List.copyOf(sides);
     faults = List.copyOf(faults);
-    liars = Map.copyOf(liars);
+    byzantine = Map.copyOf(byzantine);
   }
 
   /** The wire version that two connected nodes agree on ([WIRE-1]). */
@@ -153,7 +153,7 @@ public record SimPlan(
 
   /** The plan as two of the sides see it: without the others and what befalls them alone. */
   public SimPlan between(int one, int other) {
-    PlanDraft draft = new PlanDraft(this);
+    PlanBuilder draft = new PlanBuilder(this);
     for (int side = sides.size() - 1; side >= 0; side--) {
       if (side != one && side != other) {
         PlanCuts.removeSide(draft, side);
@@ -174,9 +174,12 @@ public record SimPlan(
     return 1 + (int) (seed % 8);
   }
 
-  /** Whether nothing at all goes wrong: no fault, no liar, and all that is sent is taken. */
+  /**
+   * Whether nothing at all goes wrong: no fault, no Byzantine replica, and all that is sent is
+   * taken.
+   */
   public boolean isFaultless() {
-    return faults.isEmpty() && liars.isEmpty() && isAllTaken();
+    return faults.isEmpty() && byzantine.isEmpty() && isAllTaken();
   }
 
   /** Whether the network only delays, and no disk is so far behind that bundles are turned away. */
@@ -195,7 +198,7 @@ public record SimPlan(
    * whose turn it is, its submission, the block that takes it and the news of it. Otherwise two may
    * pay though nothing is wrong ([DLV-2]).
    */
-  public boolean isTakeoverPatient(int side) {
+  public boolean isTakeoverTimeoutSafe(int side) {
     long broadcast = (long) net.delayMillis() + net.jitterMillis() + machine.workMillis();
     long disk = 2L * machine.fsyncMillis();
     long submission = 2L * (machine.rpcMillis() + sides.get(side).chain().blockMillis());
@@ -226,7 +229,7 @@ public record SimPlan(
     faults.stream()
         .sorted(Comparator.comparingLong(Fault::from))
         .forEach(f -> text.append(f).append('\n'));
-    new TreeMap<>(liars)
+    new TreeMap<>(byzantine)
         .forEach((node, acts) ->
             text.append("Byzantine ").append(nameOf(node)).append(' ').append(acts).append('\n'));
     return text.append("healed at ").append(healAtMillis).append(" ms").toString();

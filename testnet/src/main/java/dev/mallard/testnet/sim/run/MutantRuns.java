@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.run;
 
 import dev.mallard.testnet.sim.Simulation;
-import dev.mallard.testnet.sim.mutants.Planted;
+import dev.mallard.testnet.sim.mutants.NamedMutant;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Violation;
 import java.util.ArrayList;
@@ -13,27 +13,27 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.LongFunction;
 
-/** How many seeds it takes to find each planted fault. */
+/** How many seeds it takes to find each mutant. */
 public final class MutantRuns {
   private final LongFunction<SimPlan> plans;
   private final RunLog log;
 
   /**
-   * What came of one planted fault.
+   * What came of one mutant.
    *
    * @param seeds runs up to the first violation, or all that were tried
    * @param violation the first one; empty if none was found
    */
-  public record Caught(Planted planted, long seeds, Optional<Violation> violation) {
+  public record Caught(NamedMutant named, long seeds, Optional<Violation> violation) {
     /** A row of the report. */
     public String describe() {
       return String.format(
           java.util.Locale.ROOT,
           "%-22s %9s  %-8s %s",
-          planted.name(),
+          named.name(),
           violation.isPresent() ? "seed " + seeds : "NOT in " + seeds,
           violation.map(Violation::clause).orElse("-"),
-          planted.what());
+          named.what());
     }
   }
 
@@ -44,11 +44,12 @@ public final class MutantRuns {
   }
 
   /** Runs seeds 1, 2, 3 … for each until it is found, or up to a number of them; blocks. */
-  public List<Caught> run(List<Planted> all, long seedsMax, int jobs) throws InterruptedException {
+  public List<Caught> run(List<NamedMutant> all, long seedsMax, int jobs)
+      throws InterruptedException {
     try (ExecutorService threads = Executors.newFixedThreadPool(jobs)) {
       List<Future<Caught>> hunts = new ArrayList<>();
-      for (Planted planted : all) {
-        hunts.add(threads.submit(() -> hunt(planted, seedsMax)));
+      for (NamedMutant named : all) {
+        hunts.add(threads.submit(() -> hunt(named, seedsMax)));
       }
       List<Caught> caught = new ArrayList<>();
       for (Future<Caught> hunt : hunts) {
@@ -61,15 +62,15 @@ public final class MutantRuns {
     }
   }
 
-  private Caught hunt(Planted planted, long seedsMax) {
+  private Caught hunt(NamedMutant named, long seedsMax) {
     for (long seed = 1; seed <= seedsMax; seed++) {
       Optional<Violation> found =
-          Simulation.run(plans.apply(seed), planted.mutant(), false).violation();
+          Simulation.run(plans.apply(seed), named.mutant(), false).violation();
       if (found.isPresent()) {
-        return new Caught(planted, seed, found);
+        return new Caught(named, seed, found);
       }
     }
-    return new Caught(planted, seedsMax, Optional.empty());
+    return new Caught(named, seedsMax, Optional.empty());
   }
 
   /** The median of seeds needed; one that was not found counts as all that were tried. */

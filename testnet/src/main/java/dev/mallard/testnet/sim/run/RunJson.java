@@ -40,7 +40,7 @@ public final class RunJson {
     return JSON.writeValueAsString(root);
   }
 
-  /** Planted faults. */
+  /** Mutants. */
   public static String of(List<MutantRuns.Caught> caught) {
     ObjectNode root = JSON.createObjectNode();
     root.put("mutants", caught.size());
@@ -49,8 +49,8 @@ public final class RunJson {
     ArrayNode rows = root.putArray("rows");
     for (MutantRuns.Caught row : caught) {
       ObjectNode node = rows.addObject();
-      node.put("name", row.planted().name());
-      node.put("what", row.planted().what());
+      node.put("name", row.named().name());
+      node.put("what", row.named().what());
       node.put("caught", row.violation().isPresent());
       node.put("seeds", row.seeds());
       row.violation().ifPresent(found -> node.put("clause", found.clause()));

@@ -1,4 +1,4 @@
-/** Many runs: ranges of seeds, planted faults, and what came of them. */
+/** Many runs: ranges of seeds, mutants, and what came of them. */
 @NullMarked
 package dev.mallard.testnet.sim.run;
 

@@ -5,8 +5,8 @@ import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.chain.ChainProfile;
-import dev.mallard.testnet.sim.plan.Act;
 import dev.mallard.testnet.sim.plan.MachinePlan;
+import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.testnet.sim.plan.NetPlan;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.plan.TrafficPlan;
@@ -85,11 +85,12 @@ public record ScaleOptions(
     int transfers = Math.clamp(messagesMax / (8L * size * size), TRANSFERS_MIN, transfersMax);
     SimPlan.Side left = side(1, size, spread);
     SimPlan.Side right = side(2, size, spread);
-    Map<Integer, Set<Act>> silent = new HashMap<>();
+    Map<Integer, Set<Misbehaviour>> silent = new HashMap<>();
     for (int side = 0; side < 2; side++) {
       StakeTable table = (side == 0 ? left : right).table();
       int first = side * size;
-      silent(table, silentPercent, side).forEach(index -> silent.put(first + index, Act.SILENCE));
+      silent(table, silentPercent, side)
+          .forEach(index -> silent.put(first + index, Misbehaviour.SILENCE));
     }
     return new SimPlan(
         size,

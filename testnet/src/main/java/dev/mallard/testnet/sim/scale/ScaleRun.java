@@ -23,7 +23,7 @@ public final class ScaleRun {
       for (ScaleStakes stakes : options.stakes()) {
         for (int percent : options.silentPercents()) {
           SimPlan plan = options.plan(size, stakes, percent);
-          if (percent == 0 || !plan.liars().isEmpty()) {
+          if (percent == 0 || !plan.byzantine().isEmpty()) {
             ScaleRow run = run(plan, stakes, percent);
             runs.add(run);
             progress.println(
@@ -50,7 +50,7 @@ public final class ScaleRun {
         plan.nodes() / 2,
         stakes,
         percent,
-        plan.nodes() - plan.liars().size(),
+        plan.nodes() - plan.byzantine().size(),
         tally.bundles(),
         tally.crossingsMax(),
         tally.messages(),

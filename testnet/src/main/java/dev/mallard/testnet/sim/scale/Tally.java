@@ -3,9 +3,9 @@ package dev.mallard.testnet.sim.scale;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.trace.Trace;
 import dev.mallard.testnet.sim.world.Checker;
+import dev.mallard.testnet.sim.world.FinalizedBundles;
 import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.testnet.sim.world.Truth;
 import dev.mallard.wire.MessageSize;
 import dev.mallard.wire.PeerMessage;
 import java.util.EnumMap;
@@ -52,8 +52,8 @@ final class Tally implements Checker {
 
   /** Whether the stream that a message is about has its second bundle. */
   private boolean isStarted(PeerMessage message) {
-    boolean isOfFirst = message.subject().equals(Optional.of(pair.truth(0).stream()));
-    return pair.truth(isOfFirst ? 0 : 1).count() > 1;
+    boolean isOfFirst = message.subject().equals(Optional.of(pair.bundles(0).stream()));
+    return pair.bundles(isOfFirst ? 0 : 1).count() > 1;
   }
 
   /** Messages that are no bundles, from each stream's second bundle on. */
@@ -72,7 +72,7 @@ final class Tally implements Checker {
 
   /** Of both streams. */
   long bundles() {
-    return pair.truth(0).count() + pair.truth(1).count();
+    return pair.bundles(0).count() + pair.bundles(1).count();
   }
 
   /** The most often that one bundle crossed. */
@@ -102,7 +102,7 @@ final class Tally implements Checker {
   /** From final to held by the last honest replica, of the bundle at this share of all. */
   long heldMillis(int percent) {
     long[] sorted =
-        LongStream.concat(heldMillis(pair.truth(0), 0), heldMillis(pair.truth(1), 1))
+        LongStream.concat(heldMillis(pair.bundles(0), 0), heldMillis(pair.bundles(1), 1))
             .sorted()
             .toArray();
     return sorted.length == 0
@@ -110,8 +110,8 @@ final class Tally implements Checker {
         : sorted[Math.min(sorted.length - 1, sorted.length * percent / 100)];
   }
 
-  private LongStream heldMillis(Truth truth, int side) {
+  private LongStream heldMillis(FinalizedBundles bundles, int side) {
     return heldAt.get(side).entrySet().stream()
-        .mapToLong(held -> held.getValue() - truth.finalizedAt(held.getKey()));
+        .mapToLong(held -> held.getValue() - bundles.finalizedAt(held.getKey()));
   }
 }

@@ -29,7 +29,7 @@ public final class Trace {
       long sequence,
       String text,
       Fate fate,
-      Lie lie,
+      Tampering tampering,
       long until) {
     /** Whether it is a message between two replicas. */
     public boolean isMessage() {
@@ -37,7 +37,7 @@ public final class Trace {
     }
 
     private Event with(Fate other, long end) {
-      return new Event(at, kind, node, to, sequence, text, other, lie, end);
+      return new Event(at, kind, node, to, sequence, text, other, tampering, end);
     }
   }
 
@@ -53,9 +53,9 @@ public final class Trace {
     CUT("cut off by a partition"),
     /** The receiver is down, and the sender sees it. */
     DOWN("not sent: receiver down"),
-    /** The receiver went down while it was under way. */
+    /** The receiver went down while it was in flight. */
     ENDED("lost: receiver went down"),
-    /** A liar does not send it. */
+    /** A Byzantine replica does not send it. */
     WITHHELD("withheld");
 
     private final String words;
@@ -70,8 +70,8 @@ public final class Trace {
     }
   }
 
-  /** What a liar did with a message. */
-  public enum Lie {
+  /** What a Byzantine replica did with a message. */
+  public enum Tampering {
     /** Nothing: it is what the protocol says. */
     NONE("true"),
     /** Sends something else; the text says what was meant, empty if its number is the same. */
@@ -83,7 +83,7 @@ public final class Trace {
 
     private final String words;
 
-    Lie(String words) {
+    Tampering(String words) {
       this.words = words;
     }
 
@@ -163,9 +163,9 @@ public final class Trace {
   private final SimPlan plan;
   private final boolean isTraced;
   private final List<Event> events = new ArrayList<>();
-  private @Nullable PeerMessage lie;
-  private Lie lieKind = Lie.NONE;
-  private String lieText = "";
+  private @Nullable PeerMessage expected;
+  private Tampering expectedTampering = Tampering.NONE;
+  private String expectedText = "";
   private long digest = 1;
   private long count;
 
@@ -202,7 +202,8 @@ public final class Trace {
   public void show(Kind kind, int node, long sequence, String text) {
     if (isTraced) {
       long now = time.now();
-      events.add(new Event(now, kind, node, NOBODY, sequence, text, Fate.ARRIVES, Lie.NONE, now));
+      events.add(
+          new Event(now, kind, node, NOBODY, sequence, text, Fate.ARRIVES, Tampering.NONE, now));
     }
   }
 
@@ -224,7 +225,7 @@ public final class Trace {
     long sequence = sequenceOf(message);
     digest(kind, from, to, sequence);
     if (isTraced) {
-      boolean isLie = message.equals(lie);
+      boolean isTampered = message.equals(expected);
       long now = time.now();
       events.add(
           new Event(
@@ -233,11 +234,11 @@ public final class Trace {
               from,
               to,
               sequence,
-              isLie ? lieText : "",
+              isTampered ? expectedText : "",
               Fate.ARRIVES,
-              isLie ? lieKind : Lie.NONE,
+              isTampered ? expectedTampering : Tampering.NONE,
               now));
-      lie = null;
+      expected = null;
     }
   }
 
@@ -250,7 +251,8 @@ public final class Trace {
     if (fate == Fate.ENDED) {
       Kind kind = kindOf(from, to, message);
       long now = time.now();
-      events.add(new Event(now, kind, from, to, sequenceOf(message), "", fate, Lie.NONE, until));
+      events.add(
+          new Event(now, kind, from, to, sequenceOf(message), "", fate, Tampering.NONE, until));
     } else if (fate == Fate.DUPLICATE) {
       events.add(last.with(fate, until));
     } else {
@@ -258,7 +260,10 @@ public final class Trace {
     }
   }
 
-  /** What a liar is about to say in place of what the protocol has it say; null for nothing. */
+  /**
+   * What a Byzantine replica is about to say in place of what the protocol has it say; null for
+   * nothing.
+   */
   public void onSaid(int from, int to, PeerMessage meant, @Nullable PeerMessage said) {
     if (!isTraced || meant.equals(said)) {
       return;
@@ -267,24 +272,25 @@ public final class Trace {
       Kind kind = kindOf(from, to, meant);
       long now = time.now();
       events.add(
-          new Event(now, kind, from, to, sequenceOf(meant), "", Fate.WITHHELD, Lie.WITHHELD, now));
+          new Event(
+              now, kind, from, to, sequenceOf(meant), "", Fate.WITHHELD, Tampering.WITHHELD, now));
       return;
     }
     boolean isSameNumber = sequenceOf(meant) == sequenceOf(said);
-    expect(said, Lie.CHANGED, isSameNumber ? "" : "instead of " + sequenceOf(meant));
+    expect(said, Tampering.CHANGED, isSameNumber ? "" : "instead of " + sequenceOf(meant));
   }
 
-  /** A liar is about to say something that nothing asks for. */
+  /** A Byzantine replica is about to say something that nothing asks for. */
   public void onMischief(PeerMessage said) {
     if (isTraced) {
-      expect(said, Lie.UNASKED, "");
+      expect(said, Tampering.UNASKED, "");
     }
   }
 
-  private void expect(PeerMessage said, Lie kind, String text) {
-    lie = said;
-    lieKind = kind;
-    lieText = text;
+  private void expect(PeerMessage said, Tampering kind, String text) {
+    expected = said;
+    expectedTampering = kind;
+    expectedText = text;
   }
 
   // --- digest ---

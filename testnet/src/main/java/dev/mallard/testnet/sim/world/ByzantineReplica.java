@@ -9,7 +9,7 @@ import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.sim.forward.ForwardingSubmitter;
 import dev.mallard.testnet.sim.forward.ForwardingTransport;
-import dev.mallard.testnet.sim.plan.Act;
+import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,8 +21,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Byzantine replica: it runs what a node runs, and on the way out does its {@link Act}s. It has
- * its own key and those of the liars it is in league with, nobody else's.
+ * A Byzantine replica: it runs what a node runs, and on the way out does its {@link Misbehaviour}s.
+ * It has its own key and those of the Byzantine replicas it is in league with, nobody else's.
  */
 final class ByzantineReplica {
   private static final int REMEMBERED_MAX = 64;
@@ -43,7 +43,7 @@ final class ByzantineReplica {
 
   private final Pair pair;
   private final SimReplica self;
-  private final Set<Act> acts;
+  private final Set<Misbehaviour> acts;
   private final Random random;
   private final Forgery forgery;
   private final List<PeerMessage> heard = new ArrayList<>();
@@ -51,7 +51,7 @@ final class ByzantineReplica {
   private int torrents;
   private int heardNext;
 
-  ByzantineReplica(Pair pair, SimReplica self, Set<Act> acts) {
+  ByzantineReplica(Pair pair, SimReplica self, Set<Misbehaviour> acts) {
     this.pair = pair;
     this.self = self;
     this.acts = EnumSet.copyOf(acts);
@@ -59,12 +59,12 @@ final class ByzantineReplica {
     this.forgery = new Forgery(pair, self, random);
   }
 
-  private boolean does(Act act) {
+  private boolean does(Misbehaviour act) {
     return acts.contains(act);
   }
 
   private boolean isAsleep() {
-    return does(Act.SLEEPS) && pair.time().now() / SLEEP_MILLIS % 2 == 0;
+    return does(Misbehaviour.SLEEPS) && pair.time().now() / SLEEP_MILLIS % 2 == 0;
   }
 
   // --- what the state machines want to send ---
@@ -80,7 +80,8 @@ final class ByzantineReplica {
   }
 
   private boolean isKeptBack(int to, PeerMessage message) {
-    boolean isKept = does(Act.REORDERS) && keptBack.size() < REMEMBERED_MAX && random.nextBoolean();
+    boolean isKept =
+        does(Misbehaviour.REORDERS) && keptBack.size() < REMEMBERED_MAX && random.nextBoolean();
     if (isKept) {
       keptBack.add(new Late(to, message));
     }
@@ -89,18 +90,19 @@ final class ByzantineReplica {
 
   private @Nullable PeerMessage instead(int to, PeerMessage message) {
     PeerMessage said =
-        does(Act.MUTATES) && random.nextInt(4) == 0 ? forgery.mutated(message) : message;
+        does(Misbehaviour.MUTATES) && random.nextInt(4) == 0 ? forgery.mutated(message) : message;
     return switch (said) {
       case PeerMessage.AckMessage ack -> ack(ack);
       case PeerMessage.BundleMessage bundle -> bundle(to, bundle);
       case PeerMessage.AttestationMessage attestation -> attestation(to, attestation);
       case PeerMessage.CertificateMessage made when pair.plan().hasCollectors(self.side()) ->
           certificate(to, made);
-      case PeerMessage.ConflictMessage conflict -> does(Act.NO_ATTESTATIONS) ? null : conflict;
+      case PeerMessage.ConflictMessage conflict ->
+          does(Misbehaviour.NO_ATTESTATIONS) ? null : conflict;
       case PeerMessage.QuackMessage quack -> quack(to, quack);
-      case PeerMessage.AnnounceMessage announce when acts.containsAll(Act.SILENCE) -> null;
+      case PeerMessage.AnnounceMessage announce when acts.containsAll(Misbehaviour.SILENCE) -> null;
       case PeerMessage.AnnounceMessage announce ->
-          does(Act.FALSE_ANNOUNCEMENTS) ? announcement(announce.stream()) : announce;
+          does(Misbehaviour.FALSE_ANNOUNCEMENTS) ? announcement(announce.stream()) : announce;
       default -> said;
     };
   }
@@ -108,21 +110,21 @@ final class ByzantineReplica {
   private @Nullable PeerMessage ack(PeerMessage.AckMessage ack) {
     long p = ack.ack().cumulative();
     int bits = Math.min(Long.SIZE, pair.plan().c3b().phiBits());
-    if (does(Act.NO_ACKS)) {
+    if (does(Misbehaviour.NO_ACKS)) {
       return null;
     }
-    if (does(Act.ACKS_HIGH)) {
+    if (does(Misbehaviour.ACKS_HIGH)) {
       long higher = random.nextInt(10) == 0 ? Long.MAX_VALUE : p + random.nextInt(100);
       return forgery.ack(ack.ack().stream(), higher, PhiList.EMPTY);
     }
-    if (does(Act.ACKS_LOW)) {
+    if (does(Misbehaviour.ACKS_LOW)) {
       return forgery.ack(ack.ack().stream(), 0, PhiList.of(new long[1], bits));
     }
-    if (does(Act.ACKS_RANDOM)) {
+    if (does(Misbehaviour.ACKS_RANDOM)) {
       long any = random.nextInt((int) Math.min(p + 10, 1 << 20) + 1);
       return forgery.ack(ack.ack().stream(), any, PhiList.of(new long[] {random.nextLong()}, bits));
     }
-    return does(Act.PHI_LIES)
+    return does(Misbehaviour.PHI_LIES)
         ? new PeerMessage.AckMessage(
             ack.ack(), PhiList.of(new long[] {random.nextLong()}, bits), ack.crossing())
         : ack;
@@ -130,46 +132,49 @@ final class ByzantineReplica {
 
   /** As a collector ([QUACK-3]). */
   private @Nullable PeerMessage quack(int to, PeerMessage.QuackMessage message) {
-    if (does(Act.NO_ACKS) || (does(Act.SINGLE_BROADCAST) && to % 3 != 0)) {
+    if (does(Misbehaviour.NO_ACKS) || (does(Misbehaviour.SINGLE_BROADCAST) && to % 3 != 0)) {
       return null;
     }
-    return does(Act.ACKS_HIGH) || does(Act.FALSE_ANNOUNCEMENTS)
+    return does(Misbehaviour.ACKS_HIGH) || does(Misbehaviour.FALSE_ANNOUNCEMENTS)
         ? Forgery.raised(message, 1 + random.nextInt(20))
         : message;
   }
 
   private @Nullable PeerMessage bundle(int to, PeerMessage.BundleMessage message) {
     if (pair.plan().sideOf(to) != self.side()) {
-      return does(Act.SILENT_SENDER) ? null : withAnnouncement(message);
+      return does(Misbehaviour.SILENT_SENDER) ? null : withAnnouncement(message);
     }
-    if (does(Act.NO_BROADCAST)) {
+    if (does(Misbehaviour.NO_BROADCAST)) {
       return null;
     }
     boolean isChosen = to % 3 == pair.time().now() % 3;
-    return does(Act.SINGLE_BROADCAST) && !isChosen ? null : message;
+    return does(Misbehaviour.SINGLE_BROADCAST) && !isChosen ? null : message;
   }
 
   private PeerMessage withAnnouncement(PeerMessage.BundleMessage message) {
-    return does(Act.FALSE_ANNOUNCEMENTS)
+    return does(Misbehaviour.FALSE_ANNOUNCEMENTS)
         ? new PeerMessage.BundleMessage(message.bundle(), random.nextLong(1 << 20), 1 << 20)
         : message;
   }
 
   private @Nullable PeerMessage attestation(int to, PeerMessage.AttestationMessage message) {
-    if (does(Act.NO_ATTESTATIONS)) {
+    if (does(Misbehaviour.NO_ATTESTATIONS)) {
       return null;
     }
-    return does(Act.EQUIVOCATES) && (to + random.nextInt(2)) % 2 == 0
+    return does(Misbehaviour.EQUIVOCATES) && (to + random.nextInt(2)) % 2 == 0
         ? forgery.otherAttestation(message.signed().attestation())
         : message;
   }
 
   /** As a collector ([CERT-4]). */
   private @Nullable PeerMessage certificate(int to, PeerMessage.CertificateMessage message) {
-    if (does(Act.NO_ATTESTATIONS) || (does(Act.SINGLE_BROADCAST) && to % 3 != 0)) {
+    if (does(Misbehaviour.NO_ATTESTATIONS)
+        || (does(Misbehaviour.SINGLE_BROADCAST) && to % 3 != 0)) {
       return null;
     }
-    return does(Act.SHORT_CERTIFICATES) ? Forgery.withoutASigner(message.certificate()) : message;
+    return does(Misbehaviour.SHORT_CERTIFICATES)
+        ? Forgery.withoutASigner(message.certificate())
+        : message;
   }
 
   private PeerMessage announcement(StreamId stream) {
@@ -217,37 +222,37 @@ final class ByzantineReplica {
     if (heard.isEmpty()) {
       return;
     }
-    if (does(Act.REPLAYS)) {
+    if (does(Misbehaviour.REPLAYS)) {
       say(anybody(), heard.get(random.nextInt(heard.size())));
     }
-    if (does(Act.FLOODS)) {
+    if (does(Misbehaviour.FLOODS)) {
       flood();
     }
-    if (does(Act.FALSE_ANNOUNCEMENTS)) {
+    if (does(Misbehaviour.FALSE_ANNOUNCEMENTS)) {
       say(remote(), announcement(self.values().outgoing()));
     }
-    if (does(Act.MEDDLES)) {
+    if (does(Misbehaviour.MEDDLES)) {
       meddle(remote());
     }
-    if (does(Act.FETCH_FLOOD)) {
+    if (does(Misbehaviour.FETCH_FLOOD)) {
       fetchFlood();
     }
-    if (does(Act.HANGS_UP)) {
+    if (does(Misbehaviour.HANGS_UP)) {
       hangUp(anybody());
     }
-    if (does(Act.FORGED_BUNDLES)) {
+    if (does(Misbehaviour.FORGED_BUNDLES)) {
       forgery.falseCopy(heard).ifPresent(copy -> say(anybody(), copy));
     }
-    if (does(Act.SHORT_CERTIFICATES)) {
+    if (does(Misbehaviour.SHORT_CERTIFICATES)) {
       forgery.shortCertificate().ifPresent(copy -> say(remote(), copy));
     }
-    if (does(Act.OTHER_EPOCH)) {
+    if (does(Misbehaviour.OTHER_EPOCH)) {
       forgery.ofAnotherEpoch().ifPresent(copy -> say(remote(), copy));
       speakForLeavers();
     }
   }
 
-  /** Who has left and stopped sold its keys: all of them tell one peer the same lies. */
+  /** Who has left and stopped sold its keys: all of them tell one peer the same falsehoods. */
   private void speakForLeavers() {
     List<SimReplica> leavers = pair.leavers(self.side());
     if (leavers.isEmpty()) {
@@ -343,13 +348,13 @@ final class ByzantineReplica {
   // --- the chain ---
 
   DeliverySubmitter submitter(DeliverySubmitter honest) {
-    if (does(Act.SILENT_SUBMITTER)) {
+    if (does(Misbehaviour.SILENT_SUBMITTER)) {
       return new SilentSubmitter();
     }
-    if (does(Act.RUDE_SUBMITTER)) {
+    if (does(Misbehaviour.RUDE_SUBMITTER)) {
       return rude(honest, forgery::wronglyCertified);
     }
-    return does(Act.OTHER_EPOCH) ? rude(honest, forgery::ofAnotherEpoch) : honest;
+    return does(Misbehaviour.OTHER_EPOCH) ? rude(honest, forgery::ofAnotherEpoch) : honest;
   }
 
   /** Submits a falsified delivery first, then the true one twice. */

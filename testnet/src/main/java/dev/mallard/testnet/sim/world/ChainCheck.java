@@ -28,8 +28,8 @@ final class ChainCheck implements ChainObserver {
 
   @Override
   public void onFinalized(BlockHead block) {
-    long before = pair.truth(side).count();
-    pair.truth(side).onFinalized(pair.contracts(side).finalizedEntries(), pair.time().now());
+    long before = pair.bundles(side).count();
+    pair.bundles(side).onFinalized(pair.contracts(side).finalizedEntries(), pair.time().now());
     if (pair.trace().isTraced()) {
       show(block, before);
     }
@@ -37,8 +37,8 @@ final class ChainCheck implements ChainObserver {
   }
 
   private void show(BlockHead block, long before) {
-    long last = pair.truth(side).count();
-    long entries = pair.truth(side).entriesUpTo(last) - pair.truth(side).entriesUpTo(before);
+    long last = pair.bundles(side).count();
+    long entries = pair.bundles(side).entriesUpTo(last) - pair.bundles(side).entriesUpTo(before);
     String text = last == before ? "" : (before + 1) + " " + last + " " + entries;
     pair.trace().show(Trace.Kind.BLOCK, Trace.chain(side), block.ref().number(), text);
   }
@@ -70,7 +70,7 @@ final class ChainCheck implements ChainObserver {
         pair.coverage()
             .check(
                 Clause.DLV_3,
-                pair.truth(1 - side).entriesUpTo(delivery.sequence()) == delivery.lastIndex()
+                pair.bundles(1 - side).entriesUpTo(delivery.sequence()) == delivery.lastIndex()
                     && delivery.entries().stream().allMatch(this::isSent),
                 () -> "a false delivery was accepted: bundle " + delivery.sequence()));
   }
@@ -90,7 +90,7 @@ final class ChainCheck implements ChainObserver {
                 Clause.DLV_2,
                 !pair.plan().isFaultless()
                     || !pair.plan().isCalm(side)
-                    || !pair.plan().isTakeoverPatient(side),
+                    || !pair.plan().isTakeoverTimeoutSafe(side),
                 () ->
                     pair.plan().nameOf(node)
                         + " pays for a delivery that reverts in a fault-free run: "

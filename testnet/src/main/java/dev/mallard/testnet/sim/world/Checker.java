@@ -29,7 +29,7 @@ public interface Checker {
   /** A loop of an honest replica has made a step. */
   default void onStep(SimReplica replica) {}
 
-  /** A loop of an honest replica stopped for good. */
+  /** A loop of an honest replica stopped permanently. */
   default void onHalt(SimReplica replica, Throwable cause) {}
 
   /** Everything that is owed has happened. */

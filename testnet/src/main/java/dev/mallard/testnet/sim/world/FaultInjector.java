@@ -17,14 +17,14 @@ final class FaultInjector {
   private static final int PER_MILLE_OF_CALLS = 200;
 
   private final World world;
-  private final Leavers leavers;
+  private final ValidatorExits leavers;
 
   /** That each side has ended. */
   private final int[] epochs;
 
   FaultInjector(World world) {
     this.world = world;
-    this.leavers = new Leavers(world);
+    this.leavers = new ValidatorExits(world);
     this.epochs = new int[world.plan.sides().size()];
   }
 
@@ -123,19 +123,19 @@ final class FaultInjector {
       case Fault.NewEpoch next -> leavers.watch(next.side());
       case Fault.DiskFull full -> {
         world.tell("the disk of " + world.plan.nameOf(full.node()) + " has room again");
-        startAnew(world.node(full.node()), disk -> disk.freeSpace());
+        restart(world.node(full.node()), disk -> disk.freeSpace());
       }
       case Fault.DiskReads reads -> {
         world.tell("the disk of " + world.plan.nameOf(reads.node()) + " can be read again");
-        startAnew(world.node(reads.node()), disk -> disk.failReads(0));
+        restart(world.node(reads.node()), disk -> disk.failReads(0));
       }
     }
   }
 
-  private static void startAnew(SimNode node, Consumer<VirtualDisk> mend) {
+  private static void restart(SimNode node, Consumer<VirtualDisk> repair) {
     boolean wasUp = node.isUp() || node.isUnreadable();
     node.crash(CrashFate.LOST);
-    mend.accept(node.disk());
+    repair.accept(node.disk());
     if (wasUp) {
       node.start();
     }
@@ -155,7 +155,7 @@ final class FaultInjector {
     return switch (world.random.nextInt(3)) {
       case 0 -> CrashFate.LOST;
       case 1 -> CrashFate.KEPT;
-      default -> underWay -> world.random.nextInt(underWay + 1);
+      default -> inFlight -> world.random.nextInt(inFlight + 1);
     };
   }
 

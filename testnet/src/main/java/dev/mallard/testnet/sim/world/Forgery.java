@@ -37,7 +37,10 @@ import java.util.Random;
 import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Makes false statements, signed where a liar's own key, or one of its league, can sign them. */
+/**
+ * Makes false statements, signed where a Byzantine replica's own key, or one of its league, can
+ * sign them.
+ */
 final class Forgery {
   private final Pair pair;
   private final SimReplica self;
@@ -169,8 +172,8 @@ final class Forgery {
   }
 
   /**
-   * A false bundle whose hash chain is whole, certified by all liars of this side together: they
-   * have at most r stake, which is not enough.
+   * A false bundle whose hash chain is whole, certified by all Byzantine replicas of this side
+   * together: they have at most r stake, which is not enough.
    */
   Optional<PeerMessage> shortCertificate() {
     return falseBundle(Epoch.FIRST, this::ofTheLeague);
@@ -184,8 +187,8 @@ final class Forgery {
   }
 
   /**
-   * Who has nothing to lose any more: strangers, or those of an epoch that everybody knows to be
-   * over ([EPOCH-5]).
+   * Who has nothing to lose any more: third parties, or those of an epoch that everybody knows to
+   * be over ([EPOCH-5]).
    */
   private FormerValidators former(int side) {
     int over = pair.epochsOver(side);
@@ -196,11 +199,11 @@ final class Forgery {
 
   private Optional<PeerMessage> falseBundle(
       Epoch epoch, Function<BundleHeader, Certificate> certify) {
-    long count = pair.truth(self.side()).count();
+    long count = pair.bundles(self.side()).count();
     if (count == 0) {
       return Optional.empty();
     }
-    BuiltBundle real = pair.truth(self.side()).bundle(1 + random.nextLong(count));
+    BuiltBundle real = pair.bundles(self.side()).bundle(1 + random.nextLong(count));
     if (real == null || real.header().epoch().equals(epoch)) {
       return Optional.empty(); // what lies before an epoch's end all have
     }
@@ -229,7 +232,7 @@ final class Forgery {
     List<Signature> signatures = new ArrayList<>();
     pair.plan()
         .nodesOf(self.side())
-        .filter(pair.plan().liars()::containsKey)
+        .filter(pair.plan().byzantine()::containsKey)
         .forEach(node -> {
           signers.set(pair.plan().indexOf(node));
           signatures.add(pair.replica(node).key().sign(digest));

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Those who validated an RSM in another epoch. They have nothing to lose any more: liars got hold
- * of all their keys ([DLV-3]).
+ * Those who validated an RSM in another epoch. They have nothing to lose any more: Byzantine
+ * replicas got hold of all their keys ([DLV-3]).
  */
 public final class FormerValidators {
   /** Of those who never validated in a run; none has so many epochs. */

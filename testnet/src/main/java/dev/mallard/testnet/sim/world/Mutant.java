@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What to hand to replicas instead of what a node gets: other values, ports or machines. The sound
- * one changes nothing; the others are planted faults that a run must find.
+ * one changes nothing; the others are mutants that a run must find.
  */
 public interface Mutant {
-  /** Nothing is planted. */
+  /** The unmutated code. */
   Mutant NONE = new Mutant() {};
 
   /** Other values. */

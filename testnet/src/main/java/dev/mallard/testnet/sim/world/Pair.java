@@ -14,7 +14,7 @@ import dev.mallard.testnet.sim.chain.ContractLogic;
 import dev.mallard.testnet.sim.chain.Supply;
 import dev.mallard.testnet.sim.chain.VirtualChain;
 import dev.mallard.testnet.sim.chain.VirtualContracts;
-import dev.mallard.testnet.sim.plan.Act;
+import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Coverage;
 import dev.mallard.testnet.sim.time.Timeline;
@@ -37,7 +37,7 @@ public final class Pair {
   private final int[] sides;
   private final Trace trace;
   private final List<VirtualContracts> contracts = new ArrayList<>();
-  private final List<Truth> truths = new ArrayList<>();
+  private final List<FinalizedBundles> bundles = new ArrayList<>();
   private final List<CertificateVerifier> judges = new ArrayList<>();
   private final List<SimReplica> replicas = new ArrayList<>();
   private final Checkers checkers;
@@ -61,7 +61,8 @@ public final class Pair {
     for (int side = 0; side < 2; side++) {
       StakeTable local = plan.sides().get(side).table();
       StakeTable remote = plan.sides().get(1 - side).table();
-      truths.add(new Truth(new StreamId(local.rsm(), remote.rsm()), local, world.accumulator));
+      bundles.add(
+          new FinalizedBundles(new StreamId(local.rsm(), remote.rsm()), local, world.accumulator));
       judges.add(
           new CertificateVerifier(
               tables(1 - side),
@@ -141,14 +142,14 @@ public final class Pair {
     return contracts.get(side);
   }
 
-  /** The Inbox of one of the world's sides believes nobody any more from a moment on. */
+  /** The Inbox of one of the world's sides trusts no validator set from a moment on. */
   void endTables(int council, long seconds) {
     contracts(sideOf(council)).endTables(seconds);
   }
 
   /**
    * The council of one of the world's sides names who validates the other one now, as soon as these
-   * are others than those who were believed before.
+   * are others than those who were trusted before.
    */
   void renewTable(int council) {
     VirtualContracts here = contracts(sideOf(council));
@@ -171,8 +172,8 @@ public final class Pair {
   }
 
   /** What a side has transmitted. */
-  public Truth truth(int side) {
-    return truths.get(side);
+  public FinalizedBundles bundles(int side) {
+    return bundles.get(side);
   }
 
   /** Judges certificates of what arrives at a side. */
@@ -233,7 +234,7 @@ public final class Pair {
   }
 
   /**
-   * Those of a side who were ended for good, and whose last epoch everybody has known to be over
+   * Those of a side who were ended permanently, and whose last epoch everybody has known to be over
    * for a while: their keys are free long after that only ([EPOCH-5]).
    */
   List<SimReplica> leavers(int side) {
@@ -267,7 +268,7 @@ public final class Pair {
   boolean isAbout(PeerMessage message) {
     return message
         .subject()
-        .filter(stream -> truths.stream().anyMatch(truth -> truth.stream().equals(stream)))
+        .filter(stream -> bundles.stream().anyMatch(bundles -> bundles.stream().equals(stream)))
         .isPresent();
   }
 
@@ -320,6 +321,6 @@ public final class Pair {
   public boolean isLossless() {
     return plan.faults().isEmpty()
         && plan.isAllTaken()
-        && plan.liars().values().stream().allMatch(Act.HARMLESS::containsAll);
+        && plan.byzantine().values().stream().allMatch(Misbehaviour.HARMLESS::containsAll);
   }
 }

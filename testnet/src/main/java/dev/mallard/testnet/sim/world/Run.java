@@ -115,8 +115,8 @@ public final class Run {
     }
     BridgeReplica running = replica.replica();
     return running != null
-        && running.destination().core().held() == pair.truth(1 - replica.side()).count()
-        && running.source().core().quacked() == pair.truth(replica.side()).count();
+        && running.destination().core().held() == pair.bundles(1 - replica.side()).count()
+        && running.source().core().quacked() == pair.bundles(replica.side()).count();
   }
 
   private String owed() {
@@ -132,7 +132,7 @@ public final class Run {
             .append(", accepted ")
             .append(pair.contracts(1 - side).inboxFinalized().count())
             .append(", bundles ")
-            .append(pair.truth(side).count())
+            .append(pair.bundles(side).count())
             .append("; ");
       }
       for (SimReplica replica : pair.replicas()) {

@@ -5,7 +5,7 @@ import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 
-/** Never sends what it is given: a liar that lets its turns pass. */
+/** Never sends what it is given: a Byzantine replica that lets its turns pass. */
 final class SilentSubmitter implements DeliverySubmitter {
   @Override
   public Submission submit(Delivery delivery) {

@@ -115,7 +115,7 @@ public final class SimNode {
     }
     follower.start();
     world.onUp(this);
-    replicas.forEach(SimReplica::startLying);
+    replicas.forEach(SimReplica::startMisbehaving);
   }
 
   /** Some that die with this process. */
@@ -136,7 +136,7 @@ public final class SimNode {
     world.onDown(this);
   }
 
-  /** Is ended for good: it validates no more, and nobody needs it. */
+  /** Is ended permanently: it validates no more, and nobody needs it. */
   void leave() {
     hasLeft = true;
     crash(CrashFate.KEPT);
@@ -184,8 +184,8 @@ public final class SimNode {
   }
 
   /** A connector that takes every reading for whole. */
-  public ChainConnector believingConnector() {
-    return world.chain(side()).believingRpc(index());
+  public ChainConnector trustingConnector() {
+    return world.chain(side()).trustingRpc(index());
   }
 
   // --- views ---
@@ -248,7 +248,7 @@ public final class SimNode {
 
   /** Whether it does what the protocol says. */
   boolean isHonest() {
-    return !world.plan.liars().containsKey(number);
+    return !world.plan.byzantine().containsKey(number);
   }
 
   /** What may wait for a loop or for the workers, from outside. */
@@ -272,7 +272,7 @@ public final class SimNode {
     return isSick;
   }
 
-  /** Whether it was ended for good. */
+  /** Whether it was ended permanently. */
   boolean hasLeft() {
     return hasLeft;
   }

@@ -62,7 +62,7 @@ public final class SimReplica {
   /** Of the present life: what stake tables a process has learnt, only its disk keeps. */
   private ReplicaValues values;
 
-  private final @Nullable ByzantineReplica liar;
+  private final @Nullable ByzantineReplica byzantine;
   private final List<StreamLoop> loops = new ArrayList<>();
   private @Nullable BridgeReplica replica;
   private @Nullable RecoveredDestination held;
@@ -73,9 +73,9 @@ public final class SimReplica {
     this.process = process;
     this.node = node;
     this.values = newValues();
-    this.liar =
-        pair.plan().liars().containsKey(node)
-            ? new ByzantineReplica(pair, this, pair.plan().liars().get(node))
+    this.byzantine =
+        pair.plan().byzantine().containsKey(node)
+            ? new ByzantineReplica(pair, this, pair.plan().byzantine().get(node))
             : null;
   }
 
@@ -98,7 +98,7 @@ public final class SimReplica {
 
   // --- life and death ---
 
-  /** Takes up what the disk remembers. */
+  /** Recovers from the disk. */
   BridgeReplica open(VirtualJournal disk, VirtualWorkers workers, ChainConnector chain)
       throws StoreException {
     values = newValues();
@@ -153,9 +153,9 @@ public final class SimReplica {
     }
   }
 
-  void startLying() {
-    if (liar != null) {
-      liar.start(life());
+  void startMisbehaving() {
+    if (byzantine != null) {
+      byzantine.start(life());
     }
   }
 
@@ -257,12 +257,12 @@ public final class SimReplica {
 
   private PeerTransport transport() {
     PeerTransport network = new NodeTransport();
-    return liar == null ? world.mutant.transport(this, network) : liar.transport(network);
+    return byzantine == null ? world.mutant.transport(this, network) : byzantine.transport(network);
   }
 
   private DeliverySubmitter submitter(DeliverySubmitter honest) {
-    if (liar != null) {
-      return liar.submitter(honest);
+    if (byzantine != null) {
+      return byzantine.submitter(honest);
     }
     return new ForwardingSubmitter(
         honest,
@@ -312,8 +312,8 @@ public final class SimReplica {
     if (isHonest()) {
       pair.checkers().tell(each -> each.onArrival(from, this, message));
     }
-    if (liar != null) {
-      liar.onHeard(message);
+    if (byzantine != null) {
+      byzantine.onHeard(message);
     }
     return isHonest() ? world.mutant.arrival(this, from, message) : message;
   }

@@ -24,7 +24,7 @@ final class VirtualNetwork {
     /** A message is there. */
     void onMessage(int from, int to, PeerMessage message);
 
-    /** What becomes of a message, for the story. */
+    /** What becomes of a message, for the trace. */
     void onFate(int from, int to, PeerMessage message, Trace.Fate fate, long until);
   }
 
@@ -93,7 +93,7 @@ final class VirtualNetwork {
     }
   }
 
-  /** Cuts (+1) or mends (−1) one direction; cuts add up. */
+  /** Cuts (+1) or restores (−1) one direction; cuts add up. */
   void cut(int from, int to, int change) {
     int link = from * nodes + to;
     cuts[link] = Math.max(0, cuts[link] + change);

@@ -13,7 +13,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.testnet.sim.chain.RememberedAccumulator;
 import dev.mallard.testnet.sim.chain.VirtualChain;
-import dev.mallard.testnet.sim.forward.SilentIndex;
+import dev.mallard.testnet.sim.forward.NoOpIndex;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.plan.SimSignatures;
 import dev.mallard.testnet.sim.spec.Coverage;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * virtual time. What any two chains have to do with each other is a {@link Pair}'s.
  */
 public final class World implements VirtualNetwork.Arrivals {
-  /** Bundles that readings under way may add beyond the window when a node is killed. */
+  /** Bundles that readings in flight may add beyond the window when a node is killed. */
   public static final int READING_BUNDLES_MAX = 256;
 
   final SimPlan plan;
@@ -44,7 +44,7 @@ public final class World implements VirtualNetwork.Arrivals {
   final RememberedAccumulator accumulator = new RememberedAccumulator();
   public final SimSignatures scheme = new SimSignatures();
   final SignerCheck signers = new SignerCheck(scheme);
-  final MessageIndex index = new SilentIndex();
+  final MessageIndex index = new NoOpIndex();
   final VirtualNetwork network;
   private final List<AckDigest> ackDigests = new ArrayList<>();
   private final List<AttestationDigest> attestationDigests = new ArrayList<>();

@@ -47,14 +47,14 @@ public class PlanFileTest {
   @Test
   void whatIsWrittenIsReadAsTheSamePlan() throws PlanException {
     for (long seed = 0; seed < SEEDS; seed++) {
-      SimPlan plan = PlanDraw.draw(seed);
+      SimPlan plan = PlanGenerator.draw(seed);
       assertEquals(plan, PlanFile.read(PlanFile.write(plan)), "seed " + seed);
     }
   }
 
   @Test
   void aPlanReadRunsAsThePlanWritten() throws PlanException {
-    SimPlan plan = PlanDraw.draw(2);
+    SimPlan plan = PlanGenerator.draw(2);
     SimPlan read = PlanFile.read(PlanFile.write(plan));
     assertEquals(
         Simulation.run(plan, Mutant.NONE, false).digest(),

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.mutants.Mutants;
-import dev.mallard.testnet.sim.mutants.Planted;
+import dev.mallard.testnet.sim.mutants.NamedMutant;
 import dev.mallard.testnet.sim.plan.PlanException;
 import dev.mallard.testnet.sim.plan.PlanFile;
 import dev.mallard.testnet.sim.plan.SimPlan;
@@ -27,34 +27,34 @@ final class SavedMutantPlansTest {
 
   @TestFactory
   Stream<DynamicTest> eachMutantIsCaught() {
-    return forEachMutant(planted ->
+    return forEachMutant(named ->
         assertTrue(
-            Simulation.run(plan(planted), planted.mutant(), false).violation().isPresent(),
-            () -> remedy(planted)));
+            Simulation.run(plan(named), named.mutant(), false).violation().isPresent(),
+            () -> remedy(named)));
   }
 
   @TestFactory
   @Tag("system")
   Stream<DynamicTest> eachPlanPassesWithoutItsMutant() {
-    return forEachMutant(planted ->
+    return forEachMutant(named ->
         assertEquals(
-            Optional.empty(), Simulation.run(plan(planted), Mutant.NONE, false).violation()));
+            Optional.empty(), Simulation.run(plan(named), Mutant.NONE, false).violation()));
   }
 
-  private static Stream<DynamicTest> forEachMutant(ThrowingConsumer<Planted> test) {
-    return DynamicTest.stream(Mutants.all().stream(), Planted::name, test);
+  private static Stream<DynamicTest> forEachMutant(ThrowingConsumer<NamedMutant> test) {
+    return DynamicTest.stream(Mutants.all().stream(), NamedMutant::name, test);
   }
 
-  private static SimPlan plan(Planted planted) throws IOException, PlanException {
-    assertTrue(Files.exists(file(planted)), () -> remedy(planted));
-    return PlanFile.read(Files.readString(file(planted)));
+  private static SimPlan plan(NamedMutant named) throws IOException, PlanException {
+    assertTrue(Files.exists(file(named)), () -> remedy(named));
+    return PlanFile.read(Files.readString(file(named)));
   }
 
-  private static Path file(Planted planted) {
-    return PLANS.resolve(planted.name() + ".json");
+  private static Path file(NamedMutant named) {
+    return PLANS.resolve(named.name() + ".json");
   }
 
-  private static String remedy(Planted planted) {
-    return "find a seed with `./mallard sim --mutants`, and save its plan as " + file(planted);
+  private static String remedy(NamedMutant named) {
+    return "find a seed with `./mallard sim --mutants`, and save its plan as " + file(named);
   }
 }

@@ -66,7 +66,7 @@ class SeedRunsTest {
 
   @Test
   @Tag("long")
-  void everyPlantedFaultIsFound() throws InterruptedException {
+  void everyMutantIsFound() throws InterruptedException {
     List<MutantRuns.Caught> caught =
         new MutantRuns(SeedRunsTest::plan, log).run(Mutants.all(), SEEDS_OF_THE_HARDEST, JOBS);
     caught.forEach(row -> assertTrue(row.violation().isPresent(), row.describe()));

@@ -89,7 +89,7 @@ public final class SpeedBench {
             traffic.deadlinePermille(),
             traffic.probes()),
         drawn.faults(),
-        drawn.liars(),
+        drawn.byzantine(),
         drawn.healAtMillis(),
         WirePlan.CURRENT);
   }

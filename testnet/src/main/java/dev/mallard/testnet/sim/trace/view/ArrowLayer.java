@@ -66,14 +66,15 @@ final class ArrowLayer {
       return;
     }
     int stream = 1 - plan.sideOf(event.node());
-    String look = event.lie() == Trace.Lie.NONE ? "copy " + Look.stream(stream) : "lie";
+    String look =
+        event.tampering() == Trace.Tampering.NONE ? "copy " + Style.stream(stream) : "lie";
     double end = end(event);
     double x1 = scale.x(event.at());
     double y1 = scale.y(event.node());
     double x2 = at(x1, scale.x(event.until()), end);
     double y2 = at(y1, scale.y(event.to()), end);
     svg.line(x1, y1, x2, y2, "class=\"" + look + "\"");
-    if (end < 1 && event.lie() == Trace.Lie.NONE) {
+    if (end < 1 && event.tampering() == Trace.Tampering.NONE) {
       svg.use("faint", x2, y2, "");
     }
   }
@@ -91,28 +92,31 @@ final class ArrowLayer {
       return;
     }
     int side = plan.sideOf(event.node());
-    boolean isLie = event.lie() != Trace.Lie.NONE;
-    int round = isLie ? 0 : rounds.merge(side + "/" + event.sequence(), 1, Integer::sum);
-    if (event.fate() == Trace.Fate.DUPLICATE && !isLie) {
+    boolean isTampered = event.tampering() != Trace.Tampering.NONE;
+    int round = isTampered ? 0 : rounds.merge(side + "/" + event.sequence(), 1, Integer::sum);
+    if (event.fate() == Trace.Fate.DUPLICATE && !isTampered) {
       rounds.merge(side + "/" + event.sequence(), -1, Integer::sum);
       round--;
     }
     if (!isDrawn(event)) {
       return;
     }
-    String look = isLie ? "lie" : round > 1 ? "again" : "first " + Look.stream(side);
-    svg.open("", title(event, isLie, round));
+    String look = isTampered ? "lie" : round > 1 ? "again" : "first " + Style.stream(side);
+    svg.open("", title(event, isTampered, round));
     arrow(
-        event, look, isLie ? "#be185d" : round > 1 ? "#dc2626" : side == 0 ? "#2563eb" : "#059669");
+        event,
+        look,
+        isTampered ? "#be185d" : round > 1 ? "#dc2626" : side == 0 ? "#2563eb" : "#059669");
     svg.close();
-    if (!isLie && event.fate() != Trace.Fate.DUPLICATE) {
+    if (!isTampered && event.fate() != Trace.Fate.DUPLICATE) {
       number(event, side, round);
     }
   }
 
-  private String title(Trace.Event event, boolean isLie, int round) {
+  private String title(Trace.Event event, boolean isTampered, int round) {
     String who = names.of(event.node()) + " to " + names.of(event.to());
-    String what = isLie ? event.lie().words() : round > 1 ? "round " + round : "first crossing";
+    String what =
+        isTampered ? event.tampering().words() : round > 1 ? "round " + round : "first crossing";
     return "bundle "
         + Names.stream(plan.sideOf(event.node()))
         + " "
@@ -165,7 +169,7 @@ final class ArrowLayer {
     numberedTo.put(event.node(), x + NUMBER_WIDTH);
     double y = scale.y(event.node()) + (side == 0 ? -6 : 13);
     String colour = round > 1 ? "style=\"fill:#dc2626\"" : "";
-    String classes = "class=\"num " + (round > 1 ? "" : "f" + Look.stream(side)) + "\"";
+    String classes = "class=\"num " + (round > 1 ? "" : "f" + Style.stream(side)) + "\"";
     svg.topText(
         x, y, classes + " text-anchor=\"middle\" " + colour, Names.number(event.sequence()));
   }

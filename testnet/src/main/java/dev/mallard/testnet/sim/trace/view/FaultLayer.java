@@ -46,19 +46,30 @@ final class FaultLayer {
           smallerPart(cut.group())
               .forEach(node ->
                   shade(
-                      node, from, to, Look.CUT, cut.isOneWay() ? "cut off one way" : "cut off", 0));
+                      node,
+                      from,
+                      to,
+                      Style.CUT,
+                      cut.isOneWay() ? "cut off one way" : "cut off",
+                      0));
       case Fault.SlowLinks slow ->
-          shade(slow.node(), from, to, Look.SLOW, "slow +" + slow.extraMillis() + " ms", 2);
-      case Fault.Rpc rpc -> shade(rpc.node(), from, to, Look.RPC, "RPC " + name(rpc.kind()), 1);
+          shade(slow.node(), from, to, Style.SLOW, "slow +" + slow.extraMillis() + " ms", 2);
+      case Fault.Rpc rpc -> shade(rpc.node(), from, to, Style.RPC, "RPC " + name(rpc.kind()), 1);
       case Fault.ChainHalt halt ->
           shade(
-              scale.chainY(halt.side()), scale.chainHeight(), from, to, Look.HALT, "no blocks", 0);
+              scale.chainY(halt.side()), scale.chainHeight(), from, to, Style.HALT, "no blocks", 0);
       case Fault.TablesEnd end ->
           shade(
-              scale.chainY(end.side()), scale.chainHeight(), from, to, Look.HALT, "no delivery", 0);
+              scale.chainY(end.side()),
+              scale.chainHeight(),
+              from,
+              to,
+              Style.HALT,
+              "no delivery",
+              0);
       case Fault.NewEpoch next -> {}
-      case Fault.DiskFull full -> shade(full.node(), from, to, Look.DISK, "disk full", 1);
-      case Fault.DiskReads reads -> shade(reads.node(), from, to, Look.DISK, "no disk reads", 1);
+      case Fault.DiskFull full -> shade(full.node(), from, to, Style.DISK, "disk full", 1);
+      case Fault.DiskReads reads -> shade(reads.node(), from, to, Style.DISK, "no disk reads", 1);
     }
   }
 
@@ -128,7 +139,7 @@ final class FaultLayer {
     double width = Math.max(2, scale.x(to) - left);
     svg.open("", plan.nameOf(node) + " is down, " + Clock.of(from) + " to " + Clock.of(to) + " s");
     double height = scale.laneHeight() * 0.56;
-    svg.rect(left, scale.y(node) - height / 2, width, height, Look.DOWN);
+    svg.rect(left, scale.y(node) - height / 2, width, height, Style.DOWN);
     if (width >= NAMED_WIDTH_MIN) {
       String attributes = "class=\"tag\" style=\"fill:#f8fafc\"";
       svg.text(left + 5, scale.y(node) + 3.4, attributes, "down");

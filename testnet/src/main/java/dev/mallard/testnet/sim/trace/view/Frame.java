@@ -2,7 +2,7 @@ package dev.mallard.testnet.sim.trace.view;
 
 import dev.mallard.stake.Stake;
 import dev.mallard.testnet.sim.Simulation;
-import dev.mallard.testnet.sim.plan.Act;
+import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import java.util.Locale;
 import java.util.Set;
@@ -87,7 +87,7 @@ final class Frame {
   private void replicaLane(int node) {
     double y = scale.y(node);
     double height = scale.laneHeight();
-    Set<Act> acts = plan.liars().getOrDefault(node, Set.of());
+    Set<Misbehaviour> acts = plan.byzantine().getOrDefault(node, Set.of());
     String background =
         !acts.isEmpty() ? "#fdf2f8" : plan.indexOf(node) % 2 == 0 ? "#fafbfd" : "#ffffff";
     svg.rect(8, y - height / 2, scale.right() - 8, height, "fill=\"" + background + "\"");

@@ -34,12 +34,12 @@ final class Legend {
     mark("refused", "", "delivery refused");
     svg.path("M" + (x + 20) + " " + (y - 4) + "q-6 -6 -12 0m0 -5v5h5", "class=\"bad\"");
     label("blocks replaced");
-    shade(Look.DOWN, "process down");
-    shade(Look.CUT, "cut off");
-    shade(Look.SLOW, "slow links");
-    shade(Look.RPC, "chain RPC faulty");
-    shade(Look.DISK, "disk full");
-    shade(Look.HALT, "chain halted");
+    shade(Style.DOWN, "process down");
+    shade(Style.CUT, "cut off");
+    shade(Style.SLOW, "slow links");
+    shade(Style.RPC, "chain RPC faulty");
+    shade(Style.DISK, "disk full");
+    shade(Style.HALT, "chain halted");
   }
 
   private void stroke(String look, String what) {

@@ -57,18 +57,22 @@ final class MarkLayer {
 
   private String stream(Trace.Event event, boolean isIncoming) {
     int side = plan.sideOf(event.node());
-    return Look.stream(isIncoming ? 1 - side : side);
+    return Style.stream(isIncoming ? 1 - side : side);
   }
 
   private void mark(Trace.Event event, String symbol, String attributes) {
     svg.use(symbol, scale.x(event.at()), scale.y(event.node()), attributes);
   }
 
-  /** What a liar does not send, or says otherwise, but for bundles: those are arrows. */
+  /**
+   * What a Byzantine replica does not send, or says otherwise, but for bundles: those are arrows.
+   */
   private void kept(Trace.Event event) {
     boolean isBundle = event.kind() == Trace.Kind.CROSSING || event.kind() == Trace.Kind.LOCAL_COPY;
-    boolean isShown = event.lie() == Trace.Lie.WITHHELD || event.lie() == Trace.Lie.CHANGED;
-    if (!isShown || (isBundle && event.lie() == Trace.Lie.CHANGED)) {
+    boolean isShown =
+        event.tampering() == Trace.Tampering.WITHHELD
+            || event.tampering() == Trace.Tampering.CHANGED;
+    if (!isShown || (isBundle && event.tampering() == Trace.Tampering.CHANGED)) {
       return;
     }
     double x = scale.x(event.at());
@@ -108,7 +112,7 @@ final class MarkLayer {
     }
     String[] parts = event.text().split(" ", 3);
     String numbers = parts[0].equals(parts[1]) ? parts[0] : parts[0] + "-" + parts[1];
-    String stream = Look.stream(side);
+    String stream = Style.stream(side);
     svg.open("", "block " + event.sequence() + ": bundle " + numbers);
     String look = "rx=\"1.5\" class=\"f" + stream + "\"";
     svg.rect(x - BLOCK_WIDTH / 2, y - 8, BLOCK_WIDTH, 16, look);

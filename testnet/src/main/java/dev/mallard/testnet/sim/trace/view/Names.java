@@ -18,16 +18,16 @@ final class Names {
     this.plan = plan;
   }
 
-  /** {@code a0}, {@code b3!} for a liar, {@code chain a}. */
+  /** {@code a0}, {@code b3!} for a Byzantine replica, {@code chain a}. */
   String of(int node) {
     if (node >= 0) {
-      return plan.nameOf(node) + (isLiar(node) ? "!" : "");
+      return plan.nameOf(node) + (isByzantine(node) ? "!" : "");
     }
     return node == Trace.NOBODY ? "" : "chain " + (node == Trace.chain(0) ? "a" : "b");
   }
 
-  boolean isLiar(int node) {
-    return plan.liars().containsKey(node);
+  boolean isByzantine(int node) {
+    return plan.byzantine().containsKey(node);
   }
 
   /** Names in order of nodes. */
@@ -72,7 +72,7 @@ final class Names {
     return last == first ? text : text.append('-').append(number(last));
   }
 
-  /** A number as liars may make it up: cut when it says nothing. */
+  /** A number as Byzantine replicas may make it up: cut when it says nothing. */
   static String number(long sequence) {
     return sequence < 0 || sequence > SEQUENCE_SHOWN_MAX ? "(absurd)" : Long.toString(sequence);
   }

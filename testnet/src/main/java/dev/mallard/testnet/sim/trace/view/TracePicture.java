@@ -20,7 +20,7 @@ public final class TracePicture {
     Frame frame = new Frame(result, window, scale, svg);
     String label = "A run of the simulator, seed " + result.plan().seed();
     svg.begin(scale.width(), frame.height(), /* isFixedSize= */ true, label);
-    svg.raw(Look.STYLE).raw(Look.DEFINITIONS);
+    svg.raw(Style.STYLE).raw(Style.DEFINITIONS);
     frame.title();
     new Legend(svg).draw();
     frame.lanes();

@@ -59,7 +59,7 @@ public final class TraceText {
   private static List<Line> lines(Simulation.Result result, Detail detail) {
     List<Trace.Event> events = result.trace().events();
     return switch (detail) {
-      case FOLDED -> new Folded(result.plan(), result.endMillis()).lines(events);
+      case FOLDED -> new FoldedTimeline(result.plan(), result.endMillis()).lines(events);
       case ALL -> all(result.plan(), events);
     };
   }
@@ -74,7 +74,7 @@ public final class TraceText {
               event.at(),
               lines.size(),
               event.isMessage() ? who + " -> " + names.of(event.to()) : who,
-              Sentences.of(plan, event)));
+              EventText.of(plan, event)));
     }
     return lines;
   }

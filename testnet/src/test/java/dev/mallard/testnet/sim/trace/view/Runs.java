@@ -9,7 +9,7 @@ import dev.mallard.testnet.sim.world.Mutant;
 final class Runs {
   private Runs() {}
 
-  /** The plan of docs/simulation.svg: a crash, a partition, a liar, and some loss. */
+  /** The plan of docs/simulation.svg: a crash, a partition, a Byzantine replica, and some loss. */
   static SimPlan plan() {
     return plan("", "");
   }

@@ -60,7 +60,7 @@ class TraceTextTest {
   }
 
   @Test
-  void liarsAreMarkedAndTheirLiesCounted() {
+  void byzantineReplicasAreMarkedAndTheirMisbehaviourCounted() {
     assertTold("b1! -> a\\d +bundle b-a \\d crosses");
     assertTold("b1! +in 1 s: misbehaviour: \\d+ acks? changed, 3 local copies withheld");
   }
@@ -102,11 +102,11 @@ class TraceTextTest {
   @Test
   void allOfItHasALineForEachEvent() {
     String all = TraceText.of(RUN, TraceText.Detail.ALL);
-    long chatter =
+    long counts =
         all.lines()
             .filter(line -> line.contains(" ack ") || line.contains(" attestation "))
             .count();
-    assertTrue(chatter > 200, "acks and attestations are there one by one");
+    assertTrue(counts > 200, "acks and attestations are there one by one");
     assertTrue(all.lines().count() > RUN.trace().events().size());
     assertTrue(all.contains("instead of"), "a changed ack says what was meant");
   }
@@ -150,7 +150,7 @@ class TraceTextTest {
   }
 
   @Test
-  void absurdNumbersOfLiarsAreNotWrittenOut() {
+  void absurdNumbersOfByzantineReplicasAreNotWrittenOut() {
     assertEquals("(absurd)", Names.number(Long.MAX_VALUE));
     assertEquals("3-5 8", Names.ranges(List.of(8L, 3L, 4L, 5L)));
     assertFalse(FOLDED.contains(Long.toString(Long.MAX_VALUE)));

@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Too much talk ([G-5]). */
-final class ChatterMutants {
-  private ChatterMutants() {}
+final class ControlTrafficMutants {
+  private ControlTrafficMutants() {}
 
   /** With every tick, says what it said last to everybody once more. */
   static Mutant eachTick(Predicate<PeerMessage> which) {

@@ -5,8 +5,8 @@ import dev.mallard.testnet.sim.trace.Trace;
 import java.util.List;
 
 /** One event in words. */
-final class Sentences {
-  private Sentences() {}
+final class EventText {
+  private EventText() {}
 
   static String of(SimPlan plan, Trace.Event event) {
     if (event.isMessage()) {
@@ -60,8 +60,8 @@ final class Sentences {
   }
 
   private static String message(SimPlan plan, Trace.Event event) {
-    String lie =
-        switch (event.lie()) {
+    String tampering =
+        switch (event.tampering()) {
           case NONE -> "";
           case CHANGED -> event.text().isEmpty() ? " (changed)" : " (" + event.text() + ")";
           case UNASKED -> " (unasked)";
@@ -76,7 +76,7 @@ final class Sentences {
         + stream(plan, event)
         + " "
         + Names.number(event.sequence())
-        + lie
+        + tampering
         + fate;
   }
 }

@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
  * How often one source replica may announce ([SEND-3]) and attest ([CERT-1]) without faults, by
  * what it went through.
  */
-final class SourcePace {
+final class SourceRateBound {
   /** The certifier's pauses between two tellings of what lacks stake: they double. */
   private static final long RETELL_MILLIS_MIN = 500;
 
@@ -31,7 +31,7 @@ final class SourcePace {
   /**
    * @param connectedBy when everybody has heard that everybody is there
    */
-  SourcePace(C3bParameters c3b, long connectedBy) {
+  SourceRateBound(C3bParameters c3b, long connectedBy) {
     this.announceMillis = c3b.announceMillis();
     this.heartbeatMillis = c3b.heartbeatMillis();
     this.connectedBy = connectedBy;

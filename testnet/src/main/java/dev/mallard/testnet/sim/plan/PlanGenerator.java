@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * Draws a plan from a seed. Some runs have faults of many kinds, some of one kind only, some none:
  * what hides behind the noise of one kind shows in runs without it ("swarm testing").
  */
-public final class PlanDraw {
+public final class PlanGenerator {
   private static final int BIG_REPLICAS_MAX = 31;
   private static final int MEDIUM_REPLICAS_MAX = 13;
   private static final int SMALL_REPLICAS_MAX = 7;
@@ -54,7 +54,7 @@ public final class PlanDraw {
   private final long seed;
   private final Set<FaultKind> kinds;
 
-  private PlanDraw(long seed) {
+  private PlanGenerator(long seed) {
     this.seed = seed;
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
     this.kinds = kinds();
@@ -67,7 +67,7 @@ public final class PlanDraw {
 
   /** The plan of a seed with given tables. */
   public static SimPlan draw(long seed, Optional<List<StakeTable>> tables) {
-    return new PlanDraw(seed).plan(tables);
+    return new PlanGenerator(seed).plan(tables);
   }
 
   private Set<FaultKind> kinds() {
@@ -78,7 +78,7 @@ public final class PlanDraw {
       return drawn;
     }
     if (style > 9) {
-      drawn.add(FaultKind.LIARS);
+      drawn.add(FaultKind.BYZANTINE);
       return drawn;
     }
     if (style < 4) {
@@ -124,14 +124,15 @@ public final class PlanDraw {
             Map.of(),
             healAt,
             wire());
-    FaultDraw faults = new FaultDraw(random, kinds);
-    PlanDraft draft = new PlanDraft(peaceful);
-    if (has(FaultKind.LIARS)) {
-      draft.liars.putAll(faults.liars(peaceful));
+    FaultGenerator faults = new FaultGenerator(random, kinds);
+    PlanBuilder draft = new PlanBuilder(peaceful);
+    if (has(FaultKind.BYZANTINE)) {
+      draft.byzantine.putAll(faults.byzantine(peaceful));
     }
-    draft.faults.addAll(faults.faults(peaceful, draft.liars));
+    draft.faults.addAll(faults.faults(peaceful, draft.byzantine));
     if (seed % (2 * COLLECTORS_ONE_IN) == 1) { // half of the runs with collectors relay conflicts
-      draft.liars.replaceAll((node, acts) -> EnumSet.of(Act.EQUIVOCATES, acts.toArray(Act[]::new)));
+      draft.byzantine.replaceAll(
+          (node, acts) -> EnumSet.of(Misbehaviour.EQUIVOCATES, acts.toArray(Misbehaviour[]::new)));
     }
     if (Math.floorMod(seed, EPOCHS_ONE_IN) == EPOCHS_ONE_IN - 1 && !kinds.isEmpty()) {
       addEpochs(draft);
@@ -139,8 +140,8 @@ public final class PlanDraw {
     return draft.plan();
   }
 
-  /** As long as no epoch has more liars than may be. */
-  private static void addEpochs(PlanDraft draft) {
+  /** As long as no epoch has more Byzantine replicas than may be. */
+  private static void addEpochs(PlanBuilder draft) {
     Random itsOwn = new Random(draft.seed);
     for (int i = 0; i < EPOCHS_MAX; i++) {
       int side = itsOwn.nextInt(draft.sides.size());
@@ -156,8 +157,9 @@ public final class PlanDraw {
     if (draft.seed / EPOCHS_ONE_IN % TABLES_END_ONE_IN == 0) {
       addTablesEnd(draft, itsOwn);
     }
-    if (itsOwn.nextBoolean()) { // liars buy the keys of those who have left
-      draft.liars.replaceAll((node, acts) -> EnumSet.of(Act.OTHER_EPOCH, acts.toArray(Act[]::new)));
+    if (itsOwn.nextBoolean()) { // Byzantine replicas buy the keys of those who have left
+      draft.byzantine.replaceAll(
+          (node, acts) -> EnumSet.of(Misbehaviour.OTHER_EPOCH, acts.toArray(Misbehaviour[]::new)));
     }
     if (itsOwn.nextBoolean()) {
       draft.faults.replaceAll(
@@ -171,7 +173,7 @@ public final class PlanDraw {
   }
 
   /** The council can name others only where others validate. */
-  private static void addTablesEnd(PlanDraft draft, Random itsOwn) {
+  private static void addTablesEnd(PlanBuilder draft, Random itsOwn) {
     int council = itsOwn.nextInt(draft.sides.size());
     long end = 100L + itsOwn.nextInt((int) draft.healAtMillis - 200);
     long renewed = end + itsOwn.nextInt((int) (draft.healAtMillis - end));
@@ -183,7 +185,7 @@ public final class PlanDraw {
       }
     }
     draft.faults.addAll(faults);
-    if (!draft.sides.stream().allMatch(PlanDraw::canTell)
+    if (!draft.sides.stream().allMatch(PlanGenerator::canTell)
         || !PlanRules.objection(draft.plan()).isEmpty()) {
       draft.faults.removeAll(faults);
     }

@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Operators who have left, and end their node for good as soon as {@code mallard validator status}
- * says that it may be stopped ([EPOCH-4]).
+ * Operators who have left, and end their node permanently as soon as {@code mallard validator
+ * status} says that it may be stopped ([EPOCH-4]).
  */
-final class Leavers {
+final class ValidatorExits {
   private static final int LOOK_MILLIS = 500;
 
   private final World world;
 
-  Leavers(World world) {
+  ValidatorExits(World world) {
     this.world = world;
   }
 
-  /** From now on they look again and again, those of one side. Liars stay. */
+  /** From now on they look again and again, those of one side. Byzantine replicas stay. */
   void watch(int side) {
     for (SimNode node : world.nodes) {
       if (node.side() == side && node.isHonest() && mayStop(node)) {

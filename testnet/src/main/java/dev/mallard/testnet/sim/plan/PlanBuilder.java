@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** A plan that is being changed. */
-public final class PlanDraft {
+public final class PlanBuilder {
   public long seed;
   public final List<SimPlan.Side> sides;
   public final C3bParameters c3b;
@@ -18,11 +18,11 @@ public final class PlanDraft {
   public MachinePlan machine;
   public TrafficPlan traffic;
   public final List<Fault> faults;
-  public final Map<Integer, Set<Act>> liars;
+  public final Map<Integer, Set<Misbehaviour>> byzantine;
   public long healAtMillis;
   public WirePlan wire;
 
-  PlanDraft(SimPlan plan) {
+  PlanBuilder(SimPlan plan) {
     this.seed = plan.seed();
     this.sides = new ArrayList<>(plan.sides());
     this.c3b = plan.c3b();
@@ -32,7 +32,7 @@ public final class PlanDraft {
     this.machine = plan.machine();
     this.traffic = plan.traffic();
     this.faults = new ArrayList<>(plan.faults());
-    this.liars = new TreeMap<>(plan.liars());
+    this.byzantine = new TreeMap<>(plan.byzantine());
     this.healAtMillis = plan.healAtMillis();
     this.wire = plan.wire();
   }
@@ -48,7 +48,7 @@ public final class PlanDraft {
         machine,
         traffic,
         faults,
-        liars,
+        byzantine,
         healAtMillis,
         wire);
   }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Bundles that cross, each as a line: whose, to whom, in which round, and what became of it. */
-final class Crossings {
+final class CrossingLines {
   private record Sending(long at, int from, int to, long sequence) {}
 
   private record Same(
@@ -33,12 +33,12 @@ final class Crossings {
   private final Map<Sending, Told> sendings = new LinkedHashMap<>();
   private final List<Trace.Event> ended = new ArrayList<>();
 
-  Crossings(SimPlan plan, Names names) {
+  CrossingLines(SimPlan plan, Names names) {
     this.plan = plan;
     this.names = names;
   }
 
-  /** A crossing as the protocol has it; lies are told elsewhere. */
+  /** A crossing as the protocol has it; tampered ones are counted elsewhere. */
   void on(Trace.Event event) {
     if (event.fate() == Trace.Fate.ENDED) {
       ended.add(event);

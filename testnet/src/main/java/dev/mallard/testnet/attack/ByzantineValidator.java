@@ -43,10 +43,10 @@ import javax.net.ssl.SSLContext;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
- * A validator who lies: it has the real key, and nothing runs any more that is honest with it. It
- * lies about the streams with the next chain.
+ * A Byzantine validator: it has the real key, and nothing runs any more that is honest with it. It
+ * misbehaves on the streams with the next chain.
  */
-final class LyingNode {
+final class ByzantineValidator {
   private static final SignatureScheme SCHEME = SignatureSchemes.fastest();
 
   private final ReplicaId id;
@@ -60,7 +60,7 @@ final class LyingNode {
   private final AckDigest acks;
 
   /** Takes the key from the folder of a node. */
-  LyingNode(NetworkState.Side side, List<NetworkState.Side> others, NetworkState.Node node)
+  ByzantineValidator(NetworkState.Side side, List<NetworkState.Side> others, NetworkState.Node node)
       throws IOException {
     Path config = Path.of(node.config());
     this.node = node;

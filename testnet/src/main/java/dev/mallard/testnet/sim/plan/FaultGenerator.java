@@ -13,13 +13,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Draws what goes wrong in a plan: who lies, what breaks, from when to when. */
-final class FaultDraw {
+/** Draws what goes wrong in a plan: who is Byzantine, what breaks, from when to when. */
+final class FaultGenerator {
   private final Random random;
   private final Set<FaultKind> kinds;
-  private final List<Act> acts = new ArrayList<>(EnumSet.complementOf(EnumSet.of(Act.MEDDLES)));
+  private final List<Misbehaviour> acts =
+      new ArrayList<>(EnumSet.complementOf(EnumSet.of(Misbehaviour.MEDDLES)));
 
-  FaultDraw(Random random, Set<FaultKind> kinds) {
+  FaultGenerator(Random random, Set<FaultKind> kinds) {
     this.random = random;
     this.kinds = kinds;
   }
@@ -28,25 +29,25 @@ final class FaultDraw {
     return kinds.contains(kind);
   }
 
-  /** Who lies, and how: up to r stake of either side. */
-  Map<Integer, Set<Act>> liars(SimPlan plan) {
-    Map<Integer, Set<Act>> liars = new TreeMap<>();
+  /** The Byzantine nodes and their misbehaviour: up to r stake of either side. */
+  Map<Integer, Set<Misbehaviour>> byzantine(SimPlan plan) {
+    Map<Integer, Set<Misbehaviour>> byzantine = new TreeMap<>();
     boolean isLeague = random.nextBoolean();
     if (plan.sides().size() > 2) {
-      acts.add(Act.MEDDLES);
+      acts.add(Misbehaviour.MEDDLES);
     }
-    Set<Act> common = kinds.size() == 1 ? EnumSet.of(anyAct()) : acts();
+    Set<Misbehaviour> common = kinds.size() == 1 ? EnumSet.of(anyAct()) : acts();
     for (int side = 0; side < plan.sides().size(); side++) {
       StakeTable table = plan.sides().get(side).table();
       for (int index : withStakeUpTo(table, table.faultModel().r().units())) {
-        liars.put(plan.nodeOf(side, index), isLeague ? common : acts());
+        byzantine.put(plan.nodeOf(side, index), isLeague ? common : acts());
       }
     }
-    return liars;
+    return byzantine;
   }
 
-  private Set<Act> acts() {
-    Set<Act> acts = EnumSet.noneOf(Act.class);
+  private Set<Misbehaviour> acts() {
+    Set<Misbehaviour> acts = EnumSet.noneOf(Misbehaviour.class);
     int count = 1 + random.nextInt(4);
     for (int i = 0; i < count; i++) {
       acts.add(anyAct());
@@ -54,7 +55,7 @@ final class FaultDraw {
     return acts;
   }
 
-  private Act anyAct() {
+  private Misbehaviour anyAct() {
     return acts.get(random.nextInt(acts.size()));
   }
 
@@ -75,10 +76,10 @@ final class FaultDraw {
   }
 
   /** What goes wrong, and when. */
-  List<Fault> faults(SimPlan plan, Map<Integer, Set<Act>> liars) {
+  List<Fault> faults(SimPlan plan, Map<Integer, Set<Misbehaviour>> byzantine) {
     List<Fault> faults = new ArrayList<>();
     if (has(FaultKind.CRASHES_FOR_EVER)) {
-      crashesForEver(plan, liars, faults);
+      crashesForEver(plan, byzantine, faults);
     }
     if (has(FaultKind.CRASHES)) {
       repeat(6, () -> faults.add(new Fault.Crash(node(plan), start(plan), 0)));
@@ -120,20 +121,21 @@ final class FaultDraw {
     return fault.to() == Fault.FOR_EVER ? fault : PlanCuts.until(fault, to);
   }
 
-  /** Liars and those that never come back have together at most u stake. */
-  private void crashesForEver(SimPlan plan, Map<Integer, Set<Act>> liars, List<Fault> faults) {
+  /** Byzantine replicas and those that never come back have together at most u stake. */
+  private void crashesForEver(
+      SimPlan plan, Map<Integer, Set<Misbehaviour>> byzantine, List<Fault> faults) {
     for (int side = 0; side < plan.sides().size(); side++) {
       StakeTable table = plan.sides().get(side).table();
       int ofSide = side;
-      BigInteger lying =
-          liars.keySet().stream()
+      BigInteger byzantineStake =
+          byzantine.keySet().stream()
               .filter(node -> plan.sideOf(node) == ofSide)
               .map(node -> table.stakeOf(plan.indexOf(node)).units())
               .reduce(BigInteger.ZERO, BigInteger::add);
-      BigInteger left = table.faultModel().u().units().subtract(lying);
+      BigInteger left = table.faultModel().u().units().subtract(byzantineStake);
       for (int index : withStakeUpTo(table, left)) {
         int node = plan.nodeOf(side, index);
-        if (!liars.containsKey(node)) {
+        if (!byzantine.containsKey(node)) {
           faults.add(new Fault.Crash(node, start(plan), Fault.FOR_EVER));
         }
       }

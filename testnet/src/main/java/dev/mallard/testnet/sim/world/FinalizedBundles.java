@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the source of a stream has transmitted: the bundles of its finalized chain ([OUT-3]). */
-public final class Truth {
+public final class FinalizedBundles {
   private BundleBuilder builder;
   private final StreamId stream;
   private final List<BuiltBundle> bundles = new ArrayList<>();
@@ -25,7 +25,7 @@ public final class Truth {
   private Hash32 acc = Hash32.ZERO;
   private int blocksSeen;
 
-  Truth(StreamId stream, StakeTable source, Accumulator accumulator) {
+  FinalizedBundles(StreamId stream, StakeTable source, Accumulator accumulator) {
     this.stream = stream;
     this.builder = new BundleBuilder(stream, source.epoch(), BundleLimits.V1, accumulator);
   }

@@ -8,7 +8,7 @@ import dev.mallard.testnet.sim.forward.ForwardingTransport;
 import dev.mallard.wire.PeerMessage;
 
 /** What a replica of the destination says it holds, whatever it holds. */
-enum Lie {
+enum FalseAck {
   /** Nothing at all: what is there is to be sent again. */
   NOTHING,
   /** More than there is: the source is to forget what others miss. */
@@ -26,8 +26,8 @@ enum Lie {
     };
   }
 
-  /** What a liar sends over its connections, signed with its own key. */
-  PeerTransport told(PeerTransport honest, BridgeSigner liar) {
+  /** What a Byzantine replica sends over its connections, signed with its own key. */
+  PeerTransport told(PeerTransport honest, BridgeSigner signer) {
     AckDigest digest = new AckDigest(Clusters.STREAM.source());
     return new ForwardingTransport(
         honest,
@@ -42,7 +42,7 @@ enum Lie {
                   ack.stream(),
                   ack.epoch(),
                   held,
-                  liar.sign(digest.text(ack.stream(), ack.epoch(), held)));
+                  signer.sign(digest.text(ack.stream(), ack.epoch(), held)));
           return honest.send(to, new PeerMessage.AckMessage(said, told.phi(), told.crossing()));
         });
   }

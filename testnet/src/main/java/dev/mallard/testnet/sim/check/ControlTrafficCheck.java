@@ -3,9 +3,9 @@ package dev.mallard.testnet.sim.check;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.world.FinalizedBundles;
 import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
-import dev.mallard.testnet.sim.world.Truth;
 import dev.mallard.wire.MessageSize;
 import dev.mallard.wire.PeerMessage;
 import java.util.BitSet;
@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * What is said about bundles does not grow with time ([G-5]), in bytes of the node's own encoding.
  * In every run each message stays within the size that parameters allow ({@link ControlSizes}); in
- * a fault-free run all that one node tells another stays within the number that {@link AckPace} and
- * {@link SourcePace} derive, times that size.
+ * a fault-free run all that one node tells another stays within the number that {@link
+ * AckRateBound} and {@link SourceRateBound} derive, times that size.
  */
-final class ChatterCheck extends PairCheck {
+final class ControlTrafficCheck extends PairCheck {
   /** What one node said to another, in bytes, and what the other said that asks for an answer. */
   private static final class Link {
     long acks;
@@ -35,24 +35,24 @@ final class ChatterCheck extends PairCheck {
   private final boolean isFaultless;
   private final ControlSizes[] sizes = new ControlSizes[2];
   private final @Nullable Link[] links;
-  private final AckPace[] ackPaces;
-  private final SourcePace[] sourcePaces;
+  private final AckRateBound[] ackBounds;
+  private final SourceRateBound[] sourceBounds;
 
-  ChatterCheck(Pair pair) {
+  ControlTrafficCheck(Pair pair) {
     super(pair);
     this.nodes = plan.nodes();
     this.isFaultless = plan.isFaultless();
     this.links = new @Nullable Link[nodes * nodes];
-    this.ackPaces = new AckPace[nodes];
-    this.sourcePaces = new SourcePace[nodes];
+    this.ackBounds = new AckRateBound[nodes];
+    this.sourceBounds = new SourceRateBound[nodes];
     for (int side = 0; side < 2; side++) {
       int signers = plan.sides().get(side).table().size();
-      sizes[side] = ControlSizes.of(pair.truth(side).stream(), plan.c3b().phiBits(), signers);
+      sizes[side] = ControlSizes.of(pair.bundles(side).stream(), plan.c3b().phiBits(), signers);
     }
     for (int node = 0; node < nodes; node++) {
       int sources = plan.sides().get(1 - plan.sideOf(node)).table().size();
-      ackPaces[node] = new AckPace(plan.c3b(), sources);
-      sourcePaces[node] = new SourcePace(plan.c3b(), CollectorCheck.connectedBy(plan));
+      ackBounds[node] = new AckRateBound(plan.c3b(), sources);
+      sourceBounds[node] = new SourceRateBound(plan.c3b(), CollectorCheck.connectedBy(plan));
     }
   }
 
@@ -126,7 +126,7 @@ final class ChatterCheck extends PairCheck {
   @Override
   public void onDurable(SimReplica replica, List<StoreWrite> writes) {
     if (isFaultless) {
-      writes.forEach(write -> sourcePaces[replica.node()].onDurable(write, pair.time().now()));
+      writes.forEach(write -> sourceBounds[replica.node()].onDurable(write, pair.time().now()));
     }
   }
 
@@ -138,9 +138,10 @@ final class ChatterCheck extends PairCheck {
     }
     int node = replica.node();
     long now = pair.time().now();
-    Truth remote = pair.truth(1 - replica.side());
-    ackPaces[node].onStep(running.destination().core().held(), remote, now);
-    sourcePaces[node].onStep(running.source().core().top(), running.source().core().quacked(), now);
+    FinalizedBundles remote = pair.bundles(1 - replica.side());
+    ackBounds[node].onStep(running.destination().core().held(), remote, now);
+    sourceBounds[node].onStep(
+        running.source().core().top(), running.source().core().quacked(), now);
   }
 
   @Override
@@ -161,14 +162,14 @@ final class ChatterCheck extends PairCheck {
     Link said = link(from, to);
     Link heard = link(to, from);
     ControlSizes own = sizes[side];
-    long acks = ackPaces[from].acksMax(heard.asks, now) * sizes[1 - side].ack();
-    long announcements = sourcePaces[from].announcementsMax(heard.laggingAcks, now);
-    long attestations = sourcePaces[from].attestationsMax(pair.truth(side).count());
+    long acks = ackBounds[from].acksMax(heard.asks, now) * sizes[1 - side].ack();
+    long announcements = sourceBounds[from].announcementsMax(heard.laggingAcks, now);
+    long attestations = sourceBounds[from].attestationsMax(pair.bundles(side).count());
     within(from, to, said.acks, acks, "acks");
     within(from, to, said.announcements, announcements * own.announcement(), "announcements");
     within(from, to, said.attestations, attestations * own.attestation(), "attestations");
     long shared =
-        plan.hasCollectors(side) && !plan.isReleased(from, to) ? pair.truth(side).count() : 0;
+        plan.hasCollectors(side) && !plan.isReleased(from, to) ? pair.bundles(side).count() : 0;
     within(
         from, to, said.certificates, (heard.repeated + shared) * own.certificate(), "certificates");
   }

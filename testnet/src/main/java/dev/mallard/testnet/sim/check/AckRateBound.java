@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.check;
 
 import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.testnet.sim.world.Truth;
+import dev.mallard.testnet.sim.world.FinalizedBundles;
 
 /**
  * How often one replica may acknowledge to each replica of a source ([ACK-2]), by what it went
@@ -18,7 +18,7 @@ import dev.mallard.testnet.sim.world.Truth;
  * What is missing is seen from outside: bundles that the source's chain has finalized. So nothing
  * here is measured on what is checked.
  */
-final class AckPace {
+final class AckRateBound {
   /** A sweep takes at most so many steps (docs of AckSchedule). */
   private static final int SWEEP_STEPS_MAX = 8;
 
@@ -31,7 +31,7 @@ final class AckPace {
   private long growths;
   private long sweeps;
 
-  AckPace(C3bParameters c3b, int sources) {
+  AckRateBound(C3bParameters c3b, int sources) {
     this.sources = sources;
     this.ackIntervalMillis = c3b.ackIntervalMillis();
     this.heartbeatMillis = c3b.heartbeatMillis();
@@ -41,7 +41,7 @@ final class AckPace {
   }
 
   /** The replica has made a step and holds everything up to a bundle. */
-  void onStep(long nowHeld, Truth source, long now) {
+  void onStep(long nowHeld, FinalizedBundles source, long now) {
     if (nowHeld == held) {
       return;
     }
@@ -65,7 +65,7 @@ final class AckPace {
     return 2 + growths + sweeps + Math.min(asks, answersMax(now)) + heartbeats;
   }
 
-  /** Pauses between two answers double from two ack intervals to a heartbeat, anew with p. */
+  /** Pauses between two answers double from two ack intervals to a heartbeat, reset with p. */
   private long answersMax(long now) {
     long doublings = 64L - Long.numberOfLeadingZeros(heartbeatMillis / (2 * ackIntervalMillis));
     return (growths + 1) * (1 + doublings) + now / heartbeatMillis;

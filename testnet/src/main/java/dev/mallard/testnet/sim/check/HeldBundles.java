@@ -3,7 +3,7 @@ package dev.mallard.testnet.sim.check;
 import java.util.BitSet;
 
 /** Which incoming bundles one replica has durably, seen from outside. */
-final class HeldRecord {
+final class HeldBundles {
   private final BitSet bundles = new BitSet();
   private long executed;
 

@@ -7,8 +7,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Frequent messages as counts per span of time: all together, and what each liar made of them. */
-final class Chatter {
+/**
+ * Frequent messages as counts per span of time: all together, and what each Byzantine replica made
+ * of them.
+ */
+final class MessageCounts {
   private static final long SPANS_MAX = 24;
   private static final long SPAN_MILLIS_MIN = 1_000;
 
@@ -20,24 +23,25 @@ final class Chatter {
     }
   }
 
-  private record Lied(Trace.Lie lie, Trace.Kind kind) implements Comparable<Lied> {
+  private record Tampered(Trace.Tampering tampering, Trace.Kind kind)
+      implements Comparable<Tampered> {
     @Override
-    public int compareTo(Lied that) {
-      int byLie = lie.compareTo(that.lie);
-      return byLie != 0 ? byLie : kind.compareTo(that.kind);
+    public int compareTo(Tampered that) {
+      int byTampering = tampering.compareTo(that.tampering);
+      return byTampering != 0 ? byTampering : kind.compareTo(that.kind);
     }
   }
 
   private static final class Span {
     final Map<Count, Integer> counts = new TreeMap<>();
-    final Map<Integer, Map<Lied, Integer>> lies = new TreeMap<>();
+    final Map<Integer, Map<Tampered, Integer>> tampered = new TreeMap<>();
   }
 
   private final Names names;
   private final long spanMillis;
   private final TreeMap<Long, Span> spans = new TreeMap<>();
 
-  Chatter(Names names, long endMillis) {
+  MessageCounts(Names names, long endMillis) {
     this.names = names;
     long seconds = 1 + endMillis / SPANS_MAX / 1_000;
     this.spanMillis = Math.max(SPAN_MILLIS_MIN, seconds * 1_000);
@@ -45,12 +49,12 @@ final class Chatter {
 
   void on(Trace.Event event) {
     Span span = spans.computeIfAbsent(event.at() / spanMillis, ignored -> new Span());
-    if (event.lie() == Trace.Lie.NONE) {
+    if (event.tampering() == Trace.Tampering.NONE) {
       span.counts.merge(new Count(event.kind(), event.fate()), 1, Integer::sum);
     } else if (event.fate() != Trace.Fate.DUPLICATE) {
-      span.lies
+      span.tampered
           .computeIfAbsent(event.node(), ignored -> new TreeMap<>())
-          .merge(new Lied(event.lie(), event.kind()), 1, Integer::sum);
+          .merge(new Tampered(event.tampering(), event.kind()), 1, Integer::sum);
     }
   }
 
@@ -59,10 +63,13 @@ final class Chatter {
     spans.forEach((number, span) -> {
       long end = (number + 1) * spanMillis;
       String since = String.format(Locale.ROOT, "in %d s: ", spanMillis / 1_000);
-      span.lies.forEach((liar, lies) ->
+      span.tampered.forEach((node, tampered) ->
           lines.add(
               new Line(
-                  end, Long.MAX_VALUE - 1, names.of(liar), since + "misbehaviour: " + lies(lies))));
+                  end,
+                  Long.MAX_VALUE - 1,
+                  names.of(node),
+                  since + "misbehaviour: " + tampered(tampered))));
       if (!span.counts.isEmpty()) {
         lines.add(new Line(end, Long.MAX_VALUE, "", since + counts(span.counts)));
       }
@@ -90,9 +97,10 @@ final class Chatter {
     return String.join(", ", parts);
   }
 
-  private static String lies(Map<Lied, Integer> lies) {
+  private static String tampered(Map<Tampered, Integer> tampered) {
     List<String> parts = new ArrayList<>();
-    lies.forEach((lied, times) -> parts.add(lied.kind().words(times) + " " + lied.lie().words()));
+    tampered.forEach(
+        (key, times) -> parts.add(key.kind().words(times) + " " + key.tampering().words()));
     return String.join(", ", parts);
   }
 }

@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * Several replicas reach the same a little apart, and one replica several bundles at once: one line
  * says both. Takes {@code HELD}, {@code CERTIFIED}, {@code QUACKED}, {@code STARTS}.
  */
-final class Gatherer {
+final class StageLines {
   private static final long TOGETHER_MILLIS = 1_000;
 
   private record At(Trace.Kind kind, int node, long at) {}
@@ -29,7 +29,7 @@ final class Gatherer {
   private final Names names;
   private final Map<At, TreeSet<Long>> steps = new LinkedHashMap<>();
 
-  Gatherer(SimPlan plan, Names names) {
+  StageLines(SimPlan plan, Names names) {
     this.plan = plan;
     this.names = names;
   }

@@ -25,11 +25,11 @@ import java.util.Set;
  * others comes on top, once with each receiver ([DLV-5]). So no sender sends more often than rounds
  * fit into the time, and none repeats a pair or runs ahead to a later one.
  */
-final class WalkCheck extends PairCheck {
+final class ResendOrderCheck extends PairCheck {
   /** A bundle at one sender, in one life of its process. */
   private static final class Walk {
     final long inFlightSince;
-    final Set<SendPair> stoodIn = new HashSet<>();
+    final Set<SendPair> substituted = new HashSet<>();
     long round = -1;
 
     Walk(long inFlightSince) {
@@ -45,15 +45,15 @@ final class WalkCheck extends PairCheck {
 
   private final long roundMillisMin;
   private final List<TransmissionSchedule> schedules;
-  private final StandIns standIns;
+  private final Substitutes substitutes;
   private final List<Walks> ofNodes = new ArrayList<>();
 
-  WalkCheck(Pair pair, List<TransmissionSchedule> schedules, StandIns standIns) {
+  ResendOrderCheck(Pair pair, List<TransmissionSchedule> schedules, Substitutes substitutes) {
     super(pair);
     C3bParameters c3b = plan.c3b();
     this.roundMillisMin = c3b.lossTimeoutMillisMin() + c3b.lossConfirmMillis();
     this.schedules = schedules;
-    this.standIns = standIns;
+    this.substitutes = substitutes;
     for (int node = 0; node < plan.nodes(); node++) {
       ofNodes.add(new Walks());
     }
@@ -98,7 +98,7 @@ final class WalkCheck extends PairCheck {
     long now = pair.time().now();
     Walk walk =
         ofNodes.get(from.node()).bySequence.computeIfAbsent(sequence, ignored -> new Walk(now));
-    if (place < 0 || (standIns.isStandIn(from, to, sequence) && walk.stoodIn.add(ends))) {
+    if (place < 0 || (substitutes.isSubstitute(from, to, sequence) && walk.substituted.add(ends))) {
       return; // [SEND-1] is another checker's; whoever stands in does so once
     }
     walk.round = next(walk.round, place, pairs.size());

@@ -5,17 +5,17 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What a Byzantine replica may do (docs/ARCHITECTURE.md); a liar does one or several, alone or with
- * others.
+ * What a Byzantine replica may do (docs/ARCHITECTURE.md); a Byzantine replica does one or several,
+ * alone or with others.
  */
-public enum Act {
+public enum Misbehaviour {
   /** Acknowledges what it does not have. */
   ACKS_HIGH,
   /** Acknowledges nothing and complains about everything. */
   ACKS_LOW,
   /** Tells every source replica something else. */
   ACKS_RANDOM,
-  /** Lies in phi-lists only. */
+  /** Falsifies phi-lists only. */
   PHI_LIES,
   /** Acknowledges nothing at all, and shares no quack. */
   NO_ACKS,
@@ -54,7 +54,7 @@ public enum Act {
   /** Certifies with too little stake, in collusion, something false; shares such certificates. */
   SHORT_CERTIFICATES,
   /**
-   * Shows, and submits, false bundles that the validators of another epoch certified; lies in the
+   * Shows, and submits, false bundles that the validators of another epoch certified; speaks in the
    * name of those who have left.
    */
   OTHER_EPOCH,
@@ -62,7 +62,7 @@ public enum Act {
   MEDDLES;
 
   /** Stays connected and says nothing: the worst for the others that does not look like a crash. */
-  public static final Set<Act> SILENCE =
+  public static final Set<Misbehaviour> SILENCE =
       Collections.unmodifiableSet(
           EnumSet.of(SILENT_SENDER, NO_ACKS, NO_BROADCAST, NO_ATTESTATIONS, SILENT_SUBMITTER));
 
@@ -70,7 +70,7 @@ public enum Act {
    * Acts that make no bundle get lost: r stake of them may not cause a resend ([LOSS-1]). A false
    * copy does: a true one that follows it from the same peer while it is judged is passed over.
    */
-  public static final Set<Act> HARMLESS =
+  public static final Set<Misbehaviour> HARMLESS =
       EnumSet.of(
           ACKS_HIGH,
           ACKS_LOW,

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.sim.trace.view;
 
 /** Colours, marks and strokes of a picture. */
-final class Look {
+final class Style {
   static final String STYLE =
       """
       <style>
@@ -44,7 +44,7 @@ final class Look {
   static final String SLOW = "fill=\"url(#slow)\"";
   static final String DISK = "fill=\"#fdba74\" opacity=\".75\" rx=\"3\"";
 
-  private Look() {}
+  private Style() {}
 
   /** The class of a stream: {@code ab} from the first side to the second. */
   static String stream(int source) {
