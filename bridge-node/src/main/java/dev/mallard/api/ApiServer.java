@@ -16,13 +16,10 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.status.NodeView;
 import dev.mallard.status.RedactedView;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
 /**
@@ -36,9 +33,7 @@ public final class ApiServer implements AutoCloseable {
   private final ApiLimits limits;
   private final Page page;
   private final FaultLog faults = new FaultLog();
-  private final EventLoopGroup eventLoop =
-      new MultiThreadIoEventLoopGroup(
-          1, Thread.ofPlatform().daemon().name("api").factory(), NioIoHandler.newFactory());
+  private final HttpListener listener = new HttpListener();
   private final IndexReads reads;
   private final ChainQueries queries;
   private final List<Operation> operations = new ArrayList<>();
@@ -66,6 +61,7 @@ public final class ApiServer implements AutoCloseable {
     this.config = config;
     this.limits = limits;
     this.page = page;
+    ScheduledExecutorService eventLoop = listener.eventLoop();
     this.reads = new IndexReads(eventLoop, limits, faults);
     this.queries = new ChainQueries(guide, eventLoop, limits, faults);
     operations.addAll(new NodeRoutes(view).operations(metrics));
@@ -83,7 +79,7 @@ public final class ApiServer implements AutoCloseable {
    * @throws IOException with the remedy
    */
   public int start() throws IOException {
-    return HttpListener.listen(eventLoop, config, limits, operations, page, faults);
+    return listener.listen(config, limits, operations, page, faults);
   }
 
   /** Stops listening, closes connections, and ends the threads. */
@@ -91,6 +87,6 @@ public final class ApiServer implements AutoCloseable {
   public void close() {
     reads.close();
     queries.close();
-    eventLoop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    listener.close();
   }
 }

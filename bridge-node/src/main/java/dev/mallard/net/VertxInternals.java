@@ -5,6 +5,8 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -13,12 +15,17 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /** The only user of {@code io.vertx.core.internal}, which any Vert.x release may change. */
-final class VertxInternals {
+public final class VertxInternals {
   private VertxInternals() {}
 
   /** The socket's place in its Netty pipeline. */
   static ChannelHandlerContext netty(NetSocket socket) {
     return ((NetSocketInternal) socket).channelHandlerContext();
+  }
+
+  /** The same for a connection of an HTTP server. */
+  public static ChannelHandlerContext netty(HttpConnection connection) {
+    return ((HttpServerConnection) connection).channelHandlerContext();
   }
 
   /** Receives Netty's buffers without a copy; the handler releases them. */

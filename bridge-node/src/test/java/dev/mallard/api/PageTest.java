@@ -8,8 +8,8 @@ import dev.mallard.api.http.Answer;
 import dev.mallard.api.http.Client;
 import dev.mallard.api.http.Page;
 import dev.mallard.api.http.Request;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.netty.handler.codec.http.HttpMethod;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpMethod;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -102,11 +102,10 @@ final class PageTest {
             HttpMethod.GET,
             "/",
             Map.of(),
-            new DefaultHttpHeaders());
+            MultiMap.caseInsensitiveMultiMap());
     Answer answer = none.answer(root);
     assertEquals(404, answer.status());
-    assertTrue(
-        new String(answer.body().toArray(), StandardCharsets.UTF_8).contains("/openapi.yaml"));
+    assertTrue(answer.body().toString().contains("/openapi.yaml"));
     assertFalse(none.has("/assets/app.js"));
   }
 }

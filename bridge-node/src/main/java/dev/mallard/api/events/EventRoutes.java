@@ -83,7 +83,7 @@ public final class EventRoutes {
       return;
     }
     if (EventStream.FINAL.equals(exchange.request().headers().get("Last-Event-ID"))) {
-      exchange.outlet().send(Answer.empty(204, "")); // which tells a browser not to come back
+      exchange.outlet().send(Answer.empty(204)); // which tells a browser not to come back
     } else {
       watch.add(EventStream.of(exchange.outlet(), id.get(), limits));
     }

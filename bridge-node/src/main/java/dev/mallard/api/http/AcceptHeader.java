@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a client wants to get (RFC 9110, 12.5.1), as far as whole types and {@code q} go. */
+/**
+ * What a client wants to get (RFC 9110, 12.5.1), as far as whole types and {@code q} go. Vert.x
+ * Web's negotiation would serve a type that the client has excluded with {@code q=0}.
+ */
 final class AcceptHeader {
   private static final int RANGES_MAX = 32;
 

@@ -1,101 +1,74 @@
 package dev.mallard.api.http;
 
 import dev.mallard.api.json.Json;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import java.nio.charset.StandardCharsets;
-import org.apache.tuweni.bytes.Bytes;
+import io.vertx.core.buffer.Buffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
-/**
- * What goes back.
- *
- * @param headers lines, each ended
- */
-public record Answer(int status, String headers, Bytes body, Body kind) {
+/** A response, which may be made once and sent to many clients. */
+public record Answer(int status, Map<String, String> headers, Buffer body, Body kind) {
   /** What becomes of the body. */
   public enum Body {
-    /** It was made for this client: it takes room until he has it. */
+    /** It was made for this client, and counts against the memory budget until it is sent. */
     OWN,
-    /** It is kept for everybody. */
+    /** It is cached for all clients. */
     SHARED,
     /** It is empty, and events follow. */
     EVENTS
   }
 
   /** What keeps browsers from doing anything with data but handing it to the page that asked. */
-  private static final String DATA_HEADERS =
-      """
-      X-Content-Type-Options: nosniff
-      Content-Security-Policy: default-src 'none'; frame-ancestors 'none'
-      Cross-Origin-Resource-Policy: same-origin
-      Referrer-Policy: no-referrer
-      Cache-Control: no-store
-      """
-          .replace("\n", "\r\n");
+  private static final Map<String, String> DATA_HEADERS =
+      Map.of(
+          "X-Content-Type-Options", "nosniff",
+          "Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'",
+          "Cross-Origin-Resource-Policy", "same-origin",
+          "Referrer-Policy", "no-referrer",
+          "Cache-Control", "no-store");
 
   /** Begins a stream of events; proxies must not keep them back. */
   public static final Answer EVENTS =
-      new Answer(
-          200,
-          "Content-Type: text/event-stream\r\nX-Accel-Buffering: no\r\n" + DATA_HEADERS,
-          Bytes.EMPTY,
-          Body.EVENTS);
+      new Answer(200, Map.of("Content-Type", "text/event-stream"), Buffer.buffer(), Body.EVENTS)
+          .with(Map.of("X-Accel-Buffering", "no"))
+          .with(DATA_HEADERS);
+
+  /** With a body of a known length. */
+  static Answer of(int status, String mediaType, Buffer body, Body kind) {
+    return new Answer(status, Map.of("Content-Type", mediaType), body, kind)
+        .with(Map.of("Content-Length", Integer.toString(body.length())));
+  }
 
   /** Data for this client. */
-  static Answer of(int status, String mediaType, String headers, String text) {
-    return of(status, mediaType, headers, text, Body.OWN);
-  }
-
-  /** Data that is made once and kept. */
-  public static Answer kept(String mediaType, String text) {
-    return of(200, mediaType, "", text, Body.SHARED);
-  }
-
-  private static Answer of(int status, String mediaType, String headers, String text, Body kind) {
-    Bytes body = Bytes.wrap(text.getBytes(StandardCharsets.UTF_8));
-    return new Answer(
-        status,
-        "Content-Type: "
-            + mediaType
-            + "\r\nContent-Length: "
-            + body.size()
-            + "\r\n"
-            + headers
-            + DATA_HEADERS,
-        body,
-        kind);
-  }
-
-  /** Without a body. */
-  public static Answer empty(int status, String headers) {
-    return new Answer(status, headers, Bytes.EMPTY, Body.SHARED);
+  static Answer of(int status, String mediaType, String text) {
+    return of(status, mediaType, Buffer.buffer(text), Body.OWN).with(DATA_HEADERS);
   }
 
   /** An error. */
   public static Answer of(Problem problem) {
-    StringBuilder headers = new StringBuilder();
-    problem
-        .retryAfterSeconds()
-        .ifPresent(seconds -> headers.append("Retry-After: ").append(seconds).append("\r\n"));
+    Map<String, String> headers = new LinkedHashMap<>();
+    problem.retryAfterSeconds().ifPresent(wait -> headers.put("Retry-After", String.valueOf(wait)));
     switch (problem.status()) {
-      case 401 -> headers.append("WWW-Authenticate: Bearer realm=\"mallard\"\r\n");
-      case 405 -> headers.append("Allow: GET, HEAD\r\n");
+      case 401 -> headers.put("WWW-Authenticate", "Bearer realm=\"mallard\"");
+      case 405 -> headers.put("Allow", "GET, HEAD");
       default -> {}
     }
-    return of(problem.status(), Problem.MEDIA_TYPE, headers.toString(), Json.write(problem));
+    return of(problem.status(), Problem.MEDIA_TYPE, Json.write(problem)).with(headers);
   }
 
-  /**
-   * Everything before the body, as HTTP/1.1.
-   *
-   * @param more lines for this request, each ended
-   */
-  byte[] head(String more) {
-    return ("HTTP/1.1 "
-            + HttpResponseStatus.valueOf(status)
-            + "\r\n"
-            + headers
-            + more
-            + "Connection: close\r\n\r\n")
-        .getBytes(StandardCharsets.ISO_8859_1);
+  /** Data that is made once and kept. */
+  public static Answer kept(String mediaType, String text) {
+    return of(200, mediaType, Buffer.buffer(text), Body.SHARED).with(DATA_HEADERS);
+  }
+
+  /** Without a body. */
+  public static Answer empty(int status) {
+    return new Answer(status, Map.of(), Buffer.buffer(), Body.SHARED);
+  }
+
+  /** The same with more headers. */
+  Answer with(Map<String, String> more) {
+    Map<String, String> all = new LinkedHashMap<>(headers);
+    all.putAll(more);
+    return new Answer(status, all, body, kind);
   }
 }

@@ -1,26 +1,34 @@
 package dev.mallard.api.http;
 
+import dev.mallard.net.VertxInternals;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
-import io.netty.handler.codec.http.TooLongHttpHeaderException;
-import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.ReferenceCountUtil;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.io.IOException;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import org.apache.tuweni.bytes.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A connection and the one request that it may make: nothing more is read before the answer has
- * gone out, and then the connection ends. So does every state in time. The server's event loop
+ * A connection and the one request that it may make. It stands between Vert.x's decoder and server,
+ * which would queue pipelined requests without a bound: nothing more is read before the response
+ * has gone out, and then the connection ends. So does every state in time. The server's event loop
  * only.
  */
 public final class Call extends ChannelInboundHandlerAdapter
@@ -28,7 +36,7 @@ public final class Call extends ChannelInboundHandlerAdapter
   /** What a connection takes without an answer, roughly. */
   public static final int BYTES = 32 * 1024;
 
-  /** The same once its request is forgotten and events follow. */
+  /** The same while events follow. */
   static final int STREAM_BYTES = 8 * 1024;
 
   private static final int IGNORED_BYTES_MAX = 64 * 1024;
@@ -50,50 +58,52 @@ public final class Call extends ChannelInboundHandlerAdapter
   }
 
   private final SocketChannel channel;
-  private Client client;
-  private final Shared shared;
-  private final ConnectionMemoryBudget room;
   private final ApiLimits limits;
+  private final ConnectionMemoryBudget room;
+  private final ConnectionMemoryBudget streams;
+  private Client client;
   private State state = State.ASKING;
   private Future<?> deadline;
-  private String headers = "";
+  private @Nullable HttpServerResponse response;
   private boolean isHead;
   private int ignoredBytes;
 
-  /**
-   * What all connections have in common.
-   *
-   * @param room their memory
-   * @param streams how many get events: each holds 1
-   */
-  record Shared(
+  private Call(
+      SocketChannel channel,
       ApiLimits limits,
       ConnectionMemoryBudget room,
-      ConnectionMemoryBudget streams,
-      Origins origins,
-      BiConsumer<Request, Outlet> answerer) {}
-
-  private Call(SocketChannel channel, Shared shared) {
+      ConnectionMemoryBudget streams) {
     this.channel = channel;
+    this.limits = limits;
+    this.room = room;
+    this.streams = streams;
     this.client = Client.of(channel.remoteAddress().getAddress());
-    this.shared = shared;
-    this.room = shared.room();
-    this.limits = shared.limits();
     this.deadline = in(limits.secondsMax(), this::evict);
   }
 
-  /** Takes a new connection. */
-  static void begin(SocketChannel channel, Shared shared) {
-    ApiLimits limits = shared.limits();
-    HttpRequestDecoder decoder =
-        new HttpRequestDecoder(
-            new HttpDecoderConfig()
-                .setMaxInitialLineLength(limits.requestLineBytesMax())
-                .setMaxHeaderSize(limits.headerBytesMax()));
-    decoder.setSingleDecode(true);
-    Call call = new Call(channel, shared);
-    channel.pipeline().addLast(decoder, call);
-    shared.room().hold(call, BYTES);
+  /**
+   * Guards a new connection.
+   *
+   * @param room the memory of all connections
+   * @param streams how many get events: each holds 1
+   */
+  static void guard(
+      HttpConnection connection,
+      ApiLimits limits,
+      ConnectionMemoryBudget room,
+      ConnectionMemoryBudget streams) {
+    ChannelHandlerContext server = VertxInternals.netty(connection);
+    Call call = new Call((SocketChannel) server.channel(), limits, room, streams);
+    server.pipeline().addBefore(server.name(), null, call);
+    server.pipeline().get(HttpRequestDecoder.class).setSingleDecode(true);
+    room.hold(call, BYTES);
+  }
+
+  /** The call that made a request, ready to respond. */
+  static Call of(HttpServerRequest request) {
+    Call call = VertxInternals.netty(request.connection()).pipeline().get(Call.class);
+    call.response = request.response();
+    return call;
   }
 
   private Future<?> in(int seconds, Runnable then) {
@@ -112,7 +122,11 @@ public final class Call extends ChannelInboundHandlerAdapter
       channel.config().setAutoRead(false);
       enter(State.ASKED, limits.secondsMax(), this::evict);
       isHead = HttpMethod.HEAD.equals(request.method());
-      ask(request);
+      comeFor(Client.of(channel.remoteAddress().getAddress(), request.headers()));
+      if (state == State.ASKED) {
+        context.fireChannelRead(asLastRequest(request));
+        return;
+      }
     } else if (isInputIgnored() && message instanceof ByteBuf bytes) {
       ignoredBytes += bytes.readableBytes();
       if (ignoredBytes > IGNORED_BYTES_MAX) {
@@ -126,19 +140,19 @@ public final class Call extends ChannelInboundHandlerAdapter
     return state == State.TELLING || state == State.ANSWERED || state == State.GOODBYE;
   }
 
-  private void ask(HttpRequest request) {
-    Throwable unreadable = request.decoderResult().cause();
-    if (unreadable instanceof TooLongHttpLineException) {
-      send(Answer.of(Problem.tooLong(414)));
-    } else if (unreadable instanceof TooLongHttpHeaderException) {
-      send(Answer.of(Problem.tooLong(431)));
-    } else if (unreadable != null || request.protocolVersion().majorVersion() != 1) {
-      send(Answer.of(Problem.BAD_REQUEST));
-    } else {
-      comeFor(Client.of(channel.remoteAddress().getAddress(), request.headers()));
-      Request.read(client, request)
-          .ifPresentOrElse(this::ask, () -> send(Answer.of(Problem.BAD_REQUEST)));
+  /**
+   * Vert.x announces the close, but leaves it to this class, because it never sees the request end.
+   * It would refuse any version but 1.0 and 1.1 without a problem document.
+   */
+  private static HttpRequest asLastRequest(HttpRequest request) {
+    HttpVersion version = request.protocolVersion();
+    if (version.majorVersion() != 1) {
+      request.setDecoderResult(DecoderResult.failure(new DecoderException(version.text())));
     }
+    boolean isOld = version.equals(HttpVersion.HTTP_1_0) && request.decoderResult().isSuccess();
+    request.setProtocolVersion(isOld ? HttpVersion.HTTP_1_0 : HttpVersion.HTTP_1_1);
+    HttpUtil.setKeepAlive(request, false);
+    return request;
   }
 
   /** From now on this connection counts as somebody's who is behind a proxy. */
@@ -150,9 +164,8 @@ public final class Call extends ChannelInboundHandlerAdapter
     }
   }
 
-  private void ask(Request request) {
-    headers = shared.origins().headersFor(request);
-    shared.answerer().accept(request, this);
+  private HttpServerResponse response() {
+    return Objects.requireNonNull(response);
   }
 
   @Override
@@ -160,40 +173,33 @@ public final class Call extends ChannelInboundHandlerAdapter
     if (state != State.ASKED) {
       return;
     }
-    byte[] head = answer.head(headers);
+    response().setStatusCode(answer.status()).headers().addAll(answer.headers());
     if (answer.kind() == Answer.Body.EVENTS && !isHead) {
-      beginEvents(head);
+      beginEvents();
       return;
     }
-    enter(State.ANSWERED, limits.secondsMax(), this::evict);
-    Bytes body = isHead ? Bytes.EMPTY : answer.body();
-    int own = answer.kind() == Answer.Body.OWN ? body.size() : 0;
-    room.hold(this, BYTES + head.length + own);
-    if (state == State.ANSWERED) {
-      write(Unpooled.wrappedBuffer(head, body.toArrayUnsafe()));
-    }
+    int own = answer.kind() == Answer.Body.OWN && !isHead ? answer.body().length() : 0;
+    finish(answer.body(), BYTES + own);
   }
 
   /** Says goodbye once all is taken. */
-  private void write(ByteBuf last) {
-    channel
-        .writeAndFlush(last)
-        .addListener(sent -> {
-          if (sent.isSuccess()) {
-            sayGoodbye();
-          }
-        });
+  private void finish(Buffer last, int heldBytes) {
+    enter(State.ANSWERED, limits.secondsMax(), this::evict);
+    room.hold(this, heldBytes);
+    if (state == State.ANSWERED) {
+      response().end(last).onSuccess(_ -> sayGoodbye());
+    }
   }
 
-  private void beginEvents(byte[] head) {
+  private void beginEvents() {
     enter(State.TELLING, limits.events().streamSecondsMax(), this::end);
+    response().setChunked(true);
     room.hold(this, STREAM_BYTES);
     if (state == State.TELLING) {
-      shared.streams().hold(this, 1);
+      streams.hold(this, 1);
     }
     if (state == State.TELLING) {
       ignoreInput();
-      tell(Bytes.wrap(head));
     }
   }
 
@@ -202,23 +208,26 @@ public final class Call extends ChannelInboundHandlerAdapter
     if (state != State.TELLING) {
       return;
     }
-    ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
-    if (waiting == null || !channel.isWritable()) {
+    if (!channel.isWritable()) {
       evict();
       return;
     }
-    var _ = channel.writeAndFlush(Unpooled.wrappedBuffer(event.toArrayUnsafe()));
+    var _ = response().write(Buffer.buffer(event.toArrayUnsafe()));
     if (state == State.TELLING) {
-      room.hold(this, STREAM_BYTES + Math.toIntExact(waiting.totalPendingWriteBytes()));
+      room.hold(this, STREAM_BYTES + unsentBytes());
     }
+  }
+
+  private int unsentBytes() {
+    ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
+    return waiting == null ? 0 : Math.toIntExact(waiting.totalPendingWriteBytes());
   }
 
   @Override
   public void end() {
     if (state == State.TELLING) {
-      shared.streams().leave(this);
-      enter(State.ANSWERED, limits.secondsMax(), this::evict);
-      write(Unpooled.EMPTY_BUFFER);
+      streams.leave(this);
+      finish(Buffer.buffer(), STREAM_BYTES + unsentBytes());
     }
   }
 
@@ -255,19 +264,26 @@ public final class Call extends ChannelInboundHandlerAdapter
       state = State.CLOSED;
       deadline.cancel(false);
       room.leave(this);
-      shared.streams().leave(this);
-      var _ = channel.close();
+      streams.leave(this);
+      // Not channel.close(): Vert.x would first wait for the client to read all.
+      var _ = channel.pipeline().firstContext().close();
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     evict();
+    context.fireChannelInactive();
   }
 
-  /** The network's or the client's fault, never worth a line in the log. */
+  /**
+   * The network's or the client's fault, never worth a line in the log. Vert.x also reports an
+   * unreadable request here after its response, which the client must still be able to take.
+   */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    evict();
+    if (cause instanceof IOException || isOpen()) {
+      evict();
+    }
   }
 }

@@ -25,7 +25,7 @@ public record Exchange(
 
   /** Responds with status 200. */
   public void sendText(String contentType, String text) {
-    outlet.send(Answer.of(200, contentType, "", text));
+    outlet.send(Answer.of(200, contentType, text));
   }
 
   /** Responds with an error. */

@@ -2,38 +2,49 @@ package dev.mallard.api.http;
 
 import dev.mallard.config.ApiToken;
 import dev.mallard.config.NodeConfig;
-import io.netty.bootstrap.ServerBootstrap;
-import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.FixedRecvByteBufAllocator;
-import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Serves operations and the web UI, one request a connection
+ * Serves operations and the web UI with Vert.x Web, on one thread and one request a connection
  * (docs/adr/0009-rest-answers-one-request-a-connection.md).
  */
-public final class HttpListener {
-  private static final int READ_BYTES = 2_048;
+public final class HttpListener implements AutoCloseable {
+  private final SingleThreadTransport transport = new SingleThreadTransport();
+  private final Vertx vertx =
+      Vertx.builder()
+          .withTransport(transport)
+          .with(
+              new VertxOptions()
+                  .setUseDaemonThread(true)
+                  .setBlockedThreadCheckIntervalUnit(TimeUnit.DAYS) // it watches no thread here
+                  .setFileSystemOptions(
+                      new FileSystemOptions().setClassPathResolvingEnabled(false)))
+          .build();
 
-  private HttpListener() {}
+  /** The thread that runs all handlers. */
+  public ScheduledExecutorService eventLoop() {
+    return transport.eventLoop();
+  }
 
   /**
-   * Listens until the event loop ends.
+   * Listens until it is closed.
    *
    * @return the port
    * @throws IOException with the remedy
    */
-  public static int listen(
-      EventLoopGroup eventLoop,
+  public int listen(
       NodeConfig.Api config,
       ApiLimits limits,
       List<Operation> operations,
@@ -42,39 +53,38 @@ public final class HttpListener {
       throws IOException {
     Origins origins = new Origins(config.allowedOrigins());
     RequestFilter filter = new RequestFilter(config, token(config), origins, limits, page);
-    Call.Shared shared =
-        new Call.Shared(
-            limits,
-            new ConnectionMemoryBudget(limits.roomBytes()),
-            new ConnectionMemoryBudget(limits.events().streamsMax()),
-            origins,
-            new Routes(filter, operations, page, faults)::answer);
-    ChannelFuture listening =
-        new ServerBootstrap()
-            .group(eventLoop)
-            .channel(NioServerSocketChannel.class)
-            .childOption(ChannelOption.ALLOCATOR, UnpooledByteBufAllocator.DEFAULT)
-            .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
-            .childHandler(
-                new ChannelInitializer<SocketChannel>() {
-                  @Override
-                  protected void initChannel(SocketChannel channel) {
-                    Call.begin(channel, shared);
-                  }
-                })
-            .bind(config.host(), config.port())
-            .awaitUninterruptibly();
-    if (!listening.isSuccess()) {
+    Routes routes = new Routes(vertx, filter, origins, operations, page, faults);
+    var memory = new ConnectionMemoryBudget(limits.roomBytes());
+    var streams = new ConnectionMemoryBudget(limits.events().streamsMax());
+    HttpServerOptions options =
+        new HttpServerOptions()
+            .setHttp2ClearTextEnabled(false)
+            .setPerFrameWebSocketCompressionSupported(false)
+            .setPerMessageWebSocketCompressionSupported(false)
+            .setMaxInitialLineLength(limits.requestLineBytesMax())
+            .setMaxHeaderSize(limits.headerBytesMax());
+    try {
+      return vertx
+          .createHttpServer(options)
+          .connectionHandler(connection -> Call.guard(connection, limits, memory, streams))
+          .requestHandler(routes::handle)
+          .invalidRequestHandler(Routes::refuseUnreadable)
+          .listen(
+              SocketAddress.inetSocketAddress(new InetSocketAddress(config.host(), config.port())))
+          .toCompletionStage()
+          .toCompletableFuture()
+          .join()
+          .actualPort();
+    } catch (CompletionException failed) {
       throw new IOException(
           String.format(
               Locale.ROOT,
               "REST cannot listen on api.host %s, api.port %d (%s): choose a free port or an address of this machine",
               config.host(),
               config.port(),
-              listening.cause().getMessage()),
-          listening.cause());
+              failed.getCause() == null ? failed : failed.getCause().getMessage()),
+          failed);
     }
-    return ((InetSocketAddress) listening.channel().localAddress()).getPort();
   }
 
   private static Optional<ApiToken> token(NodeConfig.Api config) throws IOException {
@@ -88,5 +98,11 @@ public final class HttpListener {
               + " is no loopback address: set api.token-file, or api.host to 127.0.0.1");
     }
     return Optional.empty();
+  }
+
+  /** Closes all connections and ends the thread. */
+  @Override
+  public void close() {
+    vertx.close().toCompletionStage().toCompletableFuture().join();
   }
 }

@@ -1,8 +1,9 @@
 package dev.mallard.api.http;
 
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMethod;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpMethod;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -16,7 +17,11 @@ final class Origins {
   /** What a browser says of requests that no other page has a part in. */
   private static final Set<String> OWN_SITES = Set.of("same-origin", "none");
 
-  private static final int PREFLIGHT_SECONDS = 7_200;
+  private static final Map<String, String> PREFLIGHT_HEADERS =
+      Map.of(
+          "Access-Control-Allow-Methods", "GET, HEAD",
+          "Access-Control-Allow-Headers", "Authorization, Last-Event-ID",
+          "Access-Control-Max-Age", "7200");
 
   private final Set<String> allowed;
 
@@ -29,11 +34,11 @@ final class Origins {
   boolean isForbidden(Request request) {
     return !allowed.contains(ANY)
         && isForeign(request.headers())
-        && !allowed.contains(request.headers().get("Origin", ""));
+        && !allowed.contains(request.header("Origin").orElse(""));
   }
 
   /** Opening this node's own page by a link on another one is nobody's intrusion. */
-  private static boolean isForeign(HttpHeaders headers) {
+  private static boolean isForeign(MultiMap headers) {
     String site = headers.get("Sec-Fetch-Site");
     if (site != null) {
       return !OWN_SITES.contains(site) && !"document".equals(headers.get("Sec-Fetch-Dest"));
@@ -42,16 +47,17 @@ final class Origins {
     return origin != null && !origin.endsWith("://" + headers.get("Host"));
   }
 
-  /** What tells a browser that the page may read the answer: lines, each ended. */
-  String headersFor(Request request) {
+  /** What tells a browser that the page may read the response. */
+  Map<String, String> headersFor(Request request) {
     String origin = request.headers().get("Origin");
     String readers = allowed.contains(ANY) ? ANY : origin;
     if (origin == null || !allowed.contains(readers)) {
-      return "";
+      return Map.of();
     }
-    return "Access-Control-Allow-Origin: "
-        + readers
-        + "\r\nAccess-Control-Expose-Headers: Retry-After\r\nVary: Origin\r\n";
+    return Map.of(
+        "Access-Control-Allow-Origin", readers,
+        "Access-Control-Expose-Headers", "Retry-After",
+        "Vary", "Origin");
   }
 
   /** Whether a browser only asks whether it may send a request. It shows no token for that. */
@@ -64,13 +70,8 @@ final class Origins {
   /** That it may; whatever the path, so that it tells nothing. */
   static Answer preflight(Request request) {
     boolean isPrivate = request.headers().contains("Access-Control-Request-Private-Network");
-    return Answer.empty(
-        204,
-        "Access-Control-Allow-Methods: GET, HEAD\r\n"
-            + "Access-Control-Allow-Headers: Authorization, Last-Event-ID\r\n"
-            + (isPrivate ? "Access-Control-Allow-Private-Network: true\r\n" : "")
-            + "Access-Control-Max-Age: "
-            + PREFLIGHT_SECONDS
-            + "\r\n");
+    return Answer.empty(204)
+        .with(PREFLIGHT_HEADERS)
+        .with(isPrivate ? Map.of("Access-Control-Allow-Private-Network", "true") : Map.of());
   }
 }

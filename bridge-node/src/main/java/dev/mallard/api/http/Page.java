@@ -1,5 +1,7 @@
 package dev.mallard.api.http;
 
+import dev.mallard.chain.PayloadHash;
+import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;
@@ -8,8 +10,6 @@ import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -36,16 +36,15 @@ public final class Page {
    * The page asks this node and the user's wallet, and nobody else; and a site that has opened it
    * can't put another one in its place later.
    */
-  private static final String HEADERS =
-      """
-      Content-Security-Policy: default-src 'self'; connect-src 'self'; img-src 'self' data:; style-src 'self'; frame-ancestors 'none'
-      Cross-Origin-Opener-Policy: same-origin-allow-popups
-      X-Content-Type-Options: nosniff
-      Referrer-Policy: no-referrer
-      Cache-Control: no-cache
-      Vary: Accept-Encoding
-      """
-          .replace("\n", "\r\n");
+  private static final Map<String, String> HEADERS =
+      Map.of(
+          "Content-Security-Policy",
+              "default-src 'self'; connect-src 'self'; img-src 'self' data:; style-src 'self'; frame-ancestors 'none'",
+          "Cross-Origin-Opener-Policy", "same-origin-allow-popups",
+          "X-Content-Type-Options", "nosniff",
+          "Referrer-Policy", "no-referrer",
+          "Cache-Control", "no-cache",
+          "Vary", "Accept-Encoding");
 
   private static final Map<String, String> MEDIA_TYPES =
       Map.ofEntries(
@@ -76,38 +75,28 @@ public final class Page {
   }
 
   private static Served served(String name, byte[] bytes, byte[] packed) {
-    String tag = "\"" + digest(bytes) + "\"";
-    String headers = "ETag: W/" + tag + "\r\n" + HEADERS;
-    String type = "Content-Type: " + mediaType(name) + "\r\n";
-    boolean isPacked = packed.length != bytes.length;
+    byte[] digest = PayloadHash.SHA_256.digest(Bytes.wrap(bytes)).toBytes();
+    String tag = "\"" + HexFormat.of().formatHex(digest, 0, 16) + "\"";
+    Answer unchanged = Answer.empty(304).with(Map.of("ETag", "W/" + tag)).with(HEADERS);
+    Answer whole = whole(name, bytes).with(unchanged.headers());
     return new Served(
         tag,
-        whole(type + headers, bytes),
-        whole(type + headers + (isPacked ? "Content-Encoding: gzip\r\n" : ""), packed),
-        Answer.empty(304, headers));
+        whole,
+        packed.length == bytes.length
+            ? whole
+            : whole(name, packed)
+                .with(unchanged.headers())
+                .with(Map.of("Content-Encoding", "gzip")),
+        unchanged);
   }
 
-  private static Answer whole(String headers, byte[] body) {
-    return new Answer(
-        200,
-        headers + "Content-Length: " + body.length + "\r\n",
-        Bytes.wrap(body),
-        Answer.Body.SHARED);
+  private static Answer whole(String name, byte[] body) {
+    return Answer.of(200, mediaType(name), Buffer.buffer(body), Answer.Body.SHARED);
   }
 
   private static String mediaType(String name) {
     String ending = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     return MEDIA_TYPES.getOrDefault(ending, "application/octet-stream");
-  }
-
-  private static String digest(byte[] bytes) {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes))
-          .substring(0, 32);
-    } catch (NoSuchAlgorithmException never) {
-      throw new IllegalStateException(never);
-    }
   }
 
   /**
@@ -173,10 +162,10 @@ public final class Page {
     if (!request.isReading()) {
       return Answer.of(Problem.WRONG_METHOD);
     }
-    if (request.headers().get("If-None-Match", "").contains(file.tag())) {
+    if (request.header("If-None-Match").orElse("").contains(file.tag())) {
       return file.unchanged();
     }
-    return request.headers().get("Accept-Encoding", "").contains("gzip")
+    return request.header("Accept-Encoding").orElse("").contains("gzip")
         ? file.packed()
         : file.whole();
   }

@@ -1,9 +1,9 @@
 package dev.mallard.api.http;
 
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,10 +19,10 @@ public record Request(
     HttpMethod method,
     String path,
     Map<String, List<String>> query,
-    HttpHeaders headers) {
+    MultiMap headers) {
 
   /** Empty if the URL has escapes that are none. */
-  static Optional<Request> read(Client client, HttpRequest request) {
+  static Optional<Request> read(Client client, HttpServerRequest request) {
     QueryStringDecoder url = new QueryStringDecoder(request.uri());
     try {
       return Optional.of(
@@ -30,6 +30,16 @@ public record Request(
     } catch (IllegalArgumentException unreadable) {
       return Optional.empty();
     }
+  }
+
+  /** The first value of a header. */
+  public Optional<String> header(String name) {
+    return Optional.ofNullable(headers.get(name));
+  }
+
+  /** Whether an encoded path is this request's. */
+  boolean hasPath(String encoded) {
+    return new QueryStringDecoder(encoded).path().equals(path);
   }
 
   /** Whether it changes nothing by its method. */

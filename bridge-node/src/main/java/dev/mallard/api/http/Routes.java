@@ -1,83 +1,119 @@
 package dev.mallard.api.http;
 
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
-/** From a request to the operation that answers it. */
+/** From a request to the operation that responds: the filter first, the web UI's files last. */
 final class Routes {
-  private static final String PLACEHOLDER = ":id";
+  private static final String REQUEST = "request";
 
+  private final Router router;
   private final RequestFilter filter;
-  private final List<Operation> operations;
-  private final Page page;
+  private final Origins origins;
   private final FaultLog faults;
 
-  Routes(RequestFilter filter, List<Operation> operations, Page page, FaultLog faults) {
+  Routes(
+      Vertx vertx,
+      RequestFilter filter,
+      Origins origins,
+      List<Operation> operations,
+      Page page,
+      FaultLog faults) {
     this.filter = filter;
-    this.operations = operations;
-    this.page = page;
+    this.origins = origins;
     this.faults = faults;
+    router = Router.router(vertx).errorHandler(400, this::onFailure);
+    router.route().handler(this::admit).failureHandler(this::onFailure);
+    for (Operation operation : operations) {
+      router.route(operation.path()).handler(context -> run(operation, context));
+    }
+    router.route().handler(to -> Call.of(to.request()).send(page.answer(admitted(to))));
   }
 
-  void answer(Request request, Outlet outlet) {
+  void handle(HttpServerRequest request) {
+    try {
+      router.handle(request);
+    } catch (IndexOutOfBoundsException badHost) { // from Vert.x's parser of that header
+      refuseUnreadable(request);
+    }
+  }
+
+  static void refuseUnreadable(HttpServerRequest request) {
+    Problem problem =
+        switch (request.decoderResult().cause()) {
+          case TooLongHttpLineException _ -> Problem.tooLong(414);
+          case TooLongHttpHeaderException _ -> Problem.tooLong(431);
+          case null, default -> Problem.BAD_REQUEST;
+        };
+    Call.of(request).send(Answer.of(problem));
+  }
+
+  private void admit(RoutingContext context) {
+    Call call = Call.of(context.request());
+    Optional<Request> read = Request.read(call.client(), context.request());
+    if (read.isEmpty()) {
+      call.send(Answer.of(Problem.BAD_REQUEST));
+      return;
+    }
+    Request request = read.get();
+    context.response().headers().addAll(origins.headersFor(request));
     Optional<Problem> refused = filter.checkRequest(request);
     if (refused.isPresent()) {
-      outlet.send(Answer.of(refused.get()));
-      return;
+      call.send(Answer.of(refused.get()));
+    } else if (Origins.isPreflight(request)) {
+      call.send(Origins.preflight(request));
+    } else if (!request.hasPath(context.normalizedPath())) {
+      // The filter has judged the path as it came: /v1/messages/../status must not reach
+      // /v1/status.
+      call.send(Answer.of(Problem.NO_SUCH_PATH));
+    } else {
+      context.put(REQUEST, request).next();
     }
-    if (Origins.isPreflight(request)) {
-      outlet.send(Origins.preflight(request));
-      return;
-    }
-    for (Operation operation : operations) {
-      Optional<String> pathText = match(operation.path(), request.path());
-      if (pathText.isPresent()) {
-        run(operation, request, pathText.get(), outlet);
-        return;
-      }
-    }
-    outlet.send(page.answer(request));
   }
 
-  /** What stands for the placeholder, empty text if there is none; empty if the paths differ. */
-  private static Optional<String> match(String pattern, String path) {
-    int place = pattern.indexOf(PLACEHOLDER);
-    if (place < 0) {
-      return pattern.equals(path) ? Optional.of("") : Optional.empty();
-    }
-    String end = pattern.substring(place + PLACEHOLDER.length());
-    int to = path.length() - end.length();
-    boolean isFitting =
-        to >= place && path.startsWith(pattern.substring(0, place)) && path.endsWith(end);
-    return isFitting
-        ? Optional.of(path.substring(place, to)).filter(text -> text.indexOf('/') < 0)
-        : Optional.empty();
+  private static Request admitted(RoutingContext context) {
+    return Objects.requireNonNull(context.get(REQUEST));
   }
 
-  private void run(Operation operation, Request request, String pathText, Outlet outlet) {
-    if (!request.isReading()) {
-      outlet.send(Answer.of(Problem.WRONG_METHOD));
-      return;
-    }
+  private void run(Operation operation, RoutingContext context) {
+    Request request = admitted(context);
+    Call call = Call.of(context.request());
     Optional<String> mediaType =
-        Optional.ofNullable(request.headers().get("Accept"))
-            .map(header -> AcceptHeader.parse(header).choose(operation.mediaTypes()))
-            .orElse(Optional.of(operation.mediaTypes().getFirst()));
-    if (mediaType.isEmpty()) {
-      outlet.send(Answer.of(Problem.notAcceptable(operation.mediaTypes())));
-      return;
-    }
-    Parameters parameters = new Parameters(request.query(), operation.parameters());
-    Exchange exchange =
-        new Exchange(
-            request, parameters, pathText, mediaType.get(), filter.isOperator(request), outlet);
-    if (!operation.parameters().isEmpty() || exchange.checkParameters()) {
-      try {
+        AcceptHeader.parse(request.header("Accept").orElse("*/*")).choose(operation.mediaTypes());
+    if (!request.isReading()) {
+      call.send(Answer.of(Problem.WRONG_METHOD));
+    } else if (mediaType.isEmpty()) {
+      call.send(Answer.of(Problem.notAcceptable(operation.mediaTypes())));
+    } else {
+      Exchange exchange =
+          new Exchange(
+              request,
+              new Parameters(request.query(), operation.parameters()),
+              context.pathParams().getOrDefault("id", ""),
+              mediaType.get(),
+              filter.isOperator(request),
+              call);
+      if (!operation.parameters().isEmpty() || exchange.checkParameters()) {
         operation.handler().accept(exchange);
-      } catch (RuntimeException fault) {
-        faults.log("Answering " + operation.path() + " failed; please report this", fault);
-        exchange.sendProblem(Problem.INTERNAL);
       }
     }
+  }
+
+  /** Vert.x refuses a request, or a handler has thrown. */
+  private void onFailure(RoutingContext context) {
+    Problem problem = context.statusCode() == 404 ? Problem.NO_SUCH_PATH : Problem.BAD_REQUEST;
+    Throwable fault = context.failure();
+    if (context.statusCode() == 500 && fault != null) {
+      faults.log("Responding to a REST request failed; please report this", fault);
+      problem = Problem.INTERNAL;
+    }
+    Call.of(context.request()).send(Answer.of(problem));
   }
 }

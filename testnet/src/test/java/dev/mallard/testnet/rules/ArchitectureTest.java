@@ -122,6 +122,7 @@ final class ArchitectureTest {
             not(
                 resideInAnyPackage(
                     "dev.mallard.net..",
+                    "dev.mallard.api.http",
                     "dev.mallard.app..",
                     "dev.mallard.node..",
                     "dev.mallard.testnet.bench..")))

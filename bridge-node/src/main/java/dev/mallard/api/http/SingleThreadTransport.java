@@ -1,0 +1,98 @@
+package dev.mallard.api.http;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.DatagramChannel;
+import io.netty.channel.socket.InternetProtocolFamily;
+import io.netty.channel.socket.nio.NioDatagramChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.spi.transport.Transport;
+import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes Vert.x accept sockets on the thread that serves them. Its own acceptor thread would hand
+ * them over through a queue without a bound ([G-4]); now they wait in the kernel's backlog.
+ */
+final class SingleThreadTransport implements Transport, io.vertx.core.transport.Transport {
+  private static final int READ_BYTES = 2_048;
+
+  private final EventLoopGroup eventLoop =
+      new MultiThreadIoEventLoopGroup(
+          1, Thread.ofPlatform().daemon().name("api").factory(), ioHandlerFactory());
+
+  EventLoopGroup eventLoop() {
+    return eventLoop;
+  }
+
+  @Override
+  public EventLoopGroup eventLoopGroup(int type, int threads, ThreadFactory factory, int ioRatio) {
+    return eventLoop;
+  }
+
+  /** A pooled allocator would copy a shared body for each client that is slow to read it. */
+  @Override
+  public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
+    Transport.super.configure(options, domainSocket, bootstrap);
+    bootstrap
+        .childOption(ChannelOption.ALLOCATOR, UnpooledByteBufAllocator.DEFAULT)
+        .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES));
+  }
+
+  @Override
+  public IoHandlerFactory ioHandlerFactory() {
+    return NioIoHandler.newFactory();
+  }
+
+  @Override
+  public ChannelFactory<? extends ServerChannel> serverChannelFactory(boolean domainSocket) {
+    return NioServerSocketChannel::new;
+  }
+
+  @Override
+  public ChannelFactory<? extends Channel> channelFactory(boolean domainSocket) {
+    return NioSocketChannel::new;
+  }
+
+  @Override
+  public DatagramChannel datagramChannel() {
+    return new NioDatagramChannel();
+  }
+
+  @Override
+  @SuppressWarnings("deprecation") // Vert.x's signature
+  public DatagramChannel datagramChannel(InternetProtocolFamily family) {
+    return new NioDatagramChannel(family);
+  }
+
+  @Override
+  public String name() {
+    return "nio";
+  }
+
+  @Override
+  public boolean available() {
+    return true;
+  }
+
+  @Override
+  public @Nullable Throwable unavailabilityCause() {
+    return null;
+  }
+
+  @Override
+  public Transport implementation() {
+    return this;
+  }
+}
