@@ -5,7 +5,7 @@ import dev.mallard.api.http.ApiLimits;
 import dev.mallard.api.http.FaultLog;
 import dev.mallard.api.http.HttpListener;
 import dev.mallard.api.http.Operation;
-import dev.mallard.api.http.Page;
+import dev.mallard.api.http.WebUi;
 import dev.mallard.api.query.ChainQueries;
 import dev.mallard.api.query.IndexReads;
 import dev.mallard.api.route.BundleRoutes;
@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 public final class ApiServer implements AutoCloseable {
   private final NodeConfig.Api config;
   private final ApiLimits limits;
-  private final Page page;
+  private final WebUi page;
   private final FaultLog faults = new FaultLog();
   private final HttpListener listener = new HttpListener();
   private final IndexReads reads;
@@ -46,7 +46,7 @@ public final class ApiServer implements AutoCloseable {
    */
   public ApiServer(
       NodeConfig.Api config, NodeView view, Supplier<String> metrics, BridgeGuide guide) {
-    this(config, ApiLimits.defaults(), view, metrics, guide, Page.read(Page.FOLDER));
+    this(config, ApiLimits.defaults(), view, metrics, guide, WebUi.read(WebUi.FOLDER));
   }
 
   /** As above with other limits and another page. */
@@ -56,7 +56,7 @@ public final class ApiServer implements AutoCloseable {
       NodeView nodeView,
       Supplier<String> metrics,
       BridgeGuide guide,
-      Page page) {
+      WebUi page) {
     NodeView view = config.isPublic() ? new RedactedView(nodeView) : nodeView;
     this.config = config;
     this.limits = limits;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.events.EventStream;
 import dev.mallard.api.events.Watcher;
-import dev.mallard.api.http.Answer;
 import dev.mallard.api.http.ApiLimits;
 import dev.mallard.api.http.EventLimits;
-import dev.mallard.api.http.Outlet;
+import dev.mallard.api.http.Response;
+import dev.mallard.api.http.ResponseWriter;
 import dev.mallard.api.json.MessageJson;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.NodeConfig;
@@ -268,24 +268,24 @@ final class EventRoutesTest {
   /** Else a browser would come back and be told the same again and again. */
   @Test
   void afterTheLastEventABrowserIsToldToStayAway() throws Exception {
-    FakeOutlet outlet = new FakeOutlet();
-    EventStream stream = EventStream.of(outlet, new MessageId(FakeNodeView.OUT, 1), QUICK);
+    FakeWriter writer = new FakeWriter();
+    EventStream stream = EventStream.of(writer, new MessageId(FakeNodeView.OUT, 1), QUICK);
     put(1, MessageStage.RECEIPT);
     var message = rest.view().index().find(FakeNodeView.OUT, 1).orElseThrow();
     MessageJson json = MessageJson.of(message, rest.view(), new FakeGuide());
     stream.onLook(Optional.of(new Watcher.Look(message, json, Bytes.of(1))));
-    assertTrue(outlet.hasEnded);
+    assertTrue(writer.hasEnded);
     assertFalse(stream.isWaiting());
     HttpResponse<String> again =
         rest.get("/v1/messages/1-2-1/events", "Last-Event-ID", EventStream.FINAL);
     assertEquals(204, again.statusCode());
   }
 
-  private static final class FakeOutlet implements Outlet {
+  private static final class FakeWriter implements ResponseWriter {
     private boolean hasEnded;
 
     @Override
-    public void send(Answer answer) {}
+    public void send(Response response) {}
 
     @Override
     public void tell(Bytes event) {}

@@ -1,6 +1,5 @@
 package dev.mallard.api;
 
-import dev.mallard.api.http.Page;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;

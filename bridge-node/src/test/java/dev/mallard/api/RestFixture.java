@@ -1,7 +1,7 @@
 package dev.mallard.api;
 
 import dev.mallard.api.http.ApiLimits;
-import dev.mallard.api.http.Page;
+import dev.mallard.api.http.WebUi;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.guide.BridgeGuide;
 import io.vertx.core.Future;
@@ -47,7 +47,7 @@ final class RestFixture implements AutoCloseable {
   }
 
   RestFixture(ApiLimits limits, NodeConfig.Api config, BridgeGuide guide) throws IOException {
-    server = new ApiServer(config, limits, view, () -> "mallard_up 1\n", guide, Page.read(PAGE));
+    server = new ApiServer(config, limits, view, () -> "mallard_up 1\n", guide, WebUi.read(PAGE));
     port = server.start();
   }
 

@@ -1,11 +1,11 @@
 package dev.mallard.api.events;
 
-import dev.mallard.api.http.Answer;
 import dev.mallard.api.http.EventLimits;
 import dev.mallard.api.http.Exchange;
 import dev.mallard.api.http.Operation;
 import dev.mallard.api.http.Parameters;
 import dev.mallard.api.http.Problem;
+import dev.mallard.api.http.Response;
 import dev.mallard.api.json.MessageJson;
 import dev.mallard.api.query.IndexReads;
 import dev.mallard.chain.MessageId;
@@ -70,7 +70,7 @@ public final class EventRoutes {
         found -> {
           if (state.isPresent() && LongPoll.isToWait(found, state.get())) {
             watch.add(
-                new LongPoll(exchange.outlet(), id.get(), state.get(), found, answer, limits));
+                new LongPoll(exchange.writer(), id.get(), state.get(), found, answer, limits));
           } else {
             answer.accept(found);
           }
@@ -83,9 +83,9 @@ public final class EventRoutes {
       return;
     }
     if (EventStream.FINAL.equals(exchange.request().headers().get("Last-Event-ID"))) {
-      exchange.outlet().send(Answer.empty(204)); // which tells a browser not to come back
+      exchange.writer().send(Response.empty(204)); // which tells a browser not to come back
     } else {
-      watch.add(EventStream.of(exchange.outlet(), id.get(), limits));
+      watch.add(EventStream.of(exchange.writer(), id.get(), limits));
     }
   }
 
@@ -96,7 +96,7 @@ public final class EventRoutes {
     if (exchange.checkParameters()) {
       watch.add(
           EventStream.of(
-              exchange.outlet(),
+              exchange.writer(),
               any -> stream.isEmpty() || stream.get().equals(any),
               look -> account.isEmpty() || look.json().concerns(account.get()),
               limits));

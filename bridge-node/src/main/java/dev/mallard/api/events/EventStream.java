@@ -1,8 +1,8 @@
 package dev.mallard.api.events;
 
-import dev.mallard.api.http.Answer;
 import dev.mallard.api.http.EventLimits;
-import dev.mallard.api.http.Outlet;
+import dev.mallard.api.http.Response;
+import dev.mallard.api.http.ResponseWriter;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.StreamId;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ public final class EventStream implements Watcher {
   private static final Bytes ALIVE = bytes(":\n\n");
   private static final Bytes UNKNOWN = bytes("event: unknown\ndata: {}\n\n");
 
-  private final Outlet outlet;
+  private final ResponseWriter writer;
   private final Optional<MessageId> message;
   private final Predicate<StreamId> streams;
   private final Predicate<Look> messages;
@@ -31,29 +31,32 @@ public final class EventStream implements Watcher {
   private long toldAtNanos;
 
   private EventStream(
-      Outlet outlet,
+      ResponseWriter writer,
       Optional<MessageId> message,
       Predicate<StreamId> streams,
       Predicate<Look> messages,
       EventLimits limits) {
-    this.outlet = outlet;
+    this.writer = writer;
     this.message = message;
     this.streams = streams;
     this.messages = messages;
     this.quietNanosMax = Duration.ofSeconds(limits.quietSecondsMax()).toNanos();
-    outlet.send(Answer.EVENTS);
+    writer.send(Response.EVENTS);
     tell(BEGIN);
   }
 
   /** Begins to tell of one message. */
-  public static EventStream of(Outlet outlet, MessageId message, EventLimits limits) {
-    return new EventStream(outlet, Optional.of(message), stream -> false, any -> true, limits);
+  public static EventStream of(ResponseWriter writer, MessageId message, EventLimits limits) {
+    return new EventStream(writer, Optional.of(message), stream -> false, any -> true, limits);
   }
 
   /** Begins to tell of all that fit. */
   static EventStream of(
-      Outlet outlet, Predicate<StreamId> streams, Predicate<Look> messages, EventLimits limits) {
-    return new EventStream(outlet, Optional.empty(), streams, messages, limits);
+      ResponseWriter writer,
+      Predicate<StreamId> streams,
+      Predicate<Look> messages,
+      EventLimits limits) {
+    return new EventStream(writer, Optional.empty(), streams, messages, limits);
   }
 
   private static Bytes bytes(String text) {
@@ -62,7 +65,7 @@ public final class EventStream implements Watcher {
 
   private void tell(Bytes event) {
     toldAtNanos = System.nanoTime();
-    outlet.tell(event);
+    writer.tell(event);
   }
 
   @Override
@@ -87,7 +90,7 @@ public final class EventStream implements Watcher {
       last = event;
       tell(event);
       if (look.map(known -> known.json().isFinal()).orElse(false)) {
-        outlet.end();
+        writer.end();
       }
     }
   }
@@ -102,6 +105,6 @@ public final class EventStream implements Watcher {
     if (System.nanoTime() - toldAtNanos > quietNanosMax) {
       tell(ALIVE);
     }
-    return outlet.isOpen();
+    return writer.isOpen();
   }
 }

@@ -1,7 +1,7 @@
 package dev.mallard.api.events;
 
 import dev.mallard.api.http.EventLimits;
-import dev.mallard.api.http.Outlet;
+import dev.mallard.api.http.ResponseWriter;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.MessageState;
@@ -15,7 +15,7 @@ final class LongPoll implements Watcher {
   /** The state of a message that this node doesn't know. */
   private static final String UNKNOWN = "unknown";
 
-  private final Outlet outlet;
+  private final ResponseWriter writer;
   private final MessageId message;
   private final String state;
   private final Consumer<Optional<MessageRecord>> answer;
@@ -26,13 +26,13 @@ final class LongPoll implements Watcher {
    * @param state in which the message is now
    */
   LongPoll(
-      Outlet outlet,
+      ResponseWriter writer,
       MessageId message,
       String state,
       Optional<MessageRecord> last,
       Consumer<Optional<MessageRecord>> answer,
       EventLimits limits) {
-    this.outlet = outlet;
+    this.writer = writer;
     this.message = message;
     this.state = state;
     this.last = last;
@@ -82,6 +82,6 @@ final class LongPoll implements Watcher {
     if (System.nanoTime() - untilNanos > 0) {
       answer.accept(last);
     }
-    return outlet.isOpen();
+    return writer.isOpen();
   }
 }

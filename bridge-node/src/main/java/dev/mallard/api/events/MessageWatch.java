@@ -94,7 +94,7 @@ final class MessageWatch {
   }
 
   private void lookLater() {
-    var _ = eventLoop.schedule(this::look, limits.lookMillis(), TimeUnit.MILLISECONDS);
+    var _ = eventLoop.schedule(this::look, limits.pollMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void look() {

@@ -5,8 +5,8 @@ import java.util.Locale;
 /**
  * What REST clients may use ([G-4]).
  *
- * @param roomBytes for all connections together, 32 KiB each, and the answers that clients have not
- *     taken yet; see {@link ConnectionMemoryBudget}
+ * @param memoryBytes for all connections together, 32 KiB each, and the answers that clients have
+ *     not taken yet; see {@link ConnectionMemoryBudget}
  * @param secondsMax for a request to come in, to be answered, and for the answer to be taken: each
  *     so long at the most
  * @param requestLineBytesMax method, URL and version
@@ -21,7 +21,7 @@ import java.util.Locale;
  * @param events for those who wait for changes
  */
 public record ApiLimits(
-    int roomBytes,
+    int memoryBytes,
     int secondsMax,
     int requestLineBytesMax,
     int headerBytesMax,
@@ -37,7 +37,7 @@ public record ApiLimits(
   }
 
   public ApiLimits {
-    checkPositive("roomBytes", roomBytes);
+    checkPositive("memoryBytes", memoryBytes);
     checkPositive("secondsMax", secondsMax);
     checkPositive("requestLineBytesMax", requestLineBytesMax);
     checkPositive("headerBytesMax", headerBytesMax);

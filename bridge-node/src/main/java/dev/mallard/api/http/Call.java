@@ -32,50 +32,50 @@ import org.jspecify.annotations.Nullable;
  * only.
  */
 public final class Call extends ChannelInboundHandlerAdapter
-    implements ConnectionMemoryBudget.Guest, Outlet {
-  /** What a connection takes without an answer, roughly. */
+    implements ConnectionMemoryBudget.Holder, ResponseWriter {
+  /** What a connection takes without a response, roughly. */
   public static final int BYTES = 32 * 1024;
 
   /** The same while events follow. */
   static final int STREAM_BYTES = 8 * 1024;
 
   private static final int IGNORED_BYTES_MAX = 64 * 1024;
-  private static final int GOODBYE_SECONDS = 2;
+  private static final int LINGER_SECONDS = 2;
 
   private enum State {
     /** The request comes in. */
-    ASKING,
-    /** It is being answered. */
-    ASKED,
+    READING,
+    /** An operation handles it. */
+    HANDLING,
     /** Events go out as they come. What the client still sends is ignored. */
-    TELLING,
-    /** The client takes the answer. */
-    ANSWERED,
-    /** He has all. What he still sends is ignored: to close now could cost him the answer. */
-    GOODBYE,
+    STREAMING,
+    /** The client reads the response. */
+    WRITING,
+    /** All is sent. Input is ignored: closing now would reset the connection and could lose it. */
+    LINGERING,
     /** Closed. */
     CLOSED
   }
 
   private final SocketChannel channel;
   private final ApiLimits limits;
-  private final ConnectionMemoryBudget room;
+  private final ConnectionMemoryBudget memory;
   private final ConnectionMemoryBudget streams;
   private Client client;
-  private State state = State.ASKING;
+  private State state = State.READING;
   private Future<?> deadline;
-  private @Nullable HttpServerResponse response;
+  private @Nullable HttpServerResponse out;
   private boolean isHead;
   private int ignoredBytes;
 
   private Call(
       SocketChannel channel,
       ApiLimits limits,
-      ConnectionMemoryBudget room,
+      ConnectionMemoryBudget memory,
       ConnectionMemoryBudget streams) {
     this.channel = channel;
     this.limits = limits;
-    this.room = room;
+    this.memory = memory;
     this.streams = streams;
     this.client = Client.of(channel.remoteAddress().getAddress());
     this.deadline = in(limits.secondsMax(), this::evict);
@@ -84,25 +84,25 @@ public final class Call extends ChannelInboundHandlerAdapter
   /**
    * Guards a new connection.
    *
-   * @param room the memory of all connections
+   * @param memory the memory of all connections
    * @param streams how many get events: each holds 1
    */
   static void guard(
       HttpConnection connection,
       ApiLimits limits,
-      ConnectionMemoryBudget room,
+      ConnectionMemoryBudget memory,
       ConnectionMemoryBudget streams) {
     ChannelHandlerContext server = VertxInternals.netty(connection);
-    Call call = new Call((SocketChannel) server.channel(), limits, room, streams);
+    Call call = new Call((SocketChannel) server.channel(), limits, memory, streams);
     server.pipeline().addBefore(server.name(), null, call);
     server.pipeline().get(HttpRequestDecoder.class).setSingleDecode(true);
-    room.hold(call, BYTES);
+    memory.hold(call, BYTES);
   }
 
   /** The call that made a request, ready to respond. */
   static Call of(HttpServerRequest request) {
     Call call = VertxInternals.netty(request.connection()).pipeline().get(Call.class);
-    call.response = request.response();
+    call.out = request.response();
     return call;
   }
 
@@ -118,12 +118,12 @@ public final class Call extends ChannelInboundHandlerAdapter
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    if (state == State.ASKING && message instanceof HttpRequest request) {
+    if (state == State.READING && message instanceof HttpRequest request) {
       channel.config().setAutoRead(false);
-      enter(State.ASKED, limits.secondsMax(), this::evict);
+      enter(State.HANDLING, limits.secondsMax(), this::evict);
       isHead = HttpMethod.HEAD.equals(request.method());
-      comeFor(Client.of(channel.remoteAddress().getAddress(), request.headers()));
-      if (state == State.ASKED) {
+      attributeTo(Client.of(channel.remoteAddress().getAddress(), request.headers()));
+      if (state == State.HANDLING) {
         context.fireChannelRead(asLastRequest(request));
         return;
       }
@@ -137,7 +137,7 @@ public final class Call extends ChannelInboundHandlerAdapter
   }
 
   private boolean isInputIgnored() {
-    return state == State.TELLING || state == State.ANSWERED || state == State.GOODBYE;
+    return state == State.STREAMING || state == State.WRITING || state == State.LINGERING;
   }
 
   /**
@@ -155,66 +155,66 @@ public final class Call extends ChannelInboundHandlerAdapter
     return request;
   }
 
-  /** From now on this connection counts as somebody's who is behind a proxy. */
-  private void comeFor(Client asking) {
+  /** From now on this connection counts against a client behind a proxy. */
+  private void attributeTo(Client asking) {
     if (!asking.equals(client)) {
-      room.leave(this);
+      memory.leave(this);
       client = asking;
-      room.hold(this, BYTES);
+      memory.hold(this, BYTES);
     }
   }
 
-  private HttpServerResponse response() {
-    return Objects.requireNonNull(response);
+  private HttpServerResponse out() {
+    return Objects.requireNonNull(out);
   }
 
   @Override
-  public void send(Answer answer) {
-    if (state != State.ASKED) {
+  public void send(Response response) {
+    if (state != State.HANDLING) {
       return;
     }
-    response().setStatusCode(answer.status()).headers().addAll(answer.headers());
-    if (answer.kind() == Answer.Body.EVENTS && !isHead) {
+    out().setStatusCode(response.status()).headers().addAll(response.headers());
+    if (response.kind() == Response.Body.EVENTS && !isHead) {
       beginEvents();
       return;
     }
-    int own = answer.kind() == Answer.Body.OWN && !isHead ? answer.body().length() : 0;
-    finish(answer.body(), BYTES + own);
+    int own = response.kind() == Response.Body.OWN && !isHead ? response.body().length() : 0;
+    finish(response.body(), BYTES + own);
   }
 
-  /** Says goodbye once all is taken. */
+  /** Lingers once all is sent. */
   private void finish(Buffer last, int heldBytes) {
-    enter(State.ANSWERED, limits.secondsMax(), this::evict);
-    room.hold(this, heldBytes);
-    if (state == State.ANSWERED) {
-      response().end(last).onSuccess(_ -> sayGoodbye());
+    enter(State.WRITING, limits.secondsMax(), this::evict);
+    memory.hold(this, heldBytes);
+    if (state == State.WRITING) {
+      out().end(last).onSuccess(_ -> linger());
     }
   }
 
   private void beginEvents() {
-    enter(State.TELLING, limits.events().streamSecondsMax(), this::end);
-    response().setChunked(true);
-    room.hold(this, STREAM_BYTES);
-    if (state == State.TELLING) {
+    enter(State.STREAMING, limits.events().streamSecondsMax(), this::end);
+    out().setChunked(true);
+    memory.hold(this, STREAM_BYTES);
+    if (state == State.STREAMING) {
       streams.hold(this, 1);
     }
-    if (state == State.TELLING) {
+    if (state == State.STREAMING) {
       ignoreInput();
     }
   }
 
   @Override
   public void tell(Bytes event) {
-    if (state != State.TELLING) {
+    if (state != State.STREAMING) {
       return;
     }
     if (!channel.isWritable()) {
       evict();
       return;
     }
-    var _ = response().write(Buffer.buffer(event.toArrayUnsafe()));
-    if (state == State.TELLING) {
-      room.hold(this, STREAM_BYTES + unsentBytes());
+    var _ = out().write(Buffer.buffer(event.toArrayUnsafe()));
+    if (state == State.STREAMING) {
+      memory.hold(this, STREAM_BYTES + unsentBytes());
     }
   }
 
@@ -225,7 +225,7 @@ public final class Call extends ChannelInboundHandlerAdapter
 
   @Override
   public void end() {
-    if (state == State.TELLING) {
+    if (state == State.STREAMING) {
       streams.leave(this);
       finish(Buffer.buffer(), STREAM_BYTES + unsentBytes());
     }
@@ -233,19 +233,19 @@ public final class Call extends ChannelInboundHandlerAdapter
 
   @Override
   public boolean isOpen() {
-    return state == State.ASKED || state == State.TELLING;
+    return state == State.HANDLING || state == State.STREAMING;
   }
 
-  private void sayGoodbye() {
-    if (state == State.ANSWERED) {
-      enter(State.GOODBYE, GOODBYE_SECONDS, this::evict);
-      room.hold(this, BYTES);
+  private void linger() {
+    if (state == State.WRITING) {
+      enter(State.LINGERING, LINGER_SECONDS, this::evict);
+      memory.hold(this, BYTES);
       var _ = channel.shutdownOutput();
       ignoreInput();
     }
   }
 
-  /** It is read all the same: else nobody would notice that the client has gone. */
+  /** It is read all the same: else the server would not notice that the client has gone. */
   private void ignoreInput() {
     if (channel.pipeline().get(HttpRequestDecoder.class) != null) {
       channel.pipeline().remove(HttpRequestDecoder.class);
@@ -263,7 +263,7 @@ public final class Call extends ChannelInboundHandlerAdapter
     if (state != State.CLOSED) {
       state = State.CLOSED;
       deadline.cancel(false);
-      room.leave(this);
+      memory.leave(this);
       streams.leave(this);
       // Not channel.close(): Vert.x would first wait for the client to read all.
       var _ = channel.pipeline().firstContext().close();

@@ -5,18 +5,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The memory that all connections share ([G-4]). When it runs out, the oldest connection goes,
- * unless its client holds less than half of an equal part. So nobody keeps others out, however many
- * connections he opens; and whoever is alone, such as a proxy, may have it all. One thread.
+ * The memory that all connections share ([G-4]). When it runs out, the oldest connection is
+ * evicted, unless its client holds less than half of an equal share. So no client locks others out,
+ * however many connections it opens; and a lone client, such as a proxy, may use it all. One
+ * thread.
  */
 final class ConnectionMemoryBudget {
   private final long bytesMax;
-  private final Map<Guest, Integer> guests = new LinkedHashMap<>();
+  private final Map<Holder, Integer> holders = new LinkedHashMap<>();
   private final Map<Client, Long> shares = new HashMap<>();
   private long bytes;
 
-  /** Holds some of the room. */
-  interface Guest {
+  /** Holds some of the memory. */
+  interface Holder {
     Client client();
 
     /** Gives back all of it at once, by {@link ConnectionMemoryBudget#leave}. */
@@ -27,18 +28,18 @@ final class ConnectionMemoryBudget {
     this.bytesMax = bytesMax;
   }
 
-  /** A guest, new or known, now holds so much; somebody else, or he himself, may have to go. */
-  void hold(Guest guest, int held) {
-    Integer before = guests.put(guest, held);
-    add(guest.client(), held - (before == null ? 0 : before));
+  /** A holder, new or known, now holds so much; this may evict any holder, itself included. */
+  void hold(Holder holder, int held) {
+    Integer before = holders.put(holder, held);
+    add(holder.client(), held - (before == null ? 0 : before));
     while (bytes > bytesMax) {
       nextToGo().evict();
     }
   }
 
-  void leave(Guest guest) {
-    Integer held = guests.remove(guest);
-    add(guest.client(), held == null ? 0 : -held);
+  void leave(Holder holder) {
+    Integer held = holders.remove(holder);
+    add(holder.client(), held == null ? 0 : -held);
   }
 
   private void add(Client client, long change) {
@@ -49,9 +50,9 @@ final class ConnectionMemoryBudget {
   }
 
   /** There always is one: the greediest client holds an equal part at least. */
-  private Guest nextToGo() {
-    return guests.keySet().stream()
-        .filter(guest -> 2 * shares.getOrDefault(guest.client(), 0L) * shares.size() >= bytes)
+  private Holder nextToGo() {
+    return holders.keySet().stream()
+        .filter(holder -> 2 * shares.getOrDefault(holder.client(), 0L) * shares.size() >= bytes)
         .findFirst()
         .orElseThrow();
   }

@@ -10,7 +10,7 @@ import java.util.Locale;
  * @param streamSecondsMax a stream ends then; browsers come back by themselves
  * @param quietSecondsMax nothing has changed for so long: a comment shows that the stream is alive
  * @param pollSecondsMax who waits with {@code while} is answered then at the latest
- * @param lookMillis between two looks at what has changed
+ * @param pollMillis between two looks at what has changed
  * @param messagesMax read for one look; streams are told how many are left out
  */
 public record EventLimits(
@@ -18,7 +18,7 @@ public record EventLimits(
     int streamSecondsMax,
     int quietSecondsMax,
     int pollSecondsMax,
-    int lookMillis,
+    int pollMillis,
     int messagesMax) {
   /** Good for some hundred people who look at once. */
   public static EventLimits defaults() {
@@ -26,7 +26,7 @@ public record EventLimits(
   }
 
   public EventLimits {
-    if (streamsMax <= 0 || lookMillis <= 0 || messagesMax <= 0 || pollSecondsMax <= 0) {
+    if (streamsMax <= 0 || pollMillis <= 0 || messagesMax <= 0 || pollSecondsMax <= 0) {
       throw new IllegalArgumentException("a limit of 0 lets nobody wait");
     }
     if (quietSecondsMax >= streamSecondsMax) {

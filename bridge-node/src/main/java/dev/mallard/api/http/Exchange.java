@@ -17,7 +17,7 @@ public record Exchange(
     String pathText,
     String mediaType,
     boolean isOperator,
-    Outlet outlet) {
+    ResponseWriter writer) {
   /** Responds with a record or a map. */
   public void sendJson(Object document) {
     sendText(Operation.JSON, Json.write(document));
@@ -25,12 +25,12 @@ public record Exchange(
 
   /** Responds with status 200. */
   public void sendText(String contentType, String text) {
-    outlet.send(Answer.of(200, contentType, text));
+    writer.send(Response.of(200, contentType, text));
   }
 
   /** Responds with an error. */
   public void sendProblem(Problem problem) {
-    outlet.send(Answer.of(problem));
+    writer.send(Response.of(problem));
   }
 
   /** The message that the path names; if it names none, that is noted in the parameters. */

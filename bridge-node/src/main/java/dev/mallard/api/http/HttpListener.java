@@ -48,13 +48,13 @@ public final class HttpListener implements AutoCloseable {
       NodeConfig.Api config,
       ApiLimits limits,
       List<Operation> operations,
-      Page page,
+      WebUi page,
       FaultLog faults)
       throws IOException {
     Origins origins = new Origins(config.allowedOrigins());
     RequestFilter filter = new RequestFilter(config, token(config), origins, limits, page);
     Routes routes = new Routes(vertx, filter, origins, operations, page, faults);
-    var memory = new ConnectionMemoryBudget(limits.roomBytes());
+    var memory = new ConnectionMemoryBudget(limits.memoryBytes());
     var streams = new ConnectionMemoryBudget(limits.events().streamsMax());
     HttpServerOptions options =
         new HttpServerOptions()

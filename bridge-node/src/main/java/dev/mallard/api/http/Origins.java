@@ -68,9 +68,9 @@ final class Origins {
   }
 
   /** That it may; whatever the path, so that it tells nothing. */
-  static Answer preflight(Request request) {
+  static Response preflight(Request request) {
     boolean isPrivate = request.headers().contains("Access-Control-Request-Private-Network");
-    return Answer.empty(204)
+    return Response.empty(204)
         .with(PREFLIGHT_HEADERS)
         .with(isPrivate ? Map.of("Access-Control-Allow-Private-Network", "true") : Map.of());
   }

@@ -22,7 +22,7 @@ final class RequestFilter {
   private final NodeConfig.Api config;
   private final Optional<ApiToken> token;
   private final Origins origins;
-  private final Page page;
+  private final WebUi page;
   private final TokenBuckets<Client> withoutToken;
 
   /** Apart, so that no other client's requests use up an operator's rate. */
@@ -33,7 +33,7 @@ final class RequestFilter {
       Optional<ApiToken> token,
       Origins origins,
       ApiLimits limits,
-      Page page) {
+      WebUi page) {
     this.config = config;
     this.token = token;
     this.origins = origins;

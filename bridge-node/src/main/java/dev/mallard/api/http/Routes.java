@@ -24,7 +24,7 @@ final class Routes {
       RequestFilter filter,
       Origins origins,
       List<Operation> operations,
-      Page page,
+      WebUi page,
       FaultLog faults) {
     this.filter = filter;
     this.origins = origins;
@@ -34,7 +34,7 @@ final class Routes {
     for (Operation operation : operations) {
       router.route(operation.path()).handler(context -> run(operation, context));
     }
-    router.route().handler(to -> Call.of(to.request()).send(page.answer(admitted(to))));
+    router.route().handler(to -> Call.of(to.request()).send(page.response(admitted(to))));
   }
 
   void handle(HttpServerRequest request) {
@@ -52,27 +52,27 @@ final class Routes {
           case TooLongHttpHeaderException _ -> Problem.tooLong(431);
           case null, default -> Problem.BAD_REQUEST;
         };
-    Call.of(request).send(Answer.of(problem));
+    Call.of(request).send(Response.of(problem));
   }
 
   private void admit(RoutingContext context) {
     Call call = Call.of(context.request());
     Optional<Request> read = Request.read(call.client(), context.request());
     if (read.isEmpty()) {
-      call.send(Answer.of(Problem.BAD_REQUEST));
+      call.send(Response.of(Problem.BAD_REQUEST));
       return;
     }
     Request request = read.get();
     context.response().headers().addAll(origins.headersFor(request));
     Optional<Problem> refused = filter.checkRequest(request);
     if (refused.isPresent()) {
-      call.send(Answer.of(refused.get()));
+      call.send(Response.of(refused.get()));
     } else if (Origins.isPreflight(request)) {
       call.send(Origins.preflight(request));
     } else if (!request.hasPath(context.normalizedPath())) {
       // The filter has judged the path as it came: /v1/messages/../status must not reach
       // /v1/status.
-      call.send(Answer.of(Problem.NO_SUCH_PATH));
+      call.send(Response.of(Problem.NO_SUCH_PATH));
     } else {
       context.put(REQUEST, request).next();
     }
@@ -88,9 +88,9 @@ final class Routes {
     Optional<String> mediaType =
         AcceptHeader.parse(request.header("Accept").orElse("*/*")).choose(operation.mediaTypes());
     if (!request.isReading()) {
-      call.send(Answer.of(Problem.WRONG_METHOD));
+      call.send(Response.of(Problem.WRONG_METHOD));
     } else if (mediaType.isEmpty()) {
-      call.send(Answer.of(Problem.notAcceptable(operation.mediaTypes())));
+      call.send(Response.of(Problem.notAcceptable(operation.mediaTypes())));
     } else {
       Exchange exchange =
           new Exchange(
@@ -114,6 +114,6 @@ final class Routes {
       faults.log("Responding to a REST request failed; please report this", fault);
       problem = Problem.INTERNAL;
     }
-    Call.of(context.request()).send(Answer.of(problem));
+    Call.of(context.request()).send(Response.of(problem));
   }
 }

@@ -36,7 +36,7 @@ public final class ChainRoutes {
   private final IndexReads reads;
   private final BridgeGuide guide;
   private final ChainQueries queries;
-  private final CrossingTimes times;
+  private final MessageLatency times;
 
   private record QuoteJson(
       Optional<BigInteger> fee,
@@ -56,7 +56,7 @@ public final class ChainRoutes {
     this.reads = reads;
     this.guide = guide;
     this.queries = queries;
-    this.times = new CrossingTimes(view, System::nanoTime);
+    this.times = new MessageLatency(view, System::nanoTime);
   }
 
   /** Contracts and tokens, quotes, and the details of a message. */

@@ -1,9 +1,9 @@
 package dev.mallard.api.route;
 
-import dev.mallard.api.http.Answer;
 import dev.mallard.api.http.Exchange;
 import dev.mallard.api.http.Operation;
 import dev.mallard.api.http.Problem;
+import dev.mallard.api.http.Response;
 import dev.mallard.api.json.Json;
 import dev.mallard.api.query.ChainQueries;
 import dev.mallard.guide.BridgeDirectory;
@@ -30,7 +30,7 @@ final class DeploymentCache {
   private final BridgeGuide guide;
   private final ChainQueries queries;
   private final List<Exchange> waiting = new ArrayList<>();
-  private @Nullable Answer kept;
+  private @Nullable Response kept;
   private long keptUntilNanos;
 
   private record Deployment(
@@ -44,18 +44,19 @@ final class DeploymentCache {
   }
 
   void send(Exchange exchange) {
-    Answer known = kept;
+    Response known = kept;
     if (!queries.checkChains(exchange)) {
       return;
     }
     if (known != null && System.nanoTime() - keptUntilNanos < 0) {
-      exchange.outlet().send(known);
+      exchange.writer().send(known);
     } else if (waiting.size() >= WAITING_MAX) {
       exchange.sendProblem(Problem.BUSY);
     } else {
       waiting.add(exchange);
       if (waiting.size() == 1) {
-        queries.read(guide::deployment, this::onRead, problem -> answerAll(Answer.of(problem)));
+        queries.read(
+            guide::deployment, this::onRead, problem -> respondToAll(Response.of(problem)));
       }
     }
   }
@@ -64,15 +65,15 @@ final class DeploymentCache {
     Map<String, JsonNode> abi = new TreeMap<>();
     directory.abis().forEach((name, text) -> abi.put(name, JsonMapper.shared().readTree(text)));
     String json = Json.write(new Deployment(directory.chains(), directory.tokens(), abi));
-    Answer answer = Answer.kept(Operation.JSON, json);
-    kept = answer;
+    Response response = Response.kept(Operation.JSON, json);
+    kept = response;
     keptUntilNanos = System.nanoTime() + (directory.isComplete() ? GOOD_NANOS : POOR_NANOS);
-    answerAll(answer);
+    respondToAll(response);
   }
 
-  private void answerAll(Answer answer) {
+  private void respondToAll(Response response) {
     List<Exchange> all = List.copyOf(waiting);
     waiting.clear();
-    all.forEach(exchange -> exchange.outlet().send(answer));
+    all.forEach(exchange -> exchange.writer().send(response));
   }
 }

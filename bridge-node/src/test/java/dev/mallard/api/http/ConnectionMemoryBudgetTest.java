@@ -20,8 +20,8 @@ final class ConnectionMemoryBudgetTest {
   }
 
   private void enter(long client, String name, int bytes) {
-    ConnectionMemoryBudget.Guest guest =
-        new ConnectionMemoryBudget.Guest() {
+    ConnectionMemoryBudget.Holder holder =
+        new ConnectionMemoryBudget.Holder() {
           @Override
           public Client client() {
             return new Client(client, 0);
@@ -33,7 +33,7 @@ final class ConnectionMemoryBudgetTest {
             room.leave(this);
           }
         };
-    room.hold(guest, bytes);
+    room.hold(holder, bytes);
   }
 
   @Test

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A response, which may be made once and sent to many clients. */
-public record Answer(int status, Map<String, String> headers, Buffer body, Body kind) {
+public record Response(int status, Map<String, String> headers, Buffer body, Body kind) {
   /** What becomes of the body. */
   public enum Body {
     /** It was made for this client, and counts against the memory budget until it is sent. */
@@ -27,24 +27,24 @@ public record Answer(int status, Map<String, String> headers, Buffer body, Body 
           "Cache-Control", "no-store");
 
   /** Begins a stream of events; proxies must not keep them back. */
-  public static final Answer EVENTS =
-      new Answer(200, Map.of("Content-Type", "text/event-stream"), Buffer.buffer(), Body.EVENTS)
+  public static final Response EVENTS =
+      new Response(200, Map.of("Content-Type", "text/event-stream"), Buffer.buffer(), Body.EVENTS)
           .with(Map.of("X-Accel-Buffering", "no"))
           .with(DATA_HEADERS);
 
   /** With a body of a known length. */
-  static Answer of(int status, String mediaType, Buffer body, Body kind) {
-    return new Answer(status, Map.of("Content-Type", mediaType), body, kind)
+  static Response of(int status, String mediaType, Buffer body, Body kind) {
+    return new Response(status, Map.of("Content-Type", mediaType), body, kind)
         .with(Map.of("Content-Length", Integer.toString(body.length())));
   }
 
   /** Data for this client. */
-  static Answer of(int status, String mediaType, String text) {
+  static Response of(int status, String mediaType, String text) {
     return of(status, mediaType, Buffer.buffer(text), Body.OWN).with(DATA_HEADERS);
   }
 
   /** An error. */
-  public static Answer of(Problem problem) {
+  public static Response of(Problem problem) {
     Map<String, String> headers = new LinkedHashMap<>();
     problem.retryAfterSeconds().ifPresent(wait -> headers.put("Retry-After", String.valueOf(wait)));
     switch (problem.status()) {
@@ -56,19 +56,19 @@ public record Answer(int status, Map<String, String> headers, Buffer body, Body 
   }
 
   /** Data that is made once and kept. */
-  public static Answer kept(String mediaType, String text) {
+  public static Response kept(String mediaType, String text) {
     return of(200, mediaType, Buffer.buffer(text), Body.SHARED).with(DATA_HEADERS);
   }
 
   /** Without a body. */
-  public static Answer empty(int status) {
-    return new Answer(status, Map.of(), Buffer.buffer(), Body.SHARED);
+  public static Response empty(int status) {
+    return new Response(status, Map.of(), Buffer.buffer(), Body.SHARED);
   }
 
   /** The same with more headers. */
-  Answer with(Map<String, String> more) {
+  Response with(Map<String, String> more) {
     Map<String, String> all = new LinkedHashMap<>(headers);
     all.putAll(more);
-    return new Answer(status, all, body, kind);
+    return new Response(status, all, body, kind);
   }
 }

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.api.http.Answer;
 import dev.mallard.api.http.Client;
-import dev.mallard.api.http.Page;
 import dev.mallard.api.http.Request;
+import dev.mallard.api.http.Response;
+import dev.mallard.api.http.WebUi;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 import java.io.ByteArrayInputStream;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class PageTest {
+final class WebUiTest {
   @SuppressWarnings("NullAway.Init")
   private RestFixture rest;
 
@@ -95,7 +95,7 @@ final class PageTest {
 
   @Test
   void aNodeWithoutThePageSaysSo() throws IOException {
-    Page none = Page.read("dev/mallard/nowhere/");
+    WebUi none = WebUi.read("dev/mallard/nowhere/");
     Request root =
         new Request(
             Client.of(InetAddress.getLoopbackAddress()),
@@ -103,9 +103,9 @@ final class PageTest {
             "/",
             Map.of(),
             MultiMap.caseInsensitiveMultiMap());
-    Answer answer = none.answer(root);
-    assertEquals(404, answer.status());
-    assertTrue(answer.body().toString().contains("/openapi.yaml"));
+    Response response = none.response(root);
+    assertEquals(404, response.status());
+    assertTrue(response.body().toString().contains("/openapi.yaml"));
     assertFalse(none.has("/assets/app.js"));
   }
 }

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /** How long messages took lately, from being sent to being executed. Blocks; any thread. */
-final class CrossingTimes {
+final class MessageLatency {
   private static final long GOOD_NANOS = Duration.ofSeconds(10).toNanos();
   private static final int MESSAGES = 100;
   private static final long MILLIS = 1_000;
@@ -27,7 +27,7 @@ final class CrossingTimes {
 
   private record Known(OptionalLong seconds, long atNanos) {}
 
-  CrossingTimes(NodeView view, LongSupplier nanoClock) {
+  MessageLatency(NodeView view, LongSupplier nanoClock) {
     this.view = view;
     this.nanoClock = nanoClock;
   }

@@ -25,7 +25,7 @@ import org.apache.tuweni.bytes.Bytes;
  * The web page that this node shows at {@code /}: all files of a folder of the class path, read and
  * made into answers once. {@code NAME.gz} goes to browsers that take it in place of {@code NAME}.
  */
-public final class Page {
+public final class WebUi {
   /** Where the build puts the page. */
   public static final String FOLDER = "dev/mallard/page/";
 
@@ -62,9 +62,9 @@ public final class Page {
   private final Map<String, Served> files = new HashMap<>();
 
   /** A file in every form that it goes out in. */
-  private record Served(String tag, Answer whole, Answer packed, Answer unchanged) {}
+  private record Served(String tag, Response whole, Response packed, Response unchanged) {}
 
-  private Page(Map<String, byte[]> contents) {
+  private WebUi(Map<String, byte[]> contents) {
     contents.forEach((name, bytes) -> {
       if (!name.endsWith(PACKED)) {
         files.put(
@@ -77,8 +77,8 @@ public final class Page {
   private static Served served(String name, byte[] bytes, byte[] packed) {
     byte[] digest = PayloadHash.SHA_256.digest(Bytes.wrap(bytes)).toBytes();
     String tag = "\"" + HexFormat.of().formatHex(digest, 0, 16) + "\"";
-    Answer unchanged = Answer.empty(304).with(Map.of("ETag", "W/" + tag)).with(HEADERS);
-    Answer whole = whole(name, bytes).with(unchanged.headers());
+    Response unchanged = Response.empty(304).with(Map.of("ETag", "W/" + tag)).with(HEADERS);
+    Response whole = whole(name, bytes).with(unchanged.headers());
     return new Served(
         tag,
         whole,
@@ -90,8 +90,8 @@ public final class Page {
         unchanged);
   }
 
-  private static Answer whole(String name, byte[] body) {
-    return Answer.of(200, mediaType(name), Buffer.buffer(body), Answer.Body.SHARED);
+  private static Response whole(String name, byte[] body) {
+    return Response.of(200, mediaType(name), Buffer.buffer(body), Response.Body.SHARED);
   }
 
   private static String mediaType(String name) {
@@ -104,10 +104,10 @@ public final class Page {
    *
    * @param folder ends with a slash
    */
-  public static Page read(String folder) {
-    URL index = Page.class.getClassLoader().getResource(folder + INDEX);
+  public static WebUi read(String folder) {
+    URL index = WebUi.class.getClassLoader().getResource(folder + INDEX);
     try {
-      return new Page(
+      return new WebUi(
           index == null
               ? Map.of()
               : index.openConnection() instanceof JarURLConnection jar
@@ -154,13 +154,13 @@ public final class Page {
   }
 
   /** The file that a request names, or the error. */
-  public Answer answer(Request request) {
+  public Response response(Request request) {
     Served file = files.get(request.path());
     if (file == null) {
-      return Answer.of(has(request.path()) ? Problem.NO_PAGE : Problem.NO_SUCH_PATH);
+      return Response.of(has(request.path()) ? Problem.NO_PAGE : Problem.NO_SUCH_PATH);
     }
     if (!request.isReading()) {
-      return Answer.of(Problem.WRONG_METHOD);
+      return Response.of(Problem.WRONG_METHOD);
     }
     if (request.header("If-None-Match").orElse("").contains(file.tag())) {
       return file.unchanged();
