@@ -154,7 +154,7 @@ public final class ConnectCommand implements Callable<Integer> {
     try (ChainClient chain = ChainClient.connect(file)) {
       Preflight.require(chain, out);
       ChainEnd here = new ChainEnd(file, chain, Wallet.open(chain, options.open(terminal)));
-      ConnectionComparison.requireNoError(DeploymentCheck.run(here.deployed()));
+      ConnectionComparison.requireNoError(DeploymentCheck.run(here));
       if (!here.isAdmin()) {
         throw new IOException(
             "account "
@@ -192,8 +192,7 @@ public final class ConnectCommand implements Callable<Integer> {
 
   private int connect(ChainEnd left, ChainEnd right, Set<BridgeAddress> leftOut, PrintWriter out)
       throws IOException {
-    ConnectionComparison.requireNoError(
-        ConnectionComparison.compare(left.deployed(), right.deployed()));
+    ConnectionComparison.requireNoError(ConnectionComparison.compare(left, right));
     List<ChainEnd> mine = new ArrayList<>();
     for (ChainEnd end : List.of(left, right)) {
       if (end.isAdmin()) {
@@ -294,7 +293,7 @@ public final class ConnectCommand implements Callable<Integer> {
   private TransactionOptions.End finish(List<Turn> turns, PrintWriter out) throws IOException {
     ChainEnd mine = turns.getFirst().here();
     ChainEnd other = turns.getFirst().there();
-    List<Finding> findings = ConnectionComparison.compare(mine.deployed(), other.deployed());
+    List<Finding> findings = ConnectionComparison.compare(mine, other);
     ConnectionComparison.requireNoError(findings);
     boolean isMadeHere = turns.getFirst().connection().isMade();
     boolean isMadeThere = new ChainConnection(other, mine.file().id()).isMade();

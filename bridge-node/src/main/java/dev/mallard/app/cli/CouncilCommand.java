@@ -104,7 +104,7 @@ public final class CouncilCommand implements Runnable {
     PrintWriter out = json.text();
     ChainFile file = at.chain();
     try (ChainClient chain = ChainClient.connect(file)) {
-      CouncilClient desk = CouncilClient.open(file, chain);
+      CouncilClient desk = CouncilClient.open(new DeployedChain(file, chain));
       if (id != null) {
         Proposal proposal = desk.proposal(id);
         Map<String, BigDecimal> approvers = desk.agreeing(id);
@@ -283,7 +283,7 @@ public final class CouncilCommand implements Runnable {
     PrintWriter out = spec.commandLine().getOut();
     ChainFile file = at.chain();
     try (ChainClient chain = ChainClient.connect(file)) {
-      CouncilClient desk = CouncilClient.open(file, chain);
+      CouncilClient desk = CouncilClient.open(new DeployedChain(file, chain));
       Wallet wallet = Wallet.open(chain, options.open(terminal));
       TransactionPlan work = act.work(new DeployedChain(file, chain), desk, wallet);
       TransactionOptions.End end = options.carryOut(List.of(work), terminal, out);

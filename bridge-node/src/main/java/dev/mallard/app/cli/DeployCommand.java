@@ -6,6 +6,7 @@ import dev.mallard.config.Urls;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PrivateRpcFile;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
@@ -200,19 +201,17 @@ public final class DeployCommand implements Callable<Integer> {
       ChainFile plan = plan(chain, admin, begun, overrides, out);
       ContractDeployment deployment =
           new ContractDeployment(
-              plan,
-              chain,
-              admin,
+              new ChainEnd(plan, chain, admin),
               guardian == null ? admin.address() : guardian.toHex(),
               rules,
               safeguards);
-      requireKept(new DeployedSettings(plan, chain), rules);
+      requireKept(new DeployedSettings(new DeployedChain(plan, chain)), rules);
       deployment.describePermanent().forEach(line -> out.println("Permanent: " + line + "."));
       deployment.describeSafeguards().forEach(line -> out.println("Safeguard: " + line + "."));
       List<Step> steps = new ArrayList<>(deployment.work().steps());
       steps.addAll(gateway(new ChainEnd(plan, chain, admin), out));
       save(plan, begun, out);
-      TransactionPlan work = new TransactionPlan(chain, admin, BigInteger.ZERO, steps);
+      TransactionPlan work = admin.plan(steps);
       TransactionOptions.End end = options.carryOut(List.of(work), terminal, out);
       if (end == TransactionOptions.End.DONE) {
         out.println("The contracts are on chain " + plan.id() + "; " + file + " says where.");
@@ -344,7 +343,7 @@ public final class DeployCommand implements Callable<Integer> {
     }
     ChainFile places =
         begun.isPresent() ? begun.get() : ContractDeployment.plan(chain, rpc, admin, List.of());
-    if (ContractDeployment.isAbandoned(places, chain, admin)) {
+    if (ContractDeployment.isAbandoned(new ChainEnd(places, chain, admin))) {
       out.println(
           "An earlier release left version 1 contracts unfinished. They hold nothing, so the"
               + " deployment begins again, at new addresses.");

@@ -104,9 +104,9 @@ public final class GatewayCommand implements Runnable {
     ChainFile file = ChainFile.read(path);
     try (ChainEnds chains = new ChainEnds(options.open(terminal))) {
       ChainEnd end = chains.open(List.of(file)).getFirst();
-      ConnectionComparison.requireNoError(DeploymentCheck.run(end.deployed()));
+      ConnectionComparison.requireNoError(DeploymentCheck.run(end));
       if (file.gateway().isPresent() && !isReplaced) {
-        BridgeAddress present = GatewayContract.open(end.deployed()).address();
+        BridgeAddress present = GatewayContract.open(end).address();
         say("Chain " + file.id() + " has the gateway " + Eip55.checksummed(present) + " already.");
         return ExitCode.OK;
       }
@@ -179,7 +179,7 @@ public final class GatewayCommand implements Runnable {
   private int seal(List<ChainEnd> ends, TransactionOptions options) throws IOException {
     List<TransactionPlan> works = new ArrayList<>();
     for (ChainEnd end : ends) {
-      GatewayContract gateway = GatewayContract.open(end.deployed());
+      GatewayContract gateway = GatewayContract.open(end);
       if (gateway.isAdministeredBy(end.admin())) {
         works.add(gateway.sealing(end.admin()));
       } else {
@@ -232,7 +232,7 @@ public final class GatewayCommand implements Runnable {
     ChainFile file = credit.bridge.at(credit.at).getFirst();
     try (ChainEnds chains = new ChainEnds(options.open(terminal, credit.bridge.user()))) {
       ChainEnd end = chains.open(List.of(file)).getFirst();
-      GatewayContract gateway = GatewayContract.open(end.deployed());
+      GatewayContract gateway = GatewayContract.open(end);
       TransactionOptions.End result = carryOut(options, change.plan(gateway, end));
       if (result == TransactionOptions.End.DONE) {
         BigInteger left = gateway.credit(BridgeAddress.fromHex(end.admin().address()), credit.app);
@@ -265,7 +265,7 @@ public final class GatewayCommand implements Runnable {
     try (ChainEnds chains = new ChainEnds(options.open(terminal, bridge.user()))) {
       for (ChainEnd end : chains.open(files)) {
         TransactionPlan work =
-            new GatewayMessages(GatewayContract.open(end.deployed()))
+            new GatewayMessages(GatewayContract.open(end))
                 .payment(end.admin(), id, sent -> say("sent " + sent));
         if (!work.steps().isEmpty()) {
           return carryOut(options, work).exitCode();
@@ -291,7 +291,7 @@ public final class GatewayCommand implements Runnable {
     ChainFile file = BridgeOptions.named(bridge.found(), id.stream().destination());
     try (ChainEnds chains = new ChainEnds(options.open(terminal, bridge.user()))) {
       ChainEnd end = chains.open(List.of(file)).getFirst();
-      GatewayMessages messages = new GatewayMessages(GatewayContract.open(end.deployed()));
+      GatewayMessages messages = new GatewayMessages(GatewayContract.open(end));
       return carryOut(options, messages.retry(end.admin(), id)).exitCode();
     }
   }

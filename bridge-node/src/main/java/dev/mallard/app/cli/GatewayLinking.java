@@ -23,7 +23,7 @@ record GatewayLinking(
   }
 
   GatewayLink check() throws IOException {
-    return GatewayLink.check(one.deployed(), other.deployed());
+    return GatewayLink.check(one, other);
   }
 
   TransactionOptions.End link(GatewayLink link) throws IOException {

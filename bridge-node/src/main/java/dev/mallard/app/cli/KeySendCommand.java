@@ -112,8 +112,7 @@ final class KeySendCommand implements Callable<Integer> {
       for (BridgeAddress recipient : recipients) {
         steps.add(step(chain, payer, recipient, wei, transfers));
       }
-      works.add(
-          new TransactionPlan(chain, payer, wei.multiply(BigInteger.valueOf(steps.size())), steps));
+      works.add(new TransactionPlan(payer, wei.multiply(BigInteger.valueOf(steps.size())), steps));
     }
     PrintWriter out = json.isChosen() ? spec.commandLine().getErr() : spec.commandLine().getOut();
     TransactionOptions.End end = options.carryOut(works, terminal, out);

@@ -77,15 +77,15 @@ final class RemoteChecks {
         own.profile(),
         (rpc, chain) ->
             new ChainFile(
-                config.chain().id(),
-                rpc,
-                own.outbox(),
-                own.inbox(),
-                own.registry(),
-                bridge,
-                own.deploymentBlock(),
-                List.of(),
-                own.profile()));
+                    config.chain().id(),
+                    rpc,
+                    own.outbox(),
+                    own.inbox(),
+                    own.registry(),
+                    bridge,
+                    own.deploymentBlock(),
+                    List.of())
+                .with(own.profile()));
   }
 
   private static DeployedChain remote(NodeConfig.Remote remote, Optional<ChainFile> file)

@@ -336,7 +336,8 @@ public final class TransferCommand implements Callable<Integer> {
   /** A token that reports none has those that its wrapped token was given. */
   private static int decimals(List<ChainFile> chains, ChainClient source, BridgeAddress token)
       throws IOException {
-    OptionalInt reported = TokenMetadata.read(chains.getFirst(), source, token).decimals();
+    OptionalInt reported =
+        TokenMetadata.read(new DeployedChain(chains.getFirst(), source), token).decimals();
     if (reported.isPresent()) {
       return reported.getAsInt();
     }

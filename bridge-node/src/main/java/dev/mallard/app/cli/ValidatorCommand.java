@@ -286,7 +286,7 @@ public final class ValidatorCommand implements Runnable {
     }
 
     Registration registration(BridgeAddress any) {
-      return new Registration(contracts.registry(), chain, owner, any);
+      return new Registration(contracts.registry(), owner, any);
     }
 
     EpochOutlook outlook() throws IOException {

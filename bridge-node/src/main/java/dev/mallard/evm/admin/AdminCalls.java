@@ -3,16 +3,16 @@ package dev.mallard.evm.admin;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.admin.CouncilCall.Given;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.RemoteSet;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TokenMetadata;
@@ -45,16 +45,17 @@ public final class AdminCalls {
   private static final long CALL_GAS = 1_500_000;
 
   private final DeployedChain here;
-  private final CouncilClient.Chains chains;
+  private final IoFunction<String, ChainFile> chains;
   private final Consumer<String> warnings;
 
   /**
    * For calls on one chain.
    *
-   * @param chains finds the chains that calls name
+   * @param chains finds the file of a chain that a call names, or throws
    * @param warnings hears of what is unusual, but allowed
    */
-  public AdminCalls(DeployedChain here, CouncilClient.Chains chains, Consumer<String> warnings) {
+  public AdminCalls(
+      DeployedChain here, IoFunction<String, ChainFile> chains, Consumer<String> warnings) {
     this.warnings = warnings;
     this.here = here;
     this.chains = chains;
@@ -87,15 +88,13 @@ public final class AdminCalls {
   }
 
   private String completed(CouncilCall call, List<String> arguments) throws IOException {
-    ChainFile file = chains.find(arguments.getFirst());
-    try (ChainClient client = ChainClient.connect(file)) {
-      DeployedChain there = new DeployedChain(file, client);
+    try (DeployedChain there = DeployedChain.connect(chains.apply(arguments.getFirst()))) {
       if (call.name().equals(OPEN)) {
         return call.encode(
             call.needsCompletion(arguments) ? opening(there) : arguments, new byte[0]);
       }
       BigInteger first =
-          call.name().equals(ADD_SOURCE) ? there.firstEpoch(here.id()) : BigInteger.ZERO;
+          call.name().equals(ADD_SOURCE) ? there.firstEpoch(here.number()) : BigInteger.ZERO;
       byte[] table = there.tableUpdate(first.signum() > 0 ? first : there.finalEpoch());
       return call.encode(
           call.needsCompletion(arguments) ? anchoring(Divergence.read(there, here)) : arguments,
@@ -124,7 +123,7 @@ public final class AdminCalls {
   void verify(Given given, String subject, boolean isByCouncil) throws IOException {
     CouncilCall call = given.call();
     if (call.name().equals("Outbox.setBridge")
-        && !ContractViews.isSame(given.arguments().getFirst(), here.file().bridge().toHex())) {
+        && !isSame(given.arguments().getFirst(), here.file().bridge().toHex())) {
       throw new IOException(subject + " names another TokenBridge than the chain file does");
     }
     if (call.name().equals(BIND_PEER) || call.name().equals(REGISTER_WRAPPED)) {
@@ -133,9 +132,7 @@ public final class AdminCalls {
     if (!namesRemote(call)) {
       return;
     }
-    ChainFile file = chains.find(given.arguments().getFirst());
-    try (ChainClient client = ChainClient.connect(file)) {
-      DeployedChain there = new DeployedChain(file, client);
+    try (DeployedChain there = DeployedChain.connect(chains.apply(given.arguments().getFirst()))) {
       if (call.name().equals(OPEN)) {
         requireSame(given, opening(there), subject);
         ConnectionComparison.requireNoError(ConnectionComparison.compare(here, there));
@@ -147,8 +144,10 @@ public final class AdminCalls {
       } else if (call.namesTable() && here.version().has(NOTICE)) {
         verifyReplacement(given, there, subject);
       }
+      if (call.name().equals(ADD_SOURCE) || call.name().equals(OPEN)) {
+        checkBundleLimits(there);
+      }
     }
-    checkBundleLimits(call, given.arguments());
   }
 
   /**
@@ -158,7 +157,7 @@ public final class AdminCalls {
   private void verifyBinding(Given given, String subject, boolean isByCouncil) throws IOException {
     ChainFile file;
     try {
-      file = chains.find(given.arguments().getFirst());
+      file = chains.apply(given.arguments().getFirst());
     } catch (IOException missing) {
       if (!isByCouncil) {
         throw missing;
@@ -166,8 +165,7 @@ public final class AdminCalls {
       warnings.accept(subject + " is permanent, and was not verified: " + missing.getMessage());
       return;
     }
-    try (ChainClient client = ChainClient.connect(file)) {
-      DeployedChain there = new DeployedChain(file, client);
+    try (DeployedChain there = DeployedChain.connect(file)) {
       if (given.call().name().equals(REGISTER_WRAPPED)) {
         requireOriginal(given, there, subject);
         return;
@@ -209,9 +207,8 @@ public final class AdminCalls {
   private static void requireGenuineSet(Given given, DeployedChain there, String subject)
       throws IOException {
     BigInteger epoch = given.epoch();
-    StakeRegistry registry = there.contracts().registry();
-    boolean isEpoch = epoch.signum() > 0 && epoch.compareTo(ask(registry.epoch())) <= 0;
-    if (!isEpoch || !Numeric.toHexString(ask(registry.tableUpdate(epoch))).equals(given.table())) {
+    boolean isEpoch = epoch.signum() > 0 && epoch.compareTo(ask(there.registry().epoch())) <= 0;
+    if (!isEpoch || !Numeric.toHexString(there.tableUpdate(epoch)).equals(given.table())) {
       throw new IOException(
           subject
               + " names others than validate chain "
@@ -226,11 +223,11 @@ public final class AdminCalls {
     if (!here.version().has(OPENING)) {
       return;
     }
-    if (here.firstEpoch(there.id()).signum() == 0) {
+    if (here.firstEpoch(there.number()).signum() == 0) {
       throw new IOException("first carry out `" + OPEN + " " + there.id() + "` on this chain");
     }
-    BigInteger first = there.firstEpoch(here.id());
-    if (!there.isOpenInFinalBlock(here.id())) {
+    BigInteger first = there.firstEpoch(here.number());
+    if (!there.isOpenInFinalBlock(here.number())) {
       String missing = there.version().has(OPENING) ? OPEN : ADD_SOURCE;
       throw new IOException(
           "first carry out `"
@@ -293,28 +290,20 @@ public final class AdminCalls {
   }
 
   /** Refuses to connect a chain with bundle limits that do not fit ([OUT-3]). */
-  private void checkBundleLimits(CouncilCall call, List<String> arguments) throws IOException {
-    if (!call.name().equals(ADD_SOURCE) && !call.name().equals(OPEN)) {
-      return;
-    }
-    ChainFile other = chains.find(arguments.getFirst());
-    try (ChainClient there = ChainClient.connect(other)) {
-      var _ =
-          ChainCapacity.choose(other, there, here.chain()); // receipts must fit on their way back
-      Optional<ChainCapacity.Choice> choice =
-          ChainCapacity.choose(here.file(), here.chain(), there);
-      if (choice.isPresent() && !choice.get().isRecorded()) {
-        BundleLimits limits = choice.get().fitting();
-        throw new IOException(
-            String.format(
-                Locale.ROOT,
-                "bundles would not fit a transaction on chain %1$s: first propose and carry out"
-                    + " `Outbox.setBundleLimits %1$s %2$d %3$d %4$d`",
-                other.id(),
-                limits.gasMax(),
-                limits.entriesMax(),
-                limits.payloadBytesMax()));
-      }
+  private void checkBundleLimits(DeployedChain there) throws IOException {
+    var _ = ChainCapacity.choose(there, here.chain()); // receipts must fit on their way back
+    Optional<ChainCapacity.Choice> choice = ChainCapacity.choose(here, there.chain());
+    if (choice.isPresent() && !choice.get().isRecorded()) {
+      BundleLimits limits = choice.get().fitting();
+      throw new IOException(
+          String.format(
+              Locale.ROOT,
+              "bundles would not fit a transaction on chain %1$s: first propose and carry out"
+                  + " `Outbox.setBundleLimits %1$s %2$d %3$d %4$d`",
+              there.id(),
+              limits.gasMax(),
+              limits.entriesMax(),
+              limits.payloadBytesMax()));
     }
   }
 
@@ -332,10 +321,6 @@ public final class AdminCalls {
       throw new IOException(text + " would fail: " + refusal.get());
     }
     Step.Act act = () -> chain.transact(caller, target, BigInteger.ZERO, data);
-    return new TransactionPlan(
-        chain,
-        caller,
-        BigInteger.ZERO,
-        List.of(new Step("call " + text, CALL_GAS, () -> false, act)));
+    return caller.plan(List.of(new Step("call " + text, CALL_GAS, act)));
   }
 }

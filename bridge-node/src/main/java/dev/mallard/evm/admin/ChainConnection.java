@@ -11,7 +11,6 @@ import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.RemoteSet;
@@ -21,7 +20,6 @@ import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
-import dev.mallard.evm.transfer.TokenCatalog;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
@@ -56,8 +54,6 @@ public final class ChainConnection {
   private static final MathContext SHOWN = new MathContext(2);
 
   private final ChainEnd here;
-
-  private final ContractViews contracts;
   private final BigInteger remote;
 
   /**
@@ -65,7 +61,6 @@ public final class ChainConnection {
    */
   public ChainConnection(ChainEnd here, RsmId other) {
     this.here = here;
-    this.contracts = here.contracts();
     this.remote = BigInteger.valueOf(other.value());
   }
 
@@ -75,18 +70,18 @@ public final class ChainConnection {
   }
 
   private boolean isKnown() throws IOException {
-    return ChainCapacity.isConnected(contracts, remote);
+    return ChainCapacity.isConnected(here, remote);
   }
 
   private boolean isBound() throws IOException {
-    return ContractViews.isSomewhere(ask(contracts.bridge().peers(remote)));
+    return !here.peer(remote).equals(BridgeAddress.ZERO);
   }
 
   /**
    * The steps of the first stage that is not done; none if all are, or if the other chain must act
    * first. Call it for both chains in turn. This chain's first epoch must have begun.
    *
-   * @param weiPerGas coins of this chain that a message pays for a unit of gas, there and here
+   * @param weiPerGas wei of this chain that a message pays for a unit of gas, there and here
    * @throws IOException if the chain files and the chains disagree
    */
   public TransactionPlan work(ChainEnd there, BigInteger weiPerGas) throws IOException {
@@ -94,7 +89,7 @@ public final class ChainConnection {
     if (next.steps().isEmpty()) {
       next = here.plan(registering(there));
     }
-    if (next.steps().isEmpty() && RemoteSet.areRight(here.deployed(), there.deployed())) {
+    if (next.steps().isEmpty() && RemoteSet.areRight(here, there)) {
       next = binding(there, weiPerGas);
     }
     return next;
@@ -102,17 +97,13 @@ public final class ChainConnection {
 
   /** What is left of the first stage, which does not need the other chain's first epoch. */
   public TransactionPlan opening(ChainEnd there) throws IOException {
-    ConnectionComparison.requireNoError(
-        ConnectionComparison.compare(here.deployed(), there.deployed()));
+    ConnectionComparison.requireNoError(ConnectionComparison.compare(here, there));
     List<Step> steps = new ArrayList<>();
-    Optional<ChainCapacity.Choice> limits =
-        ChainCapacity.choose(here.file(), here.chain(), there.chain());
+    Optional<ChainCapacity.Choice> limits = ChainCapacity.choose(here, there.chain());
     limits
         .filter(choice -> !choice.isRecorded())
         .ifPresent(choice -> steps.add(lowering(choice.fitting())));
-    steps.addAll(
-        opening(
-            namedOutbox(here.deployed(), there.deployed()), there.file().inbox(), note(limits)));
+    steps.addAll(opening(namedOutbox(here, there), there.file().inbox(), note(limits)));
     return here.plan(steps).open();
   }
 
@@ -124,7 +115,7 @@ public final class ChainConnection {
 
   /** Both chains must use one digest: zero unless the other one uses, or can use, version 2's. */
   static BridgeAddress namedOutbox(DeployedChain here, DeployedChain there) throws IOException {
-    BigInteger own = here.id();
+    BigInteger own = here.number();
     boolean usesVersion2 =
         there.firstEpoch(own).signum() == 0
             ? there.version().has(OPENING)
@@ -134,7 +125,7 @@ public final class ChainConnection {
 
   private List<Step> opening(BridgeAddress outbox, BridgeAddress inbox, String limitsNote)
       throws IOException {
-    if (!here.deployed().version().has(OPENING)) {
+    if (!here.version().has(OPENING)) {
       return List.of();
     }
     return List.of(
@@ -143,48 +134,43 @@ public final class ChainConnection {
                 + (outbox.equals(BridgeAddress.ZERO) ? "" : " and its Outbox " + outbox.toHex())
                 + limitsNote,
             220_000,
-            () -> here.deployed().firstEpoch(remote).signum() > 0,
+            () -> here.firstEpoch(remote).signum() > 0,
             here.transaction(
-                contracts.outbox(),
-                contracts.outbox().open(remote, outbox.toHex(), inbox.toHex()))));
+                here.outbox(), here.outbox().open(remote, outbox.toHex(), inbox.toHex()))));
   }
 
   /** Whether only the finality of the other chain's opening keeps this one from the next stage. */
   public boolean waitsForFinality(ChainEnd there) throws IOException {
-    RemoteSet set = RemoteSet.read(there.deployed(), here.deployed());
+    RemoteSet set = RemoteSet.read(there, here);
     return set.isToBeRegistered()
         && set.firstEpoch().signum() > 0
-        && !there.deployed().isOpenInFinalBlock(here.deployed().id());
+        && !there.isOpenInFinalBlock(here.number());
   }
 
   private List<Step> registering(ChainEnd there) throws IOException {
-    RemoteSet set = RemoteSet.read(there.deployed(), here.deployed());
+    RemoteSet set = RemoteSet.read(there, here);
     if (!set.isToBeRegistered()) {
       return List.of();
     }
-    boolean isVersion1 = !here.deployed().version().has(OPENING);
+    boolean isVersion1 = !here.version().has(OPENING);
     BigInteger epoch = set.firstEpoch();
-    if (epoch.signum() == 0 && isVersion1 && !there.deployed().version().has(OPENING)) {
-      epoch = there.deployed().finalEpoch();
-    } else if (!there.deployed().isOpenInFinalBlock(here.deployed().id())) {
+    if (epoch.signum() == 0 && isVersion1 && !there.version().has(OPENING)) {
+      epoch = there.finalEpoch();
+    } else if (!there.isOpenInFinalBlock(here.number())) {
       return List.of();
     }
     NamedTable validators =
-        RemoteSet.of(there.deployed(), epoch)
+        RemoteSet.of(there, epoch)
             .orElseThrow(
                 () -> new IOException("the registry of chain " + remote + " names no sound set"));
     String note =
         set.state() == RemoteSet.State.STALE
             ? " in place of those of epoch " + set.epoch() + ": the stream begins in epoch " + epoch
-            : isVersion1
-                ? note(ChainCapacity.choose(here.file(), here.chain(), there.chain()))
-                : "";
+            : isVersion1 ? note(ChainCapacity.choose(here, there.chain())) : "";
     BigInteger before = set.epoch();
     return List.of(
         registering(
-            validators,
-            note,
-            () -> !ask(contracts.inbox().stream(remote)).component3().equals(before)));
+            validators, note, () -> !ask(here.inbox().stream(remote)).component3().equals(before)));
   }
 
   private Step registering(NamedTable validators, String note, Step.Check isDone) {
@@ -194,8 +180,7 @@ public final class ChainConnection {
         200_000 + 9_000L * size,
         isDone,
         here.transaction(
-            contracts.inbox(),
-            contracts.inbox().addSource(remote, validators.toUpdate().toArray())));
+            here.inbox(), here.inbox().addSource(remote, validators.toUpdate().toArray())));
   }
 
   /** What is left of the last stage, to show it in advance; both first epochs must be final. */
@@ -205,7 +190,7 @@ public final class ChainConnection {
 
   private TransactionPlan binding(ChainEnd there, BigInteger weiPerGas) throws IOException {
     List<Step> steps = new ArrayList<>();
-    steps.add(price(there.deployed().finalRegistry().table(), weiPerGas));
+    steps.add(price(there.finalRegistry().table(), weiPerGas));
     steps.add(
         new Step(
             "bind the TokenBridge "
@@ -215,8 +200,7 @@ public final class ChainConnection {
             60_000,
             this::isBound,
             here.transaction(
-                contracts.bridge(),
-                contracts.bridge().bindPeer(remote, there.file().bridge().toHex()))));
+                here.bridge(), here.bridge().bindPeer(remote, there.file().bridge().toHex()))));
     steps.add(leaving(BridgeAddress.ZERO));
     here.file().tokens().forEach(token -> steps.add(leaving(token)));
     steps.addAll(arriving(there));
@@ -229,7 +213,7 @@ public final class ChainConnection {
    */
   public TransactionPlan work(NamedTable there, BigInteger weiPerGas) throws IOException {
     RsmId ledger = there.table().rsm();
-    ConnectionComparison.requireNoError(DeploymentCheck.run(here.deployed()));
+    ConnectionComparison.requireNoError(DeploymentCheck.run(here));
     ChainCapacity.requireConnectable(here, ledger, there.table().size());
     if (!isKnown() && ChainTime.now(here.chain()).longValueExact() > there.endSeconds()) {
       throw new IOException(
@@ -258,11 +242,10 @@ public final class ChainConnection {
             + limits.payloadBytesMax()
             + " payload bytes (every validator here needs a node that reads bundle limits)",
         60_000,
-        () -> ChainCapacity.recorded(contracts, remote).equals(limits),
+        () -> ChainCapacity.recorded(here, remote).equals(limits),
         here.transaction(
-            contracts.outbox(),
-            contracts
-                .outbox()
+            here.outbox(),
+            here.outbox()
                 .setBundleLimits(
                     remote,
                     gas,
@@ -276,8 +259,8 @@ public final class ChainConnection {
 
   /** Says what a message costs, because the price can later change only slowly. */
   private Step price(StakeTable there, BigInteger weiPerGas) throws IOException {
-    long signers = signersMax(here.deployed().finalRegistry().table()) + signersMax(there);
-    BigInteger messageGas = ask(contracts.outbox().messageGasFor(BigInteger.valueOf(signers)));
+    long signers = signersMax(here.finalRegistry().table()) + signersMax(there);
+    BigInteger messageGas = ask(here.outbox().messageGasFor(BigInteger.valueOf(signers)));
     String fee =
         Amounts.ofWei(messageGas.add(BigInteger.valueOf(USUAL_GAS)).multiply(weiPerGas), SHOWN);
     if (weiPerGas.bitLength() > PRICE_BITS) {
@@ -296,9 +279,8 @@ public final class ChainConnection {
             + (" for one with " + USUAL_GAS + " of gas (" + weiPerGas + " wei per gas, and ")
             + (messageGas + " gas on top of each message's own)"),
         80_000,
-        () -> ask(contracts.outbox().priceBounds(remote)).component1().signum() > 0,
-        here.transaction(
-            contracts.outbox(), contracts.outbox().setPrice(remote, weiPerGas, messageGas)));
+        () -> ask(here.outbox().priceBounds(remote)).component1().signum() > 0,
+        here.transaction(here.outbox(), here.outbox().setPrice(remote, weiPerGas, messageGas)));
   }
 
   /** Signatures in a certificate at the most: those with the least stake sign first. */
@@ -316,8 +298,8 @@ public final class ChainConnection {
     return new Step(
         "allow deposits of " + ChainText.token(here.file(), token),
         TokenSetup.CALL_GAS,
-        () -> ask(contracts.bridge().isHome(token.toHex())),
-        here.transaction(contracts.bridge(), contracts.bridge().registerHome(token.toHex())));
+        () -> ask(here.bridge().isHome(token.toHex())),
+        here.transaction(here.bridge(), here.bridge().registerHome(token.toHex())));
   }
 
   /**
@@ -335,7 +317,7 @@ public final class ChainConnection {
     return Optional.of(
         ("the file of chain " + remote + " has no native-symbol, so its native token will")
             + (" permanently be called " + NativeToken.orPlaceholder(file).symbol())
-            + (" on chain " + here.file().id())
+            + (" on chain " + here.id())
             + ". To name it, stop here and add native-symbol and native-name to that file");
   }
 
@@ -345,12 +327,12 @@ public final class ChainConnection {
     if (!isWrapped(BridgeAddress.ZERO)) {
       steps.add(
           arriving(
-              OriginToken.read(there.deployed(), BridgeAddress.ZERO),
+              OriginToken.read(there, BridgeAddress.ZERO),
               NativeToken.orPlaceholder(there.file())));
     }
     for (BridgeAddress address : there.file().tokens().stream().distinct().toList()) {
       if (!isWrapped(address)) {
-        OriginToken token = OriginToken.read(there.deployed(), address);
+        OriginToken token = OriginToken.read(there, address);
         List<String> missing = token.reported().missing();
         if (!missing.isEmpty()) {
           throw new IOException(
@@ -365,7 +347,7 @@ public final class ChainConnection {
   }
 
   private boolean isWrapped(BridgeAddress token) throws IOException {
-    return TokenCatalog.wrappedOn(here.deployed(), remote, token).isPresent();
+    return here.wrapped(remote, token).isPresent();
   }
 
   private Step arriving(OriginToken token, TokenMetadata metadata) {
@@ -373,15 +355,6 @@ public final class ChainConnection {
         token.wrapping(metadata),
         TokenSetup.WRAP_GAS,
         () -> isWrapped(token.address()),
-        here.transaction(
-            contracts.bridge(),
-            contracts
-                .bridge()
-                .registerWrapped(
-                    remote,
-                    token.address().toHex(),
-                    metadata.name(),
-                    metadata.symbol(),
-                    BigInteger.valueOf(metadata.decimals().orElseThrow()))));
+        here.transaction(here.bridge(), token.registration(here.bridge(), metadata)));
   }
 }

@@ -1,9 +1,11 @@
 package dev.mallard.evm.admin;
 
+import static dev.mallard.evm.client.ContractViews.isNonZero;
+import static dev.mallard.evm.client.ContractViews.isSame;
+
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.Eip55;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -157,7 +159,7 @@ public record CouncilCall(
   }
 
   /** The contracts that can be called on a chain, by name. */
-  static Map<String, String> contracts(ChainFile file) {
+  private static Map<String, String> contracts(ChainFile file) {
     return Map.of(
         "Outbox", file.outbox().toHex(),
         "Inbox", file.inbox().toHex(),
@@ -177,8 +179,7 @@ public record CouncilCall(
   /** The name of the chain file's contract at an address, or else the address. */
   public static String nameOf(ChainFile file, String target) {
     return contracts(file).entrySet().stream()
-        .filter(entry ->
-            ContractViews.isSomewhere(target) && ContractViews.isSame(entry.getValue(), target))
+        .filter(entry -> isNonZero(target) && isSame(entry.getValue(), target))
         .map(Map.Entry::getKey)
         .findFirst()
         .orElse(target);

@@ -1,17 +1,17 @@
 package dev.mallard.evm.admin;
 
 import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.askAddress;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
@@ -28,8 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.web3j.abi.datatypes.Address;
-import org.web3j.crypto.ContractUtils;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
 /**
@@ -38,16 +36,13 @@ import org.web3j.utils.Numeric;
  */
 public final class CouncilClient {
   private static final BigDecimal PERCENT = BigDecimal.valueOf(100);
-  private static final List<String> ADMINISTERED = List.of("TokenBridge", "Inbox", "Outbox");
 
-  private final ChainFile file;
-  private final ChainClient chain;
+  private final DeployedChain on;
   private final Council council;
 
-  private CouncilClient(ChainFile file, ChainClient chain, BridgeAddress address) {
-    this.file = file;
-    this.chain = chain;
-    this.council = chain.load(Council::load, address.toHex());
+  private CouncilClient(DeployedChain on, Council council) {
+    this.on = on;
+    this.council = council;
   }
 
   /**
@@ -75,87 +70,54 @@ public final class CouncilClient {
    *
    * @throws IOException if a single account does
    */
-  public static CouncilClient open(ChainFile file, ChainClient chain) throws IOException {
-    String outbox = file.outbox().toHex();
-    BridgeAddress admin = BridgeAddress.fromHex(ask(ContractViews.outbox(outbox, chain).admin()));
-    if (!isCouncil(file, chain, admin)) {
-      throw new IOException(
-          "account "
-              + admin.toHex()
-              + " administers chain "
-              + file.id()
-              + " alone: with its key, `mallard council call` makes a call, and"
-              + " `mallard connect --hand-over` lets the validators do it");
-    }
-    return new CouncilClient(file, chain, admin);
+  public static CouncilClient open(DeployedChain on) throws IOException {
+    BridgeAddress admin = askAddress(on.outbox().admin());
+    return at(on, admin)
+        .orElseThrow(() ->
+            new IOException(
+                "account "
+                    + admin.toHex()
+                    + " administers chain "
+                    + on.id()
+                    + " alone: with its key, `mallard council call` makes a call, and"
+                    + " `mallard connect --hand-over` lets the validators do it"));
   }
 
   /** The council at an administrator's address; empty if that is something else. */
-  static Optional<CouncilClient> at(ChainFile file, ChainClient chain, BridgeAddress admin)
-      throws IOException {
-    return isCouncil(file, chain, admin)
-        ? Optional.of(new CouncilClient(file, chain, admin))
-        : Optional.empty();
-  }
-
-  /** Whether somebody who administers a contract is a council of this chain's validators. */
-  static boolean isCouncil(ChainFile file, ChainClient chain, BridgeAddress admin)
-      throws IOException {
-    if (!chain.hasCode(admin.toHex())) {
-      return false;
-    }
-    try {
-      String registry = ask(chain.load(Council::load, admin.toHex()).registry());
-      return BridgeAddress.fromHex(registry).equals(file.registry());
-    } catch (IOException | RuntimeException other) { // an account with code, or another contract
-      long _ = chain.latestBlock(); // throws if the chain is away
-      return false;
-    }
+  static Optional<CouncilClient> at(DeployedChain on, BridgeAddress admin) throws IOException {
+    return on.council(admin.toHex()).map(council -> new CouncilClient(on, council));
   }
 
   /**
-   * Makes the validators the administrator, for good: after it the one who deployed decides nothing
-   * any more. What an earlier run has done stays.
+   * Makes the validators the administrator, irreversibly: the deployer then decides nothing. What
+   * an earlier run has done stays.
    */
   public static TransactionPlan handOver(ChainEnd end) throws IOException {
-
-    BridgeAddress council =
-        BridgeAddress.fromHex(
-            ContractUtils.generateContractAddress(end.admin().address(), end.admin().nonce()));
-    for (String name : ADMINISTERED) {
-      BridgeAddress present = BridgeAddress.fromHex(ask(administered(end, name).admin()));
-      if (isCouncil(end.file(), end.chain(), present)) {
+    Map<String, TokenBridge> administered = end.guarded().reversed();
+    BridgeAddress council = end.admin().contractAt(end.admin().nonce());
+    for (TokenBridge contract : administered.values()) {
+      BridgeAddress present = askAddress(contract.admin());
+      if (end.council(present.toHex()).isPresent()) {
         council = present;
       }
     }
     String place = council.toHex();
+    Address registry = new Address(end.file().registry().toHex());
     List<Step> steps = new ArrayList<>();
     steps.add(
         new Step(
             "deploy the Council at " + place,
             1_300_000,
             () -> end.chain().hasCode(place),
-            () ->
-                end.chain()
-                    .deploy(
-                        end.admin(),
-                        Council.BINARY,
-                        List.of(new Address(end.file().registry().toHex())))));
-    for (String name : ADMINISTERED) {
-      TokenBridge contract = administered(end, name);
-      steps.add(
-          new Step(
-              "let the validators administer the " + name,
-              50_000,
-              () -> isSame(ask(contract.admin()), place),
-              end.transaction(contract, contract.setAdmin(place))));
-    }
+            () -> end.chain().deploy(end.admin(), Council.BINARY, List.of(registry))));
+    administered.forEach((name, contract) ->
+        steps.add(
+            new Step(
+                "let the validators administer the " + name,
+                50_000,
+                () -> isSame(ask(contract.admin()), place),
+                end.transaction(contract, contract.setAdmin(place)))));
     return end.plan(steps);
-  }
-
-  /** All three inherit {@code admin} and {@code setAdmin}, so one wrapper serves them. */
-  private static TokenBridge administered(ChainEnd end, String name) {
-    return end.chain().load(TokenBridge::load, CouncilCall.address(end.file(), name));
   }
 
   /** The proposals of the last weeks, the newest first; older ones are decided or void. */
@@ -181,7 +143,7 @@ public final class CouncilClient {
         break;
       }
       if (!said.isMade
-          && isSame(said.target, call.target(file))
+          && isSame(said.target, call.target(on.file()))
           && Numeric.toHexString(said.data).equals(data)
           && (said.readyAt.signum() > 0 || best.flatMap(Proposal::readyAt).isEmpty())) {
         best = Optional.of(proposal(id));
@@ -201,7 +163,7 @@ public final class CouncilClient {
     BigInteger now = now();
     return new Proposal(
         id,
-        CouncilCall.describe(CouncilCall.nameOf(file, said.target), said.data),
+        CouncilCall.describe(CouncilCall.nameOf(on.file(), said.target), said.data),
         percent(support.component1(), total),
         percent(support.component2(), total),
         said.readyAt.signum() == 0
@@ -214,9 +176,9 @@ public final class CouncilClient {
 
   /** The newest block's timestamp, unless the chain may have been idle since. */
   private BigInteger now() throws IOException {
-    return chain.profile().hasEmptyBlocks().orElse(true)
-        ? ChainTime.newest(chain)
-        : ChainTime.now(chain);
+    return on.chain().profile().hasEmptyBlocks().orElse(true)
+        ? ChainTime.newest(on.chain())
+        : ChainTime.now(on.chain());
   }
 
   private BigInteger total() throws IOException {
@@ -226,12 +188,7 @@ public final class CouncilClient {
   }
 
   private List<StakeRegistry.Validator> validators() throws IOException {
-    StakeRegistry registry = registry();
-    return ask(registry.table(ask(registry.epoch()))).component1();
-  }
-
-  private StakeRegistry registry() {
-    return ContractViews.registry(file.registry(), chain);
+    return ask(on.registry().table(ask(on.registry().epoch()))).component1();
   }
 
   /**
@@ -254,32 +211,25 @@ public final class CouncilClient {
         .divide(new BigDecimal(total), 1, RoundingMode.DOWN);
   }
 
-  /** Where a chain's description is, by the chain's id. */
-  @FunctionalInterface
-  public interface Chains {
-    /**
-     * @throws IOException if there is none
-     */
-    ChainFile find(String id) throws IOException;
-  }
-
   /**
    * Makes sure that a proposal which names another chain's validators names those that it has. Its
    * text says only which chain: a proposer who named its own keys could forge all that arrives from
    * there.
    *
+   * @param chains finds the file of a chain by its id
    * @param warnings hears of what is unusual, but allowed
    * @throws IOException if it names others, or fails another check of {@link AdminCalls}
    */
-  public void checkTable(long id, Chains chains, Consumer<String> warnings) throws IOException {
+  public void checkTable(long id, IoFunction<String, ChainFile> chains, Consumer<String> warnings)
+      throws IOException {
     Council.Proposal said = ask(council.proposal(BigInteger.valueOf(id)));
-    Optional<CouncilCall> call =
-        CouncilCall.selected(CouncilCall.nameOf(file, said.target), said.data);
+    String contract = CouncilCall.nameOf(on.file(), said.target);
+    Optional<CouncilCall> call = CouncilCall.selected(contract, said.data);
     if (call.isEmpty()) {
       return;
     }
     CouncilCall.Given given =
-        CouncilCall.read(CouncilCall.nameOf(file, said.target), said.data)
+        CouncilCall.read(contract, said.data)
             .orElseThrow(() ->
                 new IOException(
                     "proposal "
@@ -287,17 +237,17 @@ public final class CouncilClient {
                         + " calls "
                         + call.get().name()
                         + " with arguments that cannot be checked. Don't agree"));
-    new AdminCalls(new DeployedChain(file, chain), chains, warnings)
-        .verify(given, "proposal " + id, /* isByCouncil= */ true);
+    new AdminCalls(on, chains, warnings).verify(given, "proposal " + id, /* isByCouncil= */ true);
   }
 
   /**
    * Checks a proposal that creates a wrapped token once more before it is carried out: its
    * approvals may not have come through {@link #checkTable}.
    */
-  public void checkToken(long id, Chains chains, Consumer<String> warnings) throws IOException {
+  public void checkToken(long id, IoFunction<String, ChainFile> chains, Consumer<String> warnings)
+      throws IOException {
     Council.Proposal said = ask(council.proposal(BigInteger.valueOf(id)));
-    if (CouncilCall.selected(CouncilCall.nameOf(file, said.target), said.data)
+    if (CouncilCall.selected(CouncilCall.nameOf(on.file(), said.target), said.data)
         .filter(call -> call.name().equals(AdminCalls.REGISTER_WRAPPED))
         .isPresent()) {
       checkTable(id, chains, warnings);
@@ -308,39 +258,32 @@ public final class CouncilClient {
   public TransactionPlan proposing(Wallet validator, CouncilCall call, String data)
       throws IOException {
     requireValidator(validator);
-    String target = call.target(file);
+    String target = call.target(on.file());
     String trouble =
-        chain
+        on.chain()
             .refusal(council.getContractAddress(), target, data)
             .map(why -> ", which would fail now: " + why)
             .orElse("");
-    return work(
-        validator,
-        "propose "
-            + CouncilCall.describe(call.contract(), Numeric.hexStringToByteArray(data))
-            + trouble,
-        600_000,
-        () -> false,
-        council.propose(target, Numeric.hexStringToByteArray(data)));
+    byte[] bytes = Numeric.hexStringToByteArray(data);
+    String what = "propose " + CouncilCall.describe(call.contract(), bytes) + trouble;
+    Step.Act act = validator.transaction(council, council.propose(target, bytes));
+    return validator.plan(List.of(new Step(what, 600_000, act)));
   }
 
   /** Agrees to a proposal, or not any more. */
   public TransactionPlan approving(Wallet validator, long id, boolean isAgreed) throws IOException {
     BigInteger number = BigInteger.valueOf(id);
-    String own = validator.address();
     if (isAgreed) {
       requireValidator(validator);
     }
-    return work(
-        validator,
-        (isAgreed ? "agree to " : "disagree with ") + proposal(id).text(),
-        400_000,
-        () -> ask(council.agrees(number, own)) == isAgreed,
-        council.approve(number, isAgreed));
+    String what = (isAgreed ? "agree to " : "disagree with ") + proposal(id).text();
+    Step.Check isDone = () -> ask(council.agrees(number, validator.address())) == isAgreed;
+    Step.Act act = validator.transaction(council, council.approve(number, isAgreed));
+    return validator.plan(List.of(new Step(what, 400_000, isDone, act)));
   }
 
   boolean isValidator(Wallet wallet) throws IOException {
-    return ask(registry().isActive(wallet.address()));
+    return ask(on.registry().isActive(wallet.address()));
   }
 
   private void requireValidator(Wallet wallet) throws IOException {
@@ -352,25 +295,14 @@ public final class CouncilClient {
 
   /** Carries out what is decided and has waited. */
   public TransactionPlan making(Wallet payer, long id) throws IOException {
-    TransactionPlan making =
-        work(
-            payer,
+    BigInteger number = BigInteger.valueOf(id);
+    Step make =
+        new Step(
             "carry out " + proposal(id).text(),
             1_500_000,
             () -> proposal(id).isMade(),
-            council.make(BigInteger.valueOf(id)));
-    BigInteger readyAt = ask(council.proposal(BigInteger.valueOf(id))).readyAt;
-    return new TransactionPlan(
-        chain,
-        payer,
-        BigInteger.ZERO,
-        List.of(ChainTime.reaching(chain, payer, readyAt), making.steps().getFirst()));
-  }
-
-  private TransactionPlan work(
-      Wallet payer, String what, long gas, Step.Check isDone, RemoteFunctionCall<?> call) {
-    Step.Act act = ContractViews.transaction(chain, payer, council, call);
-    return new TransactionPlan(
-        chain, payer, BigInteger.ZERO, List.of(new Step(what, gas, isDone, act)));
+            payer.transaction(council, council.make(number)));
+    Step block = ChainTime.reaching(payer, ask(council.proposal(number)).readyAt);
+    return payer.plan(List.of(block, make));
   }
 }

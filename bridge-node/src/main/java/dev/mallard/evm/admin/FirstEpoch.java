@@ -2,7 +2,7 @@ package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.isSomewhere;
+import static dev.mallard.evm.client.ContractViews.isNonZero;
 
 import dev.mallard.config.Amounts;
 import dev.mallard.contracts.StakeRegistry;
@@ -44,9 +44,9 @@ public final class FirstEpoch {
     }
   }
 
-  private FirstEpoch(ChainEnd end, StakeRegistry registry, List<Candidate> candidates) {
+  private FirstEpoch(ChainEnd end, List<Candidate> candidates) {
     this.end = end;
-    this.registry = registry;
+    this.registry = end.registry();
     this.candidates = List.copyOf(candidates);
   }
 
@@ -56,19 +56,17 @@ public final class FirstEpoch {
    * @param leftOut bridge keys; others than the candidates' change nothing
    */
   public static FirstEpoch look(ChainEnd end, Set<BridgeAddress> leftOut) throws IOException {
-    StakeRegistry registry = end.contracts().registry();
     List<Candidate> candidates = new ArrayList<>();
     if (!end.hasEpoch()) {
-      for (Object waiting : ask(registry.candidates())) {
+      for (Object waiting : ask(end.registry().candidates())) {
         candidates.add(Candidate.of((StakeRegistry.Validator) waiting, leftOut));
       }
       if (candidates.stream().allMatch(Candidate::isLeftOut)) {
-        throw new IOException(
-            "chain " + end.file().id() + " has no validators yet: they register first");
+        throw new IOException("chain " + end.id() + " has no validators yet: they register first");
       }
     }
-    FirstEpoch epoch = new FirstEpoch(end, registry, candidates);
-    if (!candidates.isEmpty() && end.deployed().version().has(STAKE_LIMITS)) {
+    FirstEpoch epoch = new FirstEpoch(end, candidates);
+    if (!candidates.isEmpty() && end.version().has(STAKE_LIMITS)) {
       epoch.requireFloor();
     }
     return epoch;
@@ -95,17 +93,16 @@ public final class FirstEpoch {
       boolean isNeeded = false;
       boolean isKnown = false;
       for (ChainEnd end : ends) {
-        StakeRegistry registry = end.contracts().registry();
-        if (ask(registry.isActive(key.toHex()))) {
+        if (ask(end.registry().isActive(key.toHex()))) {
           throw new IOException(
               "chain "
-                  + end.file().id()
+                  + end.id()
                   + " has begun its first epoch with "
                   + key.toHex()
                   + ": it can't be left out any more");
         }
         isNeeded |= !end.hasEpoch();
-        isKnown |= isSomewhere(ask(registry.ownerOf(key.toHex())));
+        isKnown |= isNonZero(ask(end.registry().ownerOf(key.toHex())));
       }
       if (isNeeded && !isKnown) {
         throw new IOException(
@@ -118,7 +115,7 @@ public final class FirstEpoch {
 
   /** The chain that it is about. */
   public long chain() {
-    return end.file().id().value();
+    return end.id().value();
   }
 
   /** Who has registered; nobody if the epoch has begun. */
@@ -152,7 +149,7 @@ public final class FirstEpoch {
         steps.add(leavingOut(candidate.key().toHex()));
       }
     }
-    if (isSomewhere(ask(registry.stakeModule()))) {
+    if (isNonZero(ask(registry.stakeModule()))) {
       int questions = ask(registry.QUESTIONS_MAX()).intValueExact();
       for (int place = 0; place < candidates.size(); place += questions) {
         steps.add(notingLosses(BigInteger.valueOf(place)));
@@ -174,11 +171,7 @@ public final class FirstEpoch {
     return new Step(
         "look for stake that was moved",
         3_000_000,
-        () ->
-            end.chain()
-                .refusal(
-                    end.admin().address(), registry.getContractAddress(), call.encodeFunctionCall())
-                .isPresent(),
+        () -> end.admin().refusal(registry, call).isPresent(),
         end.transaction(registry, call));
   }
 

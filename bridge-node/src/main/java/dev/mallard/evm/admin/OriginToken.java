@@ -1,10 +1,11 @@
 package dev.mallard.evm.admin;
 
-import dev.mallard.contracts.BridgedToken;
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
@@ -14,6 +15,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * A token on its origin chain: what every wrapped token is checked against, whichever command
@@ -29,8 +31,7 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
     if (!address.equals(BridgeAddress.ZERO)) {
       requireOriginal(origin, address);
     }
-    return new OriginToken(
-        origin.file(), address, TokenMetadata.read(origin.file(), origin.chain(), address));
+    return new OriginToken(origin.file(), address, TokenMetadata.read(origin, address));
   }
 
   private static void requireOriginal(DeployedChain origin, BridgeAddress address)
@@ -40,17 +41,13 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
     if (!chain.hasCode(address.toHex())) {
       throw new IOException(token + " is an address where there is no contract");
     }
-    String balanceOf =
-        chain
-            .load(BridgedToken::load, address.toHex())
-            .balanceOf(origin.file().bridge().toHex())
-            .encodeFunctionCall();
+    var balanceOf = origin.token(address).balanceOf(origin.file().bridge().toHex());
     if (TokenMetadata.ask(chain, address, balanceOf).size() < Hash32.HASH_BYTES) {
       throw new IOException(token + " is no ERC-20 token: it does not answer balanceOf");
     }
-    var home = ContractViews.ask(origin.contracts().bridge().homeOf(address.toHex()));
+    var home = ask(origin.bridge().homeOf(address.toHex()));
     BigInteger homeChain = home.component1();
-    if (!homeChain.equals(origin.id())) {
+    if (!homeChain.equals(origin.number())) {
       throw new IOException(
           token
               + " is a wrapped token, which can only return to chain "
@@ -118,6 +115,13 @@ record OriginToken(ChainFile file, BridgeAddress address, TokenMetadata reported
         + (unchecked.isEmpty()
             ? ""
             : " (not from the token: " + String.join(", ", unchecked) + ")");
+  }
+
+  /** The call of that step, on the destination's TokenBridge. */
+  RemoteFunctionCall<?> registration(TokenBridge bridge, TokenMetadata metadata) {
+    BigInteger decimals = BigInteger.valueOf(metadata.decimals().orElseThrow());
+    return bridge.registerWrapped(
+        file.number(), address.toHex(), metadata.name(), metadata.symbol(), decimals);
   }
 
   String label() {

@@ -2,21 +2,20 @@ package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.ContractViews;
-import dev.mallard.evm.client.Destinations;
-import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.Step;
-import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** The guardian's switch in one contract, for the traffic with one remote chain. */
@@ -63,19 +62,14 @@ public final class PauseSwitch {
     this.end = end;
     this.part = part;
     this.remote = remote;
-    BridgeAddress address =
-        switch (part) {
-          case TOKEN_BRIDGE -> end.file().bridge();
-          case INBOX -> end.file().inbox();
-          case OUTBOX -> end.file().outbox();
-        };
-    this.guarded = end.chain().load(TokenBridge::load, address.toHex());
+    this.guarded =
+        end.chain().load(TokenBridge::load, CouncilCall.address(end.file(), part.contract));
   }
 
   /** Those of some contracts, for each chain that is connected. */
   public static List<PauseSwitch> of(ChainEnd end, List<Part> parts) throws IOException {
     List<PauseSwitch> switches = new ArrayList<>();
-    for (BigInteger remote : Destinations.of(end.contracts().outbox())) {
+    for (BigInteger remote : ContractViews.destinations(end.outbox())) {
       parts.forEach(part -> switches.add(new PauseSwitch(end, part, remote)));
     }
     return switches;
@@ -93,20 +87,20 @@ public final class PauseSwitch {
 
   /** A sentence about its present state. */
   public String state() throws IOException {
-    String subject = "The " + part + " of chain " + end.file().id();
+    String subject = "The " + part + " of chain " + end.id();
     if (!isOn()) {
       return subject + " is not paused for chain " + remote + ".";
     }
     return subject
         + " is paused for chain "
         + remote
-        + until().map(time -> " until " + PinnedChain.instant(time)).orElse(", for at most 7 days")
+        + until().map(time -> " until " + ChainTime.instant(time)).orElse(", for at most 7 days")
         + ".";
   }
 
   /** Version 1 does not tell it. */
   private Optional<BigInteger> until() throws IOException {
-    return end.deployed().version().has(NOTICE)
+    return end.version().has(NOTICE)
         ? Optional.of(ask(guarded.pausedUntil(remote)))
         : Optional.empty();
   }
@@ -114,21 +108,21 @@ public final class PauseSwitch {
   /** Who must turn it, if not the paying account. */
   public Optional<String> otherGuardian(boolean pauses) throws IOException {
     String guardian = ask(guarded.guardian());
-    if (ContractViews.isSame(guardian, end.admin().address())) {
+    if (isSame(guardian, end.admin().address())) {
       return Optional.empty();
     }
     return Optional.of(
         "the guardian of the "
             + part
             + " of chain "
-            + end.file().id()
+            + end.id()
             + " is "
             + guardian
             + (end.chain().isContract(guardian)
                 ? ", a contract: have it call "
                     + guarded.getContractAddress()
                     + " with data "
-                    + data(pauses)
+                    + turning(pauses).encodeFunctionCall()
                 : ": give its keystore with --key"));
   }
 
@@ -143,21 +137,19 @@ public final class PauseSwitch {
         new Step(
             "pause the " + part + " for chain " + remote + ": " + part.effect,
             PAUSE_GAS,
-            () -> false,
             () -> {
               if (!isOn()) {
-                send(true);
+                end.admin().send(guarded, BigInteger.ZERO, turning(true));
               }
             });
-    Optional<String> refusal =
-        chain.refusal(end.admin().address(), guarded.getContractAddress(), data(true));
+    Optional<String> refusal = end.admin().refusal(guarded, turning(true));
     if (refusal.isEmpty()) {
       return List.of(pause);
     }
     BigInteger now = ChainTime.now(chain);
     BigInteger fresh = ChainTime.newest(chain).add(IDLE_SECONDS);
     if (fresh.compareTo(now) < 0 && !lastsBeyond(now)) {
-      return List.of(ChainTime.reaching(chain, end.admin(), fresh), pause);
+      return List.of(ChainTime.reaching(end.admin(), fresh), pause);
     }
     if (isOn()) {
       return List.of();
@@ -166,7 +158,7 @@ public final class PauseSwitch {
         "the "
             + part
             + " of chain "
-            + end.file().id()
+            + end.id()
             + " cannot be paused for chain "
             + remote
             + ": "
@@ -179,12 +171,7 @@ public final class PauseSwitch {
       return until.filter(seconds -> seconds.compareTo(time) > 0).isPresent();
     }
     // On version 1 a pause lasts equally long from its newest event, prolonged or not.
-    Optional<Log> begun =
-        end.deployed()
-            .newestLog(
-                BridgeAddress.fromHex(guarded.getContractAddress()),
-                TokenBridge.PAUSED_EVENT,
-                remote);
+    Optional<Log> begun = end.events(guarded, TokenBridge.PAUSED_EVENT, remote).newest();
     if (begun.isEmpty()) {
       return false;
     }
@@ -200,14 +187,10 @@ public final class PauseSwitch {
             "resume the " + part + " for chain " + remote,
             RESUME_GAS,
             () -> !isOn(),
-            () -> send(false)));
+            end.transaction(guarded, turning(false))));
   }
 
-  private void send(boolean pauses) throws IOException {
-    end.chain().transact(end.admin(), guarded.getContractAddress(), BigInteger.ZERO, data(pauses));
-  }
-
-  private String data(boolean pauses) {
-    return guarded.setPaused(remote, pauses).encodeFunctionCall();
+  private RemoteFunctionCall<?> turning(boolean pauses) {
+    return guarded.setPaused(remote, pauses);
   }
 }

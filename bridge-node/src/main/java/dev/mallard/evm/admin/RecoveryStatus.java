@@ -4,20 +4,20 @@ import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.RemoteSetStatus.time;
 
-import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.recovery.AcceptedHistory;
 import dev.mallard.evm.recovery.AcceptedHistory.Held;
 import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
-import dev.mallard.evm.recovery.ForgedPayout;
+import dev.mallard.evm.recovery.ForgedPayouts;
 import dev.mallard.evm.recovery.ProvokedRefunds;
 import dev.mallard.evm.recovery.Rewind;
+import dev.mallard.evm.transfer.DelayedPayouts.Payout;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -37,7 +37,7 @@ public final class RecoveryStatus {
   private final DeployedChain source;
   private final DeployedChain destination;
   private final List<Held> forged;
-  private final List<ForgedPayout> payouts;
+  private final List<Payout> payouts;
   private final ProvokedRefunds refunds;
   private final FalseCertificates certificates;
   private final List<BridgeAddress> slashable;
@@ -50,7 +50,7 @@ public final class RecoveryStatus {
     this.source = divergence.source();
     this.destination = divergence.destination();
     this.forged = divergence.forged();
-    this.payouts = ForgedPayout.find(divergence, forged);
+    this.payouts = ForgedPayouts.find(divergence, forged);
     this.refunds = ProvokedRefunds.find(divergence);
     this.certificates = FalseCertificates.read(divergence);
     this.slashable = certificates.canBeJudged() ? certificates.slashable() : List.of();
@@ -78,8 +78,8 @@ public final class RecoveryStatus {
     ObjectNode json =
         JsonMapper.shared()
             .createObjectNode()
-            .put("source", source.file().id().value())
-            .put("destination", destination.file().id().value())
+            .put("source", source.id().value())
+            .put("destination", destination.id().value())
             .put("ok", isSound())
             .put("hasDiverged", needsAnchor())
             .put("hasForgedSet", hasForgedSet)
@@ -104,11 +104,11 @@ public final class RecoveryStatus {
     return isSound() ? json : json.put("next", next());
   }
 
-  private static void addAll(ArrayNode rows, List<ForgedPayout> payouts) {
-    for (ForgedPayout payout : payouts) {
+  private static void addAll(ArrayNode rows, List<Payout> payouts) {
+    for (Payout payout : payouts) {
       ObjectNode row =
           rows.addObject()
-              .put("number", payout.id().toString())
+              .put("number", payout.number().toString())
               .put("token", payout.token())
               .put("amount", payout.amount().toString())
               .put("recipient", payout.recipient());
@@ -180,13 +180,13 @@ public final class RecoveryStatus {
     }
   }
 
-  private static String describe(ForgedPayout payout) {
+  private static String describe(Payout payout) {
     return "forged payout "
-        + payout.id()
+        + payout.number()
         + ": "
         + payout.amount()
         + " units of "
-        + (ContractViews.isSomewhere(payout.token()) ? payout.token() : "the native token")
+        + (isNonZero(payout.token()) ? payout.token() : "the native token")
         + " to "
         + payout.recipient()
         + (payout.readyAt().signum() == 0 ? "" : ", delayed until " + time(payout.readyAt()));
@@ -199,7 +199,7 @@ public final class RecoveryStatus {
     if (rewind.isPresent() || (!needsAnchor() && !payouts.isEmpty())) {
       return "any account runs `mallard recover unwind`";
     }
-    boolean isPaused = ask(destination.contracts().bridge().isPaused(source.id()));
+    boolean isPaused = ask(destination.bridge().isPaused(source.number()));
     boolean isAnnounced = destination.version().has(NOTICE) && readyAt().signum() != 0;
     boolean isUrgent = !payouts.isEmpty() || !slashable.isEmpty();
     if (needsAnchor() && isUrgent && !isAnnounced && canPause(destination, source)) {
@@ -213,7 +213,7 @@ public final class RecoveryStatus {
     }
     if (!refunds.waiting().isEmpty()) {
       return "cancel the refunds: "
-          + administering(source, "TokenBridge.cancel " + refunds.waiting().getFirst().id());
+          + administering(source, "TokenBridge.cancel " + refunds.waiting().getFirst().number());
     }
     if (refunds.inFlight() > 0) {
       return "new validators on chain " + source.id() + " deliver the refunds; then cancel them";
@@ -221,7 +221,7 @@ public final class RecoveryStatus {
     if (!destination.version().has(REWIND)) {
       return "contracts version 1 cannot re-anchor a stream: keep payouts held, and deploy a successor";
     }
-    if (hasForgersInOffice()) {
+    if (certificates.taint(ask(source.registry().epoch()))) {
       return "new validators bond on chain "
           + source.id()
           + " (`mallard validator join`) and run their nodes, which start an epoch";
@@ -251,29 +251,24 @@ public final class RecoveryStatus {
 
   /** The first run of consecutive ids, so that no genuine payout is among them. */
   private String cancellation() throws IOException {
-    BigInteger first = payouts.getFirst().id();
+    BigInteger first = payouts.getFirst().number();
     BigInteger last = first;
-    for (ForgedPayout payout : payouts) {
-      last = payout.id().equals(last.add(BigInteger.ONE)) ? payout.id() : last;
+    for (Payout payout : payouts) {
+      last = payout.number().equals(last.add(BigInteger.ONE)) ? payout.number() : last;
     }
     return last.equals(first) || !destination.version().has(CLAIMS)
         ? "TokenBridge.cancel " + first
         : "TokenBridge.cancelRange " + source.id() + " " + first + " " + last;
   }
 
-  private boolean hasForgersInOffice() throws IOException {
-    StakeRegistry registry = source.contracts().registry();
-    return certificates.taint(ask(registry.epoch()));
-  }
-
   private BigInteger readyAt() throws IOException {
-    return ask(destination.contracts().outbox().replacementOf(source.id())).component2();
+    return ask(destination.outbox().replacementOf(source.number())).component2();
   }
 
   /** Not during a pause, nor in the rest after one. */
   private static boolean canPause(DeployedChain on, DeployedChain other) throws IOException {
-    TokenBridge bridge = on.contracts().bridge();
-    String data = bridge.setPaused(other.id(), true).encodeFunctionCall();
+    TokenBridge bridge = on.bridge();
+    String data = bridge.setPaused(other.number(), true).encodeFunctionCall();
     return on.chain().refusal(ask(bridge.guardian()), bridge.getContractAddress(), data).isEmpty();
   }
 
@@ -282,9 +277,7 @@ public final class RecoveryStatus {
   }
 
   private static String administering(DeployedChain on, String call) throws IOException {
-    BridgeAddress admin = BridgeAddress.fromHex(ask(on.contracts().outbox().admin()));
-    return command(
-        on, CouncilClient.isCouncil(on.file(), on.chain(), admin) ? "propose" : "call", call);
+    return command(on, on.council(ask(on.outbox().admin())).isPresent() ? "propose" : "call", call);
   }
 
   private static String command(DeployedChain on, String verb, String call) {

@@ -1,12 +1,11 @@
 package dev.mallard.evm.admin;
 
-import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.isSame;
 
-import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.CouncilClient.Proposal;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.stake.BridgeAddress;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.utils.Numeric;
 
 /**
  * One administrator's call on a TokenBridge. An administrator with a key makes it; a council
@@ -50,24 +50,15 @@ public final class TokenChange {
   public record Status(State state, OptionalLong proposal, String next) {}
 
   /**
-   * @param function of the TokenBridge, as {@link CouncilCall} names it
-   * @param what it does, with all its values
+   * @param what the call does, with all its values
    */
   TokenChange(
-      ChainEnd end,
-      String function,
-      RemoteFunctionCall<?> encoded,
-      String what,
-      long gas,
-      Step.Check isDone) {
+      ChainEnd end, RemoteFunctionCall<?> encoded, String what, long gas, Step.Check isDone) {
     this.end = end;
-    this.call = CouncilCall.named("TokenBridge." + function).orElseThrow();
     this.data = encoded.encodeFunctionCall();
-    this.step = new Step(what, gas, isDone, end.transaction(bridge(), encoded));
-  }
-
-  private TokenBridge bridge() {
-    return end.contracts().bridge();
+    this.call =
+        CouncilCall.selected("TokenBridge", Numeric.hexStringToByteArray(data)).orElseThrow();
+    this.step = new Step(what, gas, isDone, end.transaction(end.bridge(), encoded));
   }
 
   /** Where the call is made. */
@@ -86,15 +77,15 @@ public final class TokenChange {
   }
 
   private BridgeAddress admin() throws IOException {
-    return BridgeAddress.fromHex(ask(bridge().admin()));
+    return askAddress(end.bridge().admin());
   }
 
   /** Whether the account is the administrator, or a validator on its council. */
   public boolean hasRole() throws IOException {
-    Optional<CouncilClient> council = CouncilClient.at(end.file(), end.chain(), admin());
+    Optional<CouncilClient> council = CouncilClient.at(end, admin());
     return council.isPresent()
         ? council.get().isValidator(end.admin())
-        : ContractViews.isSame(admin().toHex(), end.admin().address());
+        : isSame(admin().toHex(), end.admin().address());
   }
 
   /**
@@ -110,9 +101,9 @@ public final class TokenChange {
         end.chain().refusal(admin().toHex(), end.file().bridge().toHex(), data);
     if (refusal.isPresent()) {
       throw new IOException(
-          "chain " + end.file().id() + " would refuse to " + what() + ": " + refusal.get());
+          "chain " + end.id() + " would refuse to " + what() + ": " + refusal.get());
     }
-    Optional<CouncilClient> found = CouncilClient.at(end.file(), end.chain(), admin());
+    Optional<CouncilClient> found = CouncilClient.at(end, admin());
     if (found.isEmpty()) {
       return end.plan(hasRole() ? List.of(step) : List.of());
     }
@@ -145,7 +136,7 @@ public final class TokenChange {
     if (step.isDone().holds()) {
       return new Status(State.DONE, OptionalLong.empty(), "");
     }
-    Optional<CouncilClient> council = CouncilClient.at(end.file(), end.chain(), admin());
+    Optional<CouncilClient> council = CouncilClient.at(end, admin());
     if (council.isEmpty()) {
       String next = "its administrator " + admin().toHex() + " runs this command";
       if (end.chain().isContract(admin().toHex())) {

@@ -29,7 +29,7 @@ public final class TokenSetup {
 
   /** Whether a chain has bound another one's TokenBridge. */
   public static boolean isConnected(ChainEnd origin, ChainEnd other) throws IOException {
-    return !origin.deployed().peer(other.deployed().id()).equals(BridgeAddress.ZERO);
+    return !origin.peer(other.number()).equals(BridgeAddress.ZERO);
   }
 
   /**
@@ -42,11 +42,10 @@ public final class TokenSetup {
       ChainEnd origin, BridgeAddress address, List<ChainEnd> destinations, TokenMetadata given)
       throws IOException {
     for (ChainEnd there : destinations) {
-      ConnectionComparison.requireNoError(
-          ConnectionComparison.compareBindings(origin.deployed(), there.deployed()));
+      ConnectionComparison.requireNoError(ConnectionComparison.compareBindings(origin, there));
     }
-    OriginToken token = OriginToken.read(origin.deployed(), address);
-    BigInteger chain = origin.deployed().id();
+    OriginToken token = OriginToken.read(origin, address);
+    BigInteger chain = origin.number();
     TokenMetadata known = given;
     for (ChainEnd there : destinations) {
       known = known.or(existing(token, given, there).orElse(known));
@@ -57,25 +56,15 @@ public final class TokenSetup {
       changes.add(
           new TokenChange(
               there,
-              "registerWrapped",
-              there
-                  .contracts()
-                  .bridge()
-                  .registerWrapped(
-                      chain,
-                      address.toHex(),
-                      metadata.name(),
-                      metadata.symbol(),
-                      BigInteger.valueOf(metadata.decimals().orElseThrow())),
+              token.registration(there.bridge(), metadata),
               token.wrapping(metadata),
               WRAP_GAS,
-              () -> TokenCatalog.wrappedOn(there.deployed(), chain, address).isPresent()));
+              () -> there.wrapped(chain, address).isPresent()));
     }
-    TokenBridge bridge = origin.contracts().bridge();
+    TokenBridge bridge = origin.bridge();
     changes.add(
         new TokenChange(
             origin,
-            "registerHome",
             bridge.registerHome(address.toHex()),
             "permanently allow deposits of " + token.label() + ", " + metadata.symbol(),
             CALL_GAS,
@@ -86,12 +75,11 @@ public final class TokenSetup {
   /** Of a wrapped token that is there already; it cannot be changed, so it must fit. */
   private static Optional<TokenMetadata> existing(
       OriginToken token, TokenMetadata given, ChainEnd there) throws IOException {
-    Optional<BridgeAddress> wrapped =
-        TokenCatalog.wrappedOn(there.deployed(), token.file().number(), token.address());
+    Optional<BridgeAddress> wrapped = there.wrapped(token.file().number(), token.address());
     if (wrapped.isEmpty()) {
       return Optional.empty();
     }
-    TokenMetadata found = TokenMetadata.read(there.file(), there.chain(), wrapped.get());
+    TokenMetadata found = TokenMetadata.read(there, wrapped.get());
     Optional<String> mismatch =
         new TokenMetadata("", "", token.reported().decimals())
             .mismatch(found, "the original")
@@ -116,14 +104,13 @@ public final class TokenSetup {
       ChainEnd to,
       BigInteger capacity,
       BigInteger perSecond) {
-    TokenBridge bridge = to.contracts().bridge();
-    String address = token.at(to.file().id()).orElseThrow().toHex();
+    TokenBridge bridge = to.bridge();
+    String address = token.at(to.id()).orElseThrow().toHex();
     BigInteger source = from.number();
     TokenMetadata metadata = token.metadata();
     String arrivals = "arrivals of " + metadata.symbol() + " from " + ChainText.label(from);
     return new TokenChange(
         to,
-        "setLimit",
         bridge.setLimit(address, source, capacity, perSecond),
         capacity.signum() == 0
             ? "remove the limit on " + arrivals

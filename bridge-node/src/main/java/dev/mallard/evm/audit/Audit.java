@@ -2,12 +2,11 @@ package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.askAddress;
 
-import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
+import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.deploy.ConnectionComparison;
@@ -22,7 +21,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /** Audits the connection between two chains. It only reads, and trusts both RPCs. */
 public final class Audit {
@@ -41,10 +39,8 @@ public final class Audit {
    * @throws IOException if a chain cannot be read, or a file does not describe its chain
    */
   public static AuditReport run(ChainFile first, ChainFile second) throws IOException {
-    try (ChainClient one = ChainClient.connect(first);
-        ChainClient other = ChainClient.connect(second)) {
-      DeployedChain a = new DeployedChain(first, one);
-      DeployedChain b = new DeployedChain(second, other);
+    try (DeployedChain a = DeployedChain.connect(first);
+        DeployedChain b = DeployedChain.connect(second)) {
       ConnectionComparison.requireNoError(DeploymentCheck.run(a));
       ConnectionComparison.requireNoError(DeploymentCheck.run(b));
       for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
@@ -59,8 +55,8 @@ public final class Audit {
 
   /** Empty if a reorg has replaced a block that was read. */
   private Optional<AuditReport> attempt(DeployedChain a, DeployedChain b) throws IOException {
-    PinnedChain earlyA = newest(a);
-    PinnedChain earlyB = newest(b);
+    PinnedChain earlyA = PinnedChain.newest(a.file(), a.chain(), a.version());
+    PinnedChain earlyB = PinnedChain.newest(b.file(), b.chain(), b.version());
     BridgeHistory ofA = new BridgeHistory(a.file(), earlyB.id());
     BridgeHistory ofB = new BridgeHistory(b.file(), earlyA.id());
     ofA.extend(earlyA);
@@ -85,11 +81,6 @@ public final class Audit {
       return Optional.empty(); // the history has blocks that the cut lacks
     }
     return Optional.of(new AuditReport(chains, streams, tokens, mismatches, warnings));
-  }
-
-  private static PinnedChain newest(DeployedChain side) throws IOException {
-    ContractsVersion version = side.version();
-    return PinnedChain.newest(side.file(), side.chain(), version);
   }
 
   private void addTokens(TokenAudit audit, BridgeHistory origin, BridgeHistory remote)
@@ -126,14 +117,11 @@ public final class Audit {
   }
 
   private static AuditReport.Chain summary(PinnedChain at, PinnedChain other) throws IOException {
-    ContractViews contracts = at.contracts();
-    StakeRegistry registry = contracts.registry();
+    StakeRegistry registry = at.registry();
     BigInteger epoch = ask(registry.epoch());
-    List<?> set = epoch.signum() == 0 ? List.of() : ask(registry.table(epoch)).component1();
-    BigInteger stake =
-        set.stream()
-            .map(validator -> ((StakeRegistry.Validator) validator).stake)
-            .reduce(BigInteger.ZERO, BigInteger::add);
+    List<StakeRegistry.Validator> set =
+        epoch.signum() == 0 ? List.of() : ask(registry.table(epoch)).component1();
+    BigInteger stake = set.stream().map(one -> one.stake).reduce(BigInteger.ZERO, BigInteger::add);
     boolean hasLimits = at.version().has(STAKE_LIMITS);
     return new AuditReport.Chain(
         at.id(),
@@ -143,27 +131,21 @@ public final class Audit {
         set.size(),
         hasLimits ? stake.subtract(ask(registry.slashed())) : stake,
         hasLimits ? Optional.of(ask(registry.stakeFloor())) : Optional.empty(),
-        Optional.of(ask(contracts.inbox().tableEnd(other.number())))
+        Optional.of(ask(at.inbox().tableEnd(other.number())))
             .filter(end -> end.signum() != 0)
-            .map(PinnedChain::instant),
-        List.of(
-            roles(at, "Outbox", contracts.outbox().admin(), contracts.outbox().guardian()),
-            roles(at, "Inbox", contracts.inbox().admin(), contracts.inbox().guardian()),
-            roles(at, "TokenBridge", contracts.bridge().admin(), contracts.bridge().guardian())),
+            .map(ChainTime::instant),
+        roles(at),
         GovernanceReader.read(at, List.of(other.id()), PROPOSALS_MAX));
   }
 
-  private static AuditReport.Roles roles(
-      PinnedChain at,
-      String contract,
-      RemoteFunctionCall<String> admin,
-      RemoteFunctionCall<String> guardian)
-      throws IOException {
-    String account = ask(admin);
-    return new AuditReport.Roles(
-        contract,
-        BridgeAddress.fromHex(account),
-        GovernanceReader.council(at, account).isPresent(),
-        BridgeAddress.fromHex(ask(guardian)));
+  private static List<AuditReport.Roles> roles(PinnedChain at) throws IOException {
+    List<AuditReport.Roles> roles = new ArrayList<>();
+    for (var contract : at.guarded().entrySet()) {
+      BridgeAddress admin = askAddress(contract.getValue().admin());
+      BridgeAddress guardian = askAddress(contract.getValue().guardian());
+      boolean isCouncil = at.council(admin.toHex()).isPresent();
+      roles.add(new AuditReport.Roles(contract.getKey(), admin, isCouncil, guardian));
+    }
+    return roles;
   }
 }

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
-import org.web3j.utils.Numeric;
+import org.web3j.tx.Contract;
 
 /**
  * What only a chain's logs can enumerate. It is read ahead and then extended, because a long search
@@ -56,18 +56,18 @@ final class BridgeHistory {
     if (next == at.file().deploymentBlock()) {
       requireOldestLogs(at);
     }
-    BridgeAddress bridge = at.file().bridge();
+    TokenBridge bridge = at.bridge();
     for (Log log : logs(at, bridge, TokenBridge.HOMEREGISTERED_EVENT)) {
       originTokens.add(BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token));
     }
-    for (Log log : ofOther(logs(at, bridge, TokenBridge.BRIDGEDREGISTERED_EVENT))) {
+    for (Log log : logs(at, bridge, TokenBridge.BRIDGEDREGISTERED_EVENT, other)) {
       wrappedTokens.add(
           BridgeAddress.fromHex(TokenBridge.getBridgedRegisteredEventFromLog(log).homeToken));
     }
     for (Log log : logs(at, bridge, TokenBridge.DELAYEDRELEASED_EVENT)) {
       released.add(TokenBridge.getDelayedReleasedEventFromLog(log).id);
     }
-    for (Log log : ofOther(logs(at, at.file().inbox(), Inbox.ANSWERRECEIVED_EVENT))) {
+    for (Log log : logs(at, at.inbox(), Inbox.ANSWERRECEIVED_EVENT, other)) {
       var answer = Inbox.getAnswerReceivedEventFromLog(log);
       if (answer.handled) {
         refusedAnswers.remove(answer.entry.longValue());
@@ -76,7 +76,7 @@ final class BridgeHistory {
       }
     }
     if (at.version().has(CLAIMS)) {
-      for (Log log : ofOther(logs(at, at.file().outbox(), Outbox.CLAIMOPENED_EVENT))) {
+      for (Log log : logs(at, at.outbox(), Outbox.CLAIMOPENED_EVENT, other)) {
         claims.add(log.getTopics().get(2));
       }
     }
@@ -85,7 +85,7 @@ final class BridgeHistory {
 
   /** Without old logs no token would be listed, and the audit would pass for having seen none. */
   private void requireOldestLogs(PinnedChain at) throws IOException {
-    if (logs(at, at.file().outbox(), Outbox.WRITERSSET_EVENT).isEmpty()) {
+    if (logs(at, at.outbox(), Outbox.WRITERSSET_EVENT).isEmpty()) {
       throw new IOException(
           "the RPC of chain "
               + at.id()
@@ -94,16 +94,8 @@ final class BridgeHistory {
     }
   }
 
-  private List<Log> logs(PinnedChain at, BridgeAddress contract, Event event) throws IOException {
-    return at.chain().logs(contract.toHex(), event, next).stream()
-        .filter(log -> log.getBlockNumber().longValueExact() <= at.block())
-        .toList();
-  }
-
-  /** Of events whose first indexed argument is a chain. */
-  private List<Log> ofOther(List<Log> logs) {
-    return logs.stream()
-        .filter(log -> Numeric.toBigInt(log.getTopics().get(1)).equals(other))
-        .toList();
+  private List<Log> logs(PinnedChain at, Contract contract, Event event, BigInteger... topics)
+      throws IOException {
+    return at.events(contract, event, topics).since(next).upTo(at.block());
   }
 }

@@ -1,7 +1,5 @@
 package dev.mallard.evm.audit;
 
-import static dev.mallard.evm.client.ContractViews.ask;
-
 import dev.mallard.evm.client.PinnedChain;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -28,10 +26,10 @@ record ConsistentCut(PinnedChain first, PinnedChain second) {
       boolean hasMoved = false;
       for (int side = 0; side < 2; side++) {
         PinnedChain other = sides[1 - side];
-        long needed = executed(other, sides[side]);
-        if (!isStuck[side] && sent(sides[side], other) < needed) {
+        long needed = other.acceptedFrom(sides[side]);
+        if (!isStuck[side] && sides[side].sentTo(other) < needed) {
           sides[side] = catchUp(sides[side], other, needed);
-          isStuck[side] = sent(sides[side], other) < needed;
+          isStuck[side] = sides[side].sentTo(other) < needed;
           hasMoved = true;
         }
       }
@@ -45,7 +43,7 @@ record ConsistentCut(PinnedChain first, PinnedChain second) {
   private static PinnedChain catchUp(PinnedChain source, PinnedChain destination, long needed)
       throws IOException {
     PinnedChain newest = source.advance();
-    for (int poll = 0; poll < POLLS_MAX && sent(newest, destination) < needed; poll++) {
+    for (int poll = 0; poll < POLLS_MAX && newest.sentTo(destination) < needed; poll++) {
       try {
         Thread.sleep(POLL);
       } catch (InterruptedException stopped) {
@@ -55,17 +53,5 @@ record ConsistentCut(PinnedChain first, PinnedChain second) {
       newest = source.advance();
     }
     return newest;
-  }
-
-  private static long sent(PinnedChain source, PinnedChain destination) throws IOException {
-    return ask(source.contracts().outbox().stream(destination.number()))
-        .component1()
-        .longValueExact();
-  }
-
-  private static long executed(PinnedChain destination, PinnedChain source) throws IOException {
-    return ask(destination.contracts().inbox().stream(source.number()))
-        .component1()
-        .longValueExact();
   }
 }

@@ -4,8 +4,9 @@ import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.contracts.Council;
+import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.CouncilCall;
-import dev.mallard.evm.client.ContractViews;
+import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
@@ -17,11 +18,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /** Reads a chain's pending governance with a bounded number of calls, and no logs. One use. */
 final class GovernanceReader {
@@ -31,15 +30,11 @@ final class GovernanceReader {
   private static final int CALL_CHARS_MAX = 240;
 
   private final PinnedChain at;
-  private final ContractViews contracts;
-  private final boolean hasBridge;
   private final Instant now;
   private final List<Notice> notices = new ArrayList<>();
 
   private GovernanceReader(PinnedChain at) {
     this.at = at;
-    this.contracts = at.contracts();
-    this.hasBridge = ContractViews.isSomewhere(at.file().bridge().toHex());
     Instant wall = Instant.now();
     this.now = wall.isAfter(at.time()) ? wall : at.time(); // an idle chain's newest block is old
   }
@@ -50,12 +45,15 @@ final class GovernanceReader {
    */
   static Governance read(PinnedChain at, List<RsmId> remotes, int proposalsMax) throws IOException {
     GovernanceReader reader = new GovernanceReader(at);
+    Map<String, TokenBridge> guarded = at.guarded();
     for (RsmId remote : remotes) {
       reader.readRecovery(remote);
       reader.readExpiry(remote);
-      reader.readPauses(remote);
+      for (var contract : guarded.entrySet()) {
+        reader.readPause(contract.getKey(), contract.getValue(), remote);
+      }
     }
-    for (String admin : reader.admins()) {
+    for (String admin : at.admins()) {
       reader.readCouncil(admin, proposalsMax);
     }
     reader.noteWeaknesses();
@@ -63,23 +61,14 @@ final class GovernanceReader {
     return new Governance(at.version().toString(), reader.notices);
   }
 
-  /** The administrator, if it is a council of this chain's validators. */
-  static Optional<Council> council(PinnedChain at, String admin) throws IOException {
-    Council council = at.chain().load(Council::load, admin);
-    at.pin(council);
-    return PinnedChain.askIfImplemented(council.registry())
-        .filter(registry -> ContractViews.isSame(registry, at.file().registry().toHex()))
-        .map(registry -> council);
-  }
-
   private void readRecovery(RsmId remote) throws IOException {
     if (!at.version().has(NOTICE)) {
       return;
     }
     BigInteger id = BigInteger.valueOf(remote.value());
-    var replacement = ask(contracts.outbox().replacementOf(id));
+    var replacement = ask(at.outbox().replacementOf(id));
     if (replacement.component1().signum() != 0) {
-      Instant ready = PinnedChain.instant(replacement.component2());
+      Instant ready = ChainTime.instant(replacement.component2());
       add(
           Kind.REPLACEMENT,
           remote,
@@ -92,7 +81,7 @@ final class GovernanceReader {
               + ready
               + "; holders who do not trust it should return wrapped tokens to their origin chain now");
     }
-    var recovery = ask(contracts.inbox().recoveryOf(id));
+    var recovery = ask(at.inbox().recoveryOf(id));
     if (recovery.component1()) {
       add(
           Kind.REWIND,
@@ -107,8 +96,8 @@ final class GovernanceReader {
   }
 
   private void readExpiry(RsmId remote) throws IOException {
-    BigInteger seconds = ask(contracts.inbox().tableEnd(BigInteger.valueOf(remote.value())));
-    Instant end = PinnedChain.instant(seconds);
+    BigInteger seconds = ask(at.inbox().tableEnd(BigInteger.valueOf(remote.value())));
+    Instant end = ChainTime.instant(seconds);
     if (seconds.signum() != 0 && end.isBefore(now.plus(EXPIRY_WARNING))) {
       add(
           Kind.EXPIRY,
@@ -122,53 +111,25 @@ final class GovernanceReader {
     }
   }
 
-  private void readPauses(RsmId remote) throws IOException {
+  private void readPause(String name, TokenBridge contract, RsmId remote) throws IOException {
     BigInteger id = BigInteger.valueOf(remote.value());
-    readPause(
-        "Outbox", remote, contracts.outbox().isPaused(id), contracts.outbox().pausedUntil(id));
-    readPause("Inbox", remote, contracts.inbox().isPaused(id), contracts.inbox().pausedUntil(id));
-    if (hasBridge) {
-      readPause(
-          "TokenBridge",
-          remote,
-          contracts.bridge().isPaused(id),
-          contracts.bridge().pausedUntil(id));
-    }
-  }
-
-  private void readPause(
-      String contract,
-      RsmId remote,
-      RemoteFunctionCall<Boolean> isPaused,
-      RemoteFunctionCall<BigInteger> pausedUntil)
-      throws IOException {
-    if (!ask(isPaused)) {
+    if (!ask(contract.isPaused(id))) {
       return;
     }
     Optional<Instant> until =
         at.version().has(NOTICE)
-            ? Optional.of(PinnedChain.instant(ask(pausedUntil)))
+            ? Optional.of(ChainTime.instant(ask(contract.pausedUntil(id))))
             : Optional.empty();
     if (until.map(now::isBefore).orElse(true)) {
       String end = until.map(time -> " until " + time).orElse("");
-      add(Kind.PAUSE, remote, until, "the " + contract + " is paused for chain " + remote + end);
+      add(Kind.PAUSE, remote, until, "the " + name + " is paused for chain " + remote + end);
     }
-  }
-
-  private Set<String> admins() throws IOException {
-    Set<String> admins = new LinkedHashSet<>();
-    admins.add(ask(contracts.outbox().admin()));
-    admins.add(ask(contracts.inbox().admin()));
-    if (hasBridge) {
-      admins.add(ask(contracts.bridge().admin()));
-    }
-    return admins;
   }
 
   /** Neither an oversized proposal nor an administrator's own code may hide the other notices. */
   private void readCouncil(String admin, int proposalsMax) {
     try {
-      Optional<Council> council = council(at, admin);
+      Optional<Council> council = at.council(admin);
       if (council.isPresent()) {
         readProposals(council.get(), proposalsMax);
       }
@@ -186,7 +147,7 @@ final class GovernanceReader {
         return;
       }
       Council.Proposal proposal = ask(council.proposal(BigInteger.valueOf(id)));
-      if (PinnedChain.instant(proposal.closesAt).isBefore(now)) {
+      if (ChainTime.instant(proposal.closesAt).isBefore(now)) {
         return;
       }
       if (!proposal.isMade) {
@@ -197,7 +158,7 @@ final class GovernanceReader {
 
   private void addProposal(long id, Council.Proposal proposal) {
     Optional<Instant> ready =
-        Optional.of(proposal.readyAt).filter(time -> time.signum() != 0).map(PinnedChain::instant);
+        Optional.of(proposal.readyAt).filter(time -> time.signum() != 0).map(ChainTime::instant);
     String call =
         CouncilCall.describe(CouncilCall.nameOf(at.file(), proposal.target), proposal.data);
     String text =

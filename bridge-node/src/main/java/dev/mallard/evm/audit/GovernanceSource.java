@@ -2,6 +2,7 @@ package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.askAddress;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.NodeConfig;
@@ -9,7 +10,6 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.guide.Governance;
 import dev.mallard.provider.EvmChain;
@@ -125,13 +125,13 @@ public final class GovernanceSource implements AutoCloseable {
 
   private Deployment discover(ChainClient chain, URI rpc) throws IOException {
     String address = ask(chain.load(Inbox::load, inbox.toHex()).outbox());
-    Outbox outbox = ContractViews.outbox(address, chain);
+    Outbox outbox = chain.load(Outbox::load, address);
     ContractsVersion version = ContractsVersion.read(chain.web3j(), address);
     BridgeAddress tokenBridge =
         bridge.isEmpty() && version.has(NOTICE)
-            ? BridgeAddress.fromHex(ask(outbox.bridge()))
+            ? askAddress(outbox.bridge())
             : bridge.orElse(BridgeAddress.ZERO);
-    BridgeAddress registry = BridgeAddress.fromHex(ask(outbox.registry()));
+    BridgeAddress registry = askAddress(outbox.registry());
     return new Deployment(
         new ChainFile(
             id, rpc, BridgeAddress.fromHex(address), inbox, registry, tokenBridge, 0, List.of()),

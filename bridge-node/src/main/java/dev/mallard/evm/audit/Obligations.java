@@ -32,7 +32,6 @@ import java.util.Set;
  * mismatch.
  */
 final class Obligations {
-
   private final Side first;
   private final Side second;
   private final Map<Asset, Map<InFlight, BigInteger>> inFlight = new HashMap<>();
@@ -66,7 +65,7 @@ final class Obligations {
       this.sent = new SentEntries(at, other);
       this.voidUntil =
           at.version().has(REWIND)
-              ? ask(at.contracts().inbox().recoveryOf(other.number())).component4().longValueExact()
+              ? ask(at.inbox().recoveryOf(other.number())).component4().longValueExact()
               : 0;
     }
   }
@@ -128,13 +127,13 @@ final class Obligations {
   }
 
   private void readDelayed(Side side) throws IOException {
-    long count = ask(side.at.contracts().bridge().delayedCount()).longValueExact();
+    long count = ask(side.at.bridge().delayedCount()).longValueExact();
     for (long next = 1; next <= count; next++) {
       BigInteger id = BigInteger.valueOf(next);
       if (side.history.released.contains(id)) {
         continue;
       }
-      var payout = ask(side.at.contracts().bridge().delayed(id));
+      var payout = ask(side.at.bridge().delayed(id));
       if (payout.component5().signum() == 0) {
         continue;
       }
@@ -151,7 +150,7 @@ final class Obligations {
     if (!side.at.version().has(REWIND) || first.voidUntil + second.voidUntil == 0) {
       return true;
     }
-    Hash32 cause = Hash32.of(ask(side.at.contracts().bridge().causeOf(id)));
+    Hash32 cause = Hash32.of(ask(side.at.bridge().causeOf(id)));
     Optional<Entry> genuine = other(side).sent.withHash(cause);
     if (genuine.isEmpty()) {
       return !isVoid(side, cause);
@@ -182,7 +181,7 @@ final class Obligations {
     Side source = other(side);
     for (long index : side.history.refusedAnswers) {
       if (source.sent.at(index).orElse(null) instanceof Answer answer
-          && answer.whole().keptUntil(side.at.contracts().inbox()).signum() != 0) {
+          && answer.whole().keptUntil(side.at.inbox()).signum() != 0) {
         add(InFlight.RETRIES, refundOf(source, answer));
       }
     }
@@ -192,8 +191,7 @@ final class Obligations {
     Side other = other(side);
     for (String opened : side.history.claims) {
       Hash32 cause = Hash32.fromHex(opened);
-      Hash32 subject =
-          Hash32.of(ask(side.at.contracts().outbox().claims(other.at.number(), cause.toBytes())));
+      Hash32 subject = Hash32.of(ask(side.at.outbox().claims(other.at.number(), cause.toBytes())));
       if (subject.equals(Hash32.ZERO)) {
         continue;
       }
@@ -225,7 +223,7 @@ final class Obligations {
 
   private boolean isVoid(Side side, Hash32 cause) throws IOException {
     return side.voidUntil > 0
-        && ask(side.at.contracts().inbox().isVoid(other(side).at.number(), cause.toBytes()));
+        && ask(side.at.inbox().isVoid(other(side).at.number(), cause.toBytes()));
   }
 
   /** Whether the refund is neither paid nor counted; from now on it is counted. */
@@ -236,7 +234,7 @@ final class Obligations {
     }
     BigInteger other = other(refund.payer()).at.number();
     return refund.payer().refundsCounted.add(refund.name())
-        && !ask(payer.contracts().bridge().isRefunded(other, refund.name().toBytes()));
+        && !ask(payer.bridge().isRefunded(other, refund.name().toBytes()));
   }
 
   private void add(InFlight kind, Optional<Refund> refund) throws IOException {

@@ -1,11 +1,12 @@
 package dev.mallard.evm.audit;
 
 import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.askIfImplemented;
 
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.evm.audit.AuditReport.InFlight;
 import dev.mallard.evm.audit.AuditReport.Token;
-import dev.mallard.evm.client.Destinations;
+import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.client.TokenMetadata;
@@ -17,7 +18,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.web3j.protocol.core.methods.response.EthGetBalance;
 
 /** Draws up the balance of each token whose origin is one chain of a connection. */
 final class TokenAudit {
@@ -31,7 +31,7 @@ final class TokenAudit {
     this.remote = remote;
     this.obligations = obligations;
     this.thirdChains =
-        Destinations.of(origin.contracts().outbox()).stream()
+        ContractViews.destinations(origin.outbox()).stream()
             .filter(chain -> !chain.equals(remote.number()))
             .toList();
   }
@@ -70,25 +70,22 @@ final class TokenAudit {
   Token read(BridgeAddress token) throws IOException {
     Map<InFlight, BigInteger> inFlight = new EnumMap<>(InFlight.class);
     inFlight.putAll(obligations.inFlight(origin.id(), token));
-    BridgeAddress address =
-        BridgeAddress.fromHex(
-            ask(remote.contracts().bridge().bridged(origin.number(), token.toHex())));
-    if (address.equals(BridgeAddress.ZERO)) {
-      var none =
-          new AuditReport.Wrapped(remote.id(), Optional.empty(), BigInteger.ZERO, Optional.empty());
+    Optional<BridgeAddress> address = remote.wrapped(origin.number(), token);
+    if (address.isEmpty()) {
+      var none = new AuditReport.Wrapped(remote.id(), address, BigInteger.ZERO, Optional.empty());
       return new Token(token.toHex(), 0, origin(token), none, inFlight);
     }
-    inFlight.put(InFlight.DELAYED, obligations.delayed(remote.id(), address));
-    BridgedToken wrapped = erc20(remote, address);
+    inFlight.put(InFlight.DELAYED, obligations.delayed(remote.id(), address.get()));
+    BridgedToken wrapped = remote.token(address.get());
     return new Token(
         TokenMetadata.legible(ask(wrapped.symbol())),
         ask(wrapped.decimals()).intValueExact(),
         origin(token),
         new AuditReport.Wrapped(
             remote.id(),
-            Optional.of(address),
+            address,
             ask(wrapped.totalSupply()),
-            RateLimit.read(remote.contracts(), address, origin.number())),
+            RateLimit.read(remote, address.get(), origin.number())),
         inFlight);
   }
 
@@ -107,29 +104,17 @@ final class TokenAudit {
             .add(obligations.delayedElsewhere(origin.id(), token)),
         otherEscrow,
         balance(token),
-        RateLimit.read(origin.contracts(), token, remote.number()));
+        RateLimit.read(origin, token, remote.number()));
   }
 
   private BigInteger escrow(BridgeAddress token, BigInteger chain) throws IOException {
-    return ask(origin.contracts().bridge().escrowed(token.toHex(), chain));
+    return ask(origin.bridge().escrowed(token.toHex(), chain));
   }
 
   private BigInteger balance(BridgeAddress token) throws IOException {
-    String bridge = origin.file().bridge().toHex();
-    if (!token.equals(BridgeAddress.ZERO)) {
-      return PinnedChain.askIfImplemented(erc20(origin, token).balanceOf(bridge))
-          .orElse(BigInteger.ZERO);
-    }
-    EthGetBalance answer = origin.chain().web3j().ethGetBalance(bridge, origin.parameter()).send();
-    if (answer.hasError()) {
-      throw new IOException("chain " + origin.id() + " refused: " + answer.getError().getMessage());
-    }
-    return answer.getBalance();
-  }
-
-  private static BridgedToken erc20(PinnedChain at, BridgeAddress token) {
-    BridgedToken contract = at.chain().load(BridgedToken::load, token.toHex());
-    at.pin(contract);
-    return contract;
+    BridgeAddress bridge = origin.file().bridge();
+    return token.equals(BridgeAddress.ZERO)
+        ? origin.balance(token, bridge)
+        : askIfImplemented(origin.token(token).balanceOf(bridge.toHex())).orElse(BigInteger.ZERO);
   }
 }

@@ -25,12 +25,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Event;
@@ -47,16 +44,15 @@ import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.tx.ReadonlyTransactionManager;
 import org.web3j.tx.TransactionManager;
+import org.web3j.tx.gas.ContractGasProvider;
 import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
 /**
- * A chain as its users see it: transactions, calls, logs. Believes the node that it asks, which is
+ * A chain as its users see it: transactions, calls, logs. Trusts the node that it asks, which is
  * the user's own or one that the user trusts.
  */
 public final class ChainClient implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ChainClient.class);
-  private static final Duration SEARCH_TIMEOUT = Duration.ofMinutes(10);
   private static final Pattern REVERT_DATA = Pattern.compile("0x((?:[0-9a-f]{2}){4,})");
 
   /** Contracts from before the REVERT opcode refuse with an invalid opcode or jump. */
@@ -64,13 +60,13 @@ public final class ChainClient implements AutoCloseable {
       Pattern.compile("(?i)revert|out ?of ?gas|invalid ?(fe)?opcode|invalid ?jump");
 
   private static final ContractErrors ERRORS = new ContractErrors();
-  private static final Duration RECEIPT_PATIENCE = Duration.ofMinutes(3);
+  private static final Duration RECEIPT_TIMEOUT = Duration.ofMinutes(3);
 
   /** A validator's key shares its nonces with its node. */
   private static final int NONCES_TRIED_MAX = 8;
 
-  private static final Duration STRANGERS_PATIENCE = Duration.ofSeconds(3);
-  private static final int STRANGERS_BYTES_MAX = 1 << 20;
+  private static final Duration THIRD_PARTY_TIMEOUT = Duration.ofSeconds(3);
+  private static final int THIRD_PARTY_BYTES_MAX = 1 << 20;
 
   /** The code of an account that lets a contract act for it, and stays an account (EIP-7702). */
   private static final String DELEGATION = "0xef0100";
@@ -126,10 +122,14 @@ public final class ChainClient implements AutoCloseable {
     EvmNode node = new EvmNode(rpc, overrides);
     try {
       return new ChainClient(node.chainId(), node, node.web3j());
-    } catch (IOException away) {
+    } catch (IOException unreachable) {
       throw new IOException(
-          "no chain answers at " + node.name() + " (" + away.getMessage() + "): check the address",
-          away);
+          "no chain answers at "
+              + node.name()
+              + " ("
+              + unreachable.getMessage()
+              + "): check the address",
+          unreachable);
     }
   }
 
@@ -139,9 +139,9 @@ public final class ChainClient implements AutoCloseable {
     return new ChainClient(chainId, node, node.web3j());
   }
 
-  /** The same, asked with little patience and for small answers: strangers make a node ask. */
+  /** The same, with a short timeout and small responses: third parties cause the requests. */
   public static ChainClient openForStrangers(long chainId, URI rpc) {
-    EvmNode node = new EvmNode(rpc, STRANGERS_PATIENCE, STRANGERS_BYTES_MAX);
+    EvmNode node = new EvmNode(rpc, THIRD_PARTY_TIMEOUT, THIRD_PARTY_BYTES_MAX);
     return new ChainClient(chainId, node, node.web3jForMany());
   }
 
@@ -237,7 +237,7 @@ public final class ChainClient implements AutoCloseable {
   }
 
   private TimedWait receiptWait() {
-    return new TimedWait(RECEIPT_PATIENCE, progress, InstantSource.system());
+    return new TimedWait(RECEIPT_TIMEOUT, progress, InstantSource.system());
   }
 
   /** What the chain says that it takes, and a quarter more: the next block may differ. */
@@ -267,6 +267,13 @@ public final class ChainClient implements AutoCloseable {
     return wrapper.load(address, web3j, reader(), new DefaultGasProvider());
   }
 
+  /** The {@code load} method of a generated contract wrapper. */
+  @FunctionalInterface
+  public interface WrapperLoader<T> {
+    /** As web3j generates it. */
+    T load(String address, Web3j web3j, TransactionManager manager, ContractGasProvider gas);
+  }
+
   /** Sends native tokens and waits until that is mined; the transaction's hash. */
   public String transfer(Wallet from, String to, BigInteger wei) throws IOException {
     return transact(from, to, wei, "0x").getTransactionHash();
@@ -278,7 +285,7 @@ public final class ChainClient implements AutoCloseable {
       @Override
       public String sendCall(String to, String data, DefaultBlockParameter block)
           throws IOException {
-        return view(getFromAddress(), to, data, block);
+        return view(Transaction.createEthCallTransaction(getFromAddress(), to, data), block);
       }
     };
   }
@@ -289,10 +296,10 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /**
-   * Waits until a transaction is in a block, also while the node doesn't answer: it is sent, and
-   * who believes that it is not would send it twice.
+   * Waits until a transaction is in a block, also while the node doesn't answer: it is sent, and a
+   * user who thinks that it is not would send it twice.
    *
-   * @throws IOException if it is in no block after {@link #RECEIPT_PATIENCE}, or reverted
+   * @throws IOException if it is in no block after {@link #RECEIPT_TIMEOUT}, or reverted
    */
   public TransactionReceipt awaitReceipt(String hash) throws IOException {
     TimedWait wait = receiptWait();
@@ -309,8 +316,8 @@ public final class ChainClient implements AutoCloseable {
       }
     }
     if (!found.get().isStatusOK()) {
-      throw new IOException(
-          "chain " + chainId + ": transaction " + hash + " reverted: " + revertReason(hash));
+      String reason = replayFailure(hash).map(ChainClient::reason).orElse("unknown");
+      throw new IOException("chain " + chainId + ": transaction " + hash + " reverted: " + reason);
     }
     return found.get();
   }
@@ -325,10 +332,6 @@ public final class ChainClient implements AutoCloseable {
     return data.find()
         ? ofRevertData.apply(HexFormat.of().parseHex(data.group(1)))
         : answer.getError().getMessage();
-  }
-
-  private String revertReason(String hash) throws IOException {
-    return replayFailure(hash).map(ChainClient::reason).orElse("unknown");
   }
 
   /** The name of the error with which a transaction reverted, or else the chain node's text. */
@@ -364,12 +367,8 @@ public final class ChainClient implements AutoCloseable {
 
   /** The same as an account. */
   public String call(String from, String to, String data) throws IOException {
-    return view(from, to, data, DefaultBlockParameterName.LATEST);
-  }
-
-  private String view(String from, String to, String data, DefaultBlockParameter block)
-      throws IOException {
-    return view(Transaction.createEthCallTransaction(from, to, data), block);
+    return view(
+        Transaction.createEthCallTransaction(from, to, data), DefaultBlockParameterName.LATEST);
   }
 
   private String view(Transaction call, DefaultBlockParameter block) throws IOException {
@@ -386,17 +385,17 @@ public final class ChainClient implements AutoCloseable {
         || REFUSED.matcher(String.valueOf(answer.getError().getMessage())).find();
   }
 
-  /** Why a transaction of just anybody would fail now, in words; empty if it would not. */
+  /** Why a transaction of any account would fail now, in words; empty if it would not. */
   public Optional<String> refusal(String to, String data) throws IOException {
     return refusal(NOBODY, to, data);
   }
 
-  /** The same for somebody's. */
+  /** The same for one account's. */
   public Optional<String> refusal(String from, String to, String data) throws IOException {
     return refusal(Transaction.createEthCallTransaction(from, to, data));
   }
 
-  /** The same with so much gas: strangers' code may run, and would use all that there is. */
+  /** The same with so much gas: third-party code may run, and would use all that there is. */
   public Optional<String> refusal(String from, String to, String data, BigInteger gas)
       throws IOException {
     return refusal(new Transaction(from, null, null, gas, to, null, data));
@@ -435,7 +434,11 @@ public final class ChainClient implements AutoCloseable {
 
   /** Wei of an account in the newest block. */
   public BigInteger balance(String address) throws IOException {
-    return ok(web3j.ethGetBalance(address, DefaultBlockParameterName.LATEST).send()).getBalance();
+    return balance(address, DefaultBlockParameterName.LATEST);
+  }
+
+  BigInteger balance(String address, DefaultBlockParameter block) throws IOException {
+    return ok(web3j.ethGetBalance(address, block).send()).getBalance();
   }
 
   /** Number of the newest block. */
@@ -462,19 +465,14 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /**
-   * The newest log of one kind that fits, searched backwards in ranges that the node serves.
+   * The logs of one event of a contract.
    *
-   * @param topics numbers behind the kind, as the event declares them
-   * @param fromBlock before which there is nothing to find
+   * @param topics its first indexed arguments, as numbers
    */
-  public Optional<Log> newestLog(
-      String contract, Event event, List<BigInteger> topics, long fromBlock, Predicate<Log> fits)
-      throws IOException {
+  public EventQuery events(String contract, Event event, List<BigInteger> topics) {
     List<String> words = new ArrayList<>(List.of(EventEncoder.encode(event)));
     topics.forEach(topic -> words.add(Numeric.toHexStringWithPrefixZeroPadded(topic, 64)));
-    TimedWait wait = new TimedWait(SEARCH_TIMEOUT, LOG::info, InstantSource.system());
-    return node.logs(BridgeAddress.fromHex(contract), words)
-        .newest(fromBlock, latestBlock(), fits, wait);
+    return new EventQuery(this, node.logs(BridgeAddress.fromHex(contract), words), 0);
   }
 
   /** See {@link EvmNode#logsAnywhere}. */

@@ -1,52 +1,46 @@
 package dev.mallard.evm.client;
 
 import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.TimedWait;
-import dev.mallard.contracts.BridgedToken;
+import dev.mallard.config.Amounts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.List;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 
-/**
- * One chain of a bridge that is being made.
- *
- * @param admin whoever sends transactions there; perhaps not the administrator
- */
-public record ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
-  private static final int COIN_DECIMALS = 18;
+/** A deployment with the account that sends transactions there. */
+public final class ChainEnd extends DeployedChain {
+  private final Wallet admin;
 
-  /** Without the account. */
-  public DeployedChain deployed() {
-    return new DeployedChain(file, chain);
+  public ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
+    super(file, chain);
+    this.admin = admin;
   }
 
-  /** Its contracts. */
-  public ContractViews contracts() {
-    return ContractViews.of(file, chain);
+  /** The account; perhaps not the administrator. */
+  public Wallet admin() {
+    return admin;
   }
 
   /** Whether the account has deployed the contracts, and so may set them up. */
   public boolean isAdmin() throws IOException {
-    return ContractViews.isSame(ask(contracts().outbox().admin()), admin.address());
+    return isSame(ask(outbox().admin()), admin.address());
   }
 
-  /** How many digits of a token, or of the chain's coin, stand behind the point. */
+  /** The decimals of a token; address zero is the native token. */
   public int decimals(BridgeAddress token) throws IOException {
-    if (token.equals(BridgeAddress.ZERO)) {
-      return COIN_DECIMALS;
-    }
-    BridgedToken any = chain.load(BridgedToken::load, token.toHex());
-    return ask(any.decimals()).intValueExact();
+    return token.equals(BridgeAddress.ZERO)
+        ? Amounts.NATIVE_DECIMALS
+        : ask(token(token).decimals()).intValueExact();
   }
 
   /** Whether the first epoch has begun. */
   public boolean hasEpoch() throws IOException {
-    return ask(contracts().registry().epoch()).signum() > 0;
+    return ask(registry().epoch()).signum() > 0;
   }
 
   /**
@@ -57,10 +51,10 @@ public record ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
   public void awaitFinalEpoch(TimedWait wait) throws IOException {
     while (true) {
       try {
-        Registry _ = deployed().finalRegistry();
+        Registry _ = finalRegistry();
         return;
       } catch (IOException notYet) {
-        if (!wait.pause("waiting until the first epoch of chain " + file.id() + " is final")) {
+        if (!wait.pause("waiting until the first epoch of chain " + id() + " is final")) {
           throw new IOException(
               "the first epoch is still not final ("
                   + notYet.getMessage()
@@ -71,24 +65,24 @@ public record ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
     }
   }
 
-  /** Whether it has begun in a final block, from where other chains take it up. */
+  /** Whether it has begun in a final block, from where other chains register it. */
   public boolean hasFinalEpoch() throws IOException {
     try {
-      deployed().finalRegistry();
+      finalRegistry();
       return true;
     } catch (IOException notYet) {
-      chain.latestBlock(); // throws if the chain is away
+      chain().latestBlock(); // throws if the chain is unreachable
       return false;
     }
   }
 
   /** Steps that the account pays for, and that send no native tokens. */
   public TransactionPlan plan(List<Step> steps) {
-    return new TransactionPlan(chain, admin, BigInteger.ZERO, steps);
+    return admin.plan(steps);
   }
 
   /** The account sends a call and waits for it. */
   public Step.Act transaction(Contract to, RemoteFunctionCall<?> call) {
-    return ContractViews.transaction(chain, admin, to, call);
+    return admin.transaction(to, call);
   }
 }

@@ -77,57 +77,7 @@ public record ChainFile(
             listing.publicRpc().filter(url -> !url.equals(Urls.withoutSecrets(rpc))));
   }
 
-  /** Without a gateway. */
-  public ChainFile(
-      RsmId id,
-      URI rpc,
-      BridgeAddress outbox,
-      BridgeAddress inbox,
-      BridgeAddress registry,
-      BridgeAddress bridge,
-      long deploymentBlock,
-      List<BridgeAddress> tokens,
-      ChainProfile profile,
-      ChainListing listing) {
-    this(
-        id,
-        rpc,
-        outbox,
-        inbox,
-        registry,
-        bridge,
-        deploymentBlock,
-        tokens,
-        profile,
-        listing,
-        Optional.empty());
-  }
-
-  /** Without a listing. */
-  public ChainFile(
-      RsmId id,
-      URI rpc,
-      BridgeAddress outbox,
-      BridgeAddress inbox,
-      BridgeAddress registry,
-      BridgeAddress bridge,
-      long deploymentBlock,
-      List<BridgeAddress> tokens,
-      ChainProfile profile) {
-    this(
-        id,
-        rpc,
-        outbox,
-        inbox,
-        registry,
-        bridge,
-        deploymentBlock,
-        tokens,
-        profile,
-        ChainListing.NONE);
-  }
-
-  /** Without overrides. */
+  /** Without overrides, listing and gateway. */
   public ChainFile(
       RsmId id,
       URI rpc,
@@ -137,7 +87,18 @@ public record ChainFile(
       BridgeAddress bridge,
       long deploymentBlock,
       List<BridgeAddress> tokens) {
-    this(id, rpc, outbox, inbox, registry, bridge, deploymentBlock, tokens, ChainProfile.NONE);
+    this(
+        id,
+        rpc,
+        outbox,
+        inbox,
+        registry,
+        bridge,
+        deploymentBlock,
+        tokens,
+        ChainProfile.NONE,
+        ChainListing.NONE,
+        Optional.empty());
   }
 
   /** The same by way of another node. */

@@ -39,12 +39,12 @@ public final class ChainFiles {
    * @throws IOException with all that is wrong
    */
   public static List<ChainFile> read(NodeConfig config) throws IOException {
-    List<Mistake> mistakes = mistakes(config);
-    if (!mistakes.isEmpty()) {
+    ChainFiles files = new ChainFiles(config);
+    if (!files.mistakes.isEmpty()) {
       throw new IOException(
-          mistakes.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
+          files.mistakes.stream().map(Mistake::toString).collect(Collectors.joining("; ")));
     }
-    return List.copyOf(new ChainFiles(config).chains);
+    return List.copyOf(files.chains);
   }
 
   /** All that is wrong with them. */

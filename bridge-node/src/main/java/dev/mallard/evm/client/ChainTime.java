@@ -10,7 +10,15 @@ import java.time.Instant;
 public final class ChainTime {
   private static final long TRANSFER_GAS = 21_000;
 
+  /** The last second of the year 9999: a forged validator set may name any expiry. */
+  private static final BigInteger SECONDS_MAX = BigInteger.valueOf(253_402_300_799L);
+
   private ChainTime() {}
+
+  /** Seconds that a contract reports, cut to what a calendar shows. */
+  public static Instant instant(BigInteger seconds) {
+    return Instant.ofEpochSecond(seconds.min(SECONDS_MAX).longValueExact());
+  }
 
   /** About the timestamp that a block produced now would have, in seconds. */
   public static BigInteger now(ChainClient chain) throws IOException {
@@ -22,7 +30,8 @@ public final class ChainTime {
    * is estimated at the newest block's timestamp. If that time has come and no block shows it, the
    * payer sends itself an empty transfer.
    */
-  public static Step reaching(ChainClient chain, Wallet payer, BigInteger seconds) {
+  public static Step reaching(Wallet payer, BigInteger seconds) {
+    ChainClient chain = payer.chain();
     return new Step(
         "produce a block with an empty transfer, because the chain is idle",
         TRANSFER_GAS,

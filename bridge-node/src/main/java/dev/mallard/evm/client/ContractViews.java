@@ -1,40 +1,22 @@
 package dev.mallard.evm.client;
 
-import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
-import org.web3j.tx.Contract;
 
-/** The contracts of a {@link ChainFile}, to ask their views and to encode what is sent to them. */
-public record ContractViews(
-    Outbox outbox, Inbox inbox, StakeRegistry registry, TokenBridge bridge) {
+/** Reads the views of contracts through their generated wrappers. */
+public final class ContractViews {
+  /** The Outbox's {@code DESTINATIONS_MAX}. */
+  private static final int DESTINATIONS_MAX = 31;
 
-  /** All four. */
-  public static ContractViews of(ChainFile file, ChainClient chain) {
-    return new ContractViews(
-        outbox(file.outbox().toHex(), chain),
-        chain.load(Inbox::load, file.inbox().toHex()),
-        registry(file.registry(), chain),
-        chain.load(TokenBridge::load, file.bridge().toHex()));
-  }
+  private ContractViews() {}
 
-  /** An Outbox that no chain file names. */
-  public static Outbox outbox(String address, ChainClient chain) {
-    return chain.load(Outbox::load, address);
-  }
-
-  /** A StakeRegistry that no chain file names. */
-  public static StakeRegistry registry(BridgeAddress address, ChainClient chain) {
-    return chain.load(StakeRegistry::load, address.toHex());
-  }
-
-  /** What a view answers. */
+  /** What a view returns. */
   public static <T> T ask(RemoteFunctionCall<T> view) throws IOException {
     try {
       return view.send();
@@ -45,20 +27,47 @@ public record ContractViews(
     }
   }
 
-  /** Sends a transaction and waits for it. */
-  public static Step.Act transaction(
-      ChainClient chain, Wallet from, Contract to, RemoteFunctionCall<?> call) {
-    return transaction(chain, from, to, BigInteger.ZERO, call);
+  /** The address that a view returns. */
+  public static BridgeAddress askAddress(RemoteFunctionCall<String> view) throws IOException {
+    return BridgeAddress.fromHex(ask(view));
   }
 
-  /** The same with coins. */
-  public static Step.Act transaction(
-      ChainClient chain, Wallet from, Contract to, BigInteger value, RemoteFunctionCall<?> call) {
-    return () -> chain.transact(from, to.getContractAddress(), value, call.encodeFunctionCall());
+  /**
+   * A view of a contract that need not implement it; empty if it reverts or returns something else.
+   *
+   * @throws IOException if the chain does not answer
+   */
+  public static <T> Optional<T> askIfImplemented(RemoteFunctionCall<T> view) throws IOException {
+    try {
+      return Optional.of(ask(view));
+    } catch (RefusedException reverted) {
+      return Optional.empty();
+    } catch (IOException failed) {
+      if (failed.getCause() instanceof RuntimeException) { // web3j could not decode the result
+        return Optional.empty();
+      }
+      throw failed;
+    }
+  }
+
+  /**
+   * The ids of the connected chains. The list has no length getter: the read behind its end
+   * reverts.
+   */
+  public static List<BigInteger> destinations(Outbox outbox) throws IOException {
+    List<BigInteger> chains = new ArrayList<>();
+    try {
+      while (chains.size() < DESTINATIONS_MAX) {
+        chains.add(ask(outbox.destinations(BigInteger.valueOf(chains.size()))));
+      }
+      return chains;
+    } catch (RefusedException end) {
+      return chains;
+    }
   }
 
   /** Whether an address is not zero. */
-  public static boolean isSomewhere(String address) {
+  public static boolean isNonZero(String address) {
     return !BridgeAddress.fromHex(address).equals(BridgeAddress.ZERO);
   }
 

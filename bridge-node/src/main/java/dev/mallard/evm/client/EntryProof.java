@@ -28,7 +28,7 @@ public final class EntryProof {
 
   public EntryProof(ChainEnd end, Sent sent) {
     this.end = end;
-    this.registry = end.contracts().registry();
+    this.registry = end.registry();
     this.sent = sent;
     this.destination = BigInteger.valueOf(sent.stream().destination().value());
   }
@@ -84,7 +84,7 @@ public final class EntryProof {
 
   /** The entries {@code first..last}. */
   private List<Sent> way(long first, long last) throws IOException {
-    List<Log> logs = end.chain().logs(end.file().outbox().toHex(), Outbox.SENT_EVENT, sent.block());
+    List<Log> logs = end.events(end.outbox(), Outbox.SENT_EVENT).since(sent.block()).all();
     List<Sent> way =
         SentSearch.in(logs, end.file(), destination).stream()
             .filter(one -> one.entry().index() >= first && one.entry().index() <= last)
@@ -101,7 +101,7 @@ public final class EntryProof {
   }
 
   private long count() throws IOException {
-    return ask(end.contracts().outbox().stream(destination)).component1().longValueExact();
+    return ask(end.outbox().stream(destination)).component1().longValueExact();
   }
 
   private boolean isNoted(long count) throws IOException {

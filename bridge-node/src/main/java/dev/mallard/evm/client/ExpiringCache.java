@@ -3,7 +3,7 @@ package dev.mallard.evm.client;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,7 @@ public final class ExpiringCache<K, V> {
   private final long goodNanos;
   private final int entriesMax;
   private final LongSupplier nanoClock;
-  private final Map<K, Entry<V>> entries = new LinkedHashMap<>();
+  private final SequencedMap<K, Entry<V>> entries = new LinkedHashMap<>();
 
   private record Entry<V>(V value, long atNanos) {}
 
@@ -45,10 +45,9 @@ public final class ExpiringCache<K, V> {
   }
 
   private synchronized void put(K key, Entry<V> entry) {
-    entries.remove(key);
-    entries.put(key, entry);
+    entries.putLast(key, entry);
     if (entries.size() > entriesMax) {
-      entries.remove(entries.keySet().iterator().next());
+      entries.pollFirstEntry();
     }
   }
 }

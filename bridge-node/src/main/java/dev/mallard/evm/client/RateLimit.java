@@ -1,5 +1,7 @@
 package dev.mallard.evm.client;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -8,10 +10,16 @@ import java.util.Optional;
 /** A rate limit on payouts; {@code room} can be paid at once. */
 public record RateLimit(BigInteger capacity, BigInteger perSecond, BigInteger room) {
   /** On a token's payouts from one chain; empty if there is none. */
-  public static Optional<RateLimit> read(ContractViews at, BridgeAddress token, BigInteger from)
+  public static Optional<RateLimit> read(DeployedChain at, BridgeAddress token, BigInteger from)
       throws IOException {
-    var limit = ContractViews.ask(at.bridge().limitOf(token.toHex(), from));
+    var limit = ask(at.bridge().limitOf(token.toHex(), from));
     return Optional.of(new RateLimit(limit.component1(), limit.component2(), limit.component3()))
         .filter(set -> set.capacity().signum() != 0);
+  }
+
+  /** Seconds that an amount waits; 0 if it need not. */
+  public BigInteger secondsFor(BigInteger amount) {
+    BigInteger excess = amount.subtract(room).max(BigInteger.ZERO);
+    return excess.add(perSecond).subtract(BigInteger.ONE).divide(perSecond);
   }
 }

@@ -51,13 +51,13 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
 
   /** Reads the destination first: what it has learnt exists on the source by then. */
   public static RemoteSet read(DeployedChain source, DeployedChain destination) throws IOException {
-    var stream = ask(destination.contracts().inbox().stream(source.id()));
+    var stream = ask(destination.inbox().stream(source.number()));
     BigInteger epoch = stream.component3();
-    BigInteger end = ask(destination.contracts().inbox().tableEnd(source.id()));
-    if (!ask(destination.contracts().inbox().stream(source.id())).component3().equals(epoch)) {
+    BigInteger end = ask(destination.inbox().tableEnd(source.number()));
+    if (!ask(destination.inbox().stream(source.number())).component3().equals(epoch)) {
       return read(source, destination); // the expiry may be the next set's
     }
-    BigInteger first = source.firstEpoch(destination.id());
+    BigInteger first = source.firstEpoch(destination.number());
     State state;
     if (epoch.signum() == 0) {
       state = State.MISSING;
@@ -77,10 +77,10 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
 
   /** The set of an epoch in the source's registry; empty if there is none. */
   public static Optional<NamedTable> of(DeployedChain source, BigInteger epoch) throws IOException {
-    if (epoch.signum() == 0 || epoch.compareTo(ask(source.contracts().registry().epoch())) > 0) {
+    if (epoch.signum() == 0 || epoch.compareTo(ask(source.registry().epoch())) > 0) {
       return Optional.empty();
     }
-    return NamedTable.read(source.file().id(), Bytes.wrap(source.tableUpdate(epoch)));
+    return NamedTable.read(source.id(), Bytes.wrap(source.tableUpdate(epoch)));
   }
 
   private static boolean isGenuine(
@@ -91,7 +91,7 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
       return false;
     }
     StakeTable table = genuine.get().table();
-    var held = ask(destination.contracts().inbox().stakeTable(source.id(), epoch));
+    var held = ask(destination.inbox().stakeTable(source.number(), epoch));
     return held.component1().stream()
             .map(BridgeAddress::fromHex)
             .toList()
@@ -112,18 +112,18 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
     if (held.compareTo(genuine) >= 0 || !destination.version().has(REWIND)) {
       return held.equals(genuine);
     }
-    ChainClient chain = destination.chain();
-    ChainFile file = destination.file();
     Log arrival =
         destination
-            .newestLog(file.inbox(), Inbox.TABLETAKENUP_EVENT, source.id())
+            .events(destination.inbox(), Inbox.TABLETAKENUP_EVENT, source.number())
+            .newest()
             .orElseThrow(() ->
                 new IOException(
                     "the RPC of chain "
-                        + file.id()
+                        + destination.id()
                         + " lacks the log of a validator set's arrival: use one that keeps logs"));
-    BigInteger longest = ask(destination.contracts().inbox().tableSecondsMax(source.id()));
-    BigInteger arrivedAt = chain.block(arrival.getBlockNumber().longValueExact()).getTimestamp();
+    BigInteger longest = ask(destination.inbox().tableSecondsMax(source.number()));
+    BigInteger arrivedAt =
+        destination.chain().block(arrival.getBlockNumber().longValueExact()).getTimestamp();
     return held.equals(arrivedAt.add(longest));
   }
 
@@ -135,7 +135,7 @@ public record RemoteSet(State state, BigInteger epoch, BigInteger firstEpoch) {
       return false;
     }
     if (destination.version().has(REWIND)) {
-      return ask(destination.contracts().inbox().recoveryOf(source.id())).component5().signum() > 0;
+      return ask(destination.inbox().recoveryOf(source.number())).component5().signum() > 0;
     }
     Optional<NamedTable> replaced = of(source, first);
     return replaced.isPresent()

@@ -1,6 +1,7 @@
 package dev.mallard.evm.client;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import java.io.IOException;
@@ -24,20 +25,19 @@ public record RemoteSetStatus(
     Optional<BigInteger> replaceableAt) {
 
   /** Asks the chain. */
-  public static RemoteSetStatus read(ChainClient chain, ContractViews contracts, BigInteger remote)
-      throws IOException {
-    Later<BigInteger> now = Later.ask(() -> ChainTime.now(chain));
-    Later<BigInteger> asked = Later.ask(contracts.inbox().tableEnd(remote));
-    ContractsVersion version =
-        ContractsVersion.read(chain.web3j(), contracts.outbox().getContractAddress());
+  public static RemoteSetStatus read(DeployedChain on, BigInteger remote) throws IOException {
+    IoFuture<BigInteger> now = IoFuture.ask(() -> ChainTime.now(on.chain()));
+    IoFuture<BigInteger> asked = IoFuture.ask(on.inbox().tableEnd(remote));
+    ContractsVersion version = on.version();
     Optional<BigInteger> replaceableAt = Optional.empty();
     if (version.has(NOTICE)) {
-      BigInteger readyAt = ContractViews.ask(contracts.outbox().replacementOf(remote)).component2();
+      BigInteger readyAt = ask(on.outbox().replacementOf(remote)).component2();
       replaceableAt = Optional.of(readyAt).filter(seconds -> seconds.signum() > 0);
     }
     BigInteger end = asked.get();
     boolean isExpired = end.signum() > 0 && now.get().compareTo(end) > 0;
-    return new RemoteSetStatus(chain.chainId(), remote, version, end, isExpired, replaceableAt);
+    return new RemoteSetStatus(
+        on.chain().chainId(), remote, version, end, isExpired, replaceableAt);
   }
 
   /** A clause that says when it expired. */

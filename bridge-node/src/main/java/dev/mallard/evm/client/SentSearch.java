@@ -1,5 +1,7 @@
 package dev.mallard.evm.client;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
@@ -23,12 +25,8 @@ import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
 /** Finds entries of one stream in the {@code Sent} logs of its Outbox; keeps none. */
-public final class SentSearch {
+public record SentSearch(DeployedChain source, BigInteger destination) {
   private static final KeccakAccumulator ACCUMULATOR = new KeccakAccumulator();
-
-  private final ChainFile file;
-  private final ChainClient chain;
-  private final BigInteger destination;
 
   /**
    * One entry.
@@ -58,7 +56,7 @@ public final class SentSearch {
       String arguments =
           FunctionEncoder.encodeConstructor(
               List.of(new Uint64(stream.source().value()), forInbox()));
-      return ContractViews.ask(inbox.kept(Hash.sha3(Numeric.hexStringToByteArray(arguments))));
+      return ask(inbox.kept(Hash.sha3(Numeric.hexStringToByteArray(arguments))));
     }
 
     /** As users name it. */
@@ -67,16 +65,9 @@ public final class SentSearch {
     }
   }
 
-  public SentSearch(ChainFile file, ChainClient chain, BigInteger destination) {
-    this.file = file;
-    this.chain = chain;
-    this.destination = destination;
-  }
-
   /** The entry of an ID that a user typed. */
   public static Sent of(MessageId id, DeployedChain source) throws IOException {
-    return new SentSearch(
-            source.file(), source.chain(), BigInteger.valueOf(id.stream().destination().value()))
+    return new SentSearch(source, BigInteger.valueOf(id.stream().destination().value()))
         .at(id.index())
         .orElseThrow(() -> new IOException("message " + id + " has not been sent: check the ID"));
   }
@@ -90,23 +81,22 @@ public final class SentSearch {
 
   /** The entry with an index. */
   public Optional<Sent> at(long index) throws IOException {
-    return newest(List.of(destination, BigInteger.valueOf(index)), sent -> true);
+    return source
+        .events(source.outbox(), Outbox.SENT_EVENT, destination, BigInteger.valueOf(index))
+        .newest()
+        .map(this::read);
   }
 
   /** The newest entry that fits. */
   public Optional<Sent> newest(Predicate<Sent> fits) throws IOException {
-    return newest(List.of(destination), fits);
+    return source
+        .events(source.outbox(), Outbox.SENT_EVENT, destination)
+        .newest(log -> fits.test(read(log)))
+        .map(this::read);
   }
 
-  private Optional<Sent> newest(List<BigInteger> topics, Predicate<Sent> fits) throws IOException {
-    return chain
-        .newestLog(
-            file.outbox().toHex(),
-            Outbox.SENT_EVENT,
-            topics,
-            file.deploymentBlock(),
-            log -> fits.test(read(file, log)))
-        .map(log -> read(file, log));
+  private Sent read(Log log) {
+    return read(source.file(), log);
   }
 
   /** The entry in a {@code Sent} log of a chain. */
@@ -114,20 +104,16 @@ public final class SentSearch {
     Outbox.SentEventResponse sent = Outbox.getSentEventFromLog(log);
     return new Sent(
         new StreamId(file.id(), new RsmId(sent.destination.longValueExact())),
-        entry(sent),
+        new OutboxEntry(
+            sent.index.longValueExact(),
+            Bytes.fromHexString(sent.sender),
+            Bytes.fromHexString(sent.recipient),
+            sent.gasLimit.longValueExact(),
+            sent.flags.intValueExact(),
+            sent.deadline.longValue(),
+            sent.fee,
+            Bytes.wrap(sent.payload)),
         Hash32.of(sent.acc),
         log.getBlockNumber().longValueExact());
-  }
-
-  private static OutboxEntry entry(Outbox.SentEventResponse sent) {
-    return new OutboxEntry(
-        sent.index.longValueExact(),
-        Bytes.fromHexString(sent.sender),
-        Bytes.fromHexString(sent.recipient),
-        sent.gasLimit.longValueExact(),
-        sent.flags.intValueExact(),
-        sent.deadline.longValue(),
-        sent.fee,
-        Bytes.wrap(sent.payload));
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.evm.client;
 
+import dev.mallard.chain.evm.UnconfirmedException;
 import java.io.IOException;
 
 /**
@@ -11,6 +12,11 @@ import java.io.IOException;
  * @param act sends it and waits until it is in a block
  */
 public record Step(String what, long gas, Check isDone, Act act) {
+  /** One that no earlier run can have done. */
+  public Step(String what, long gas, Act act) {
+    this(what, gas, () -> false, act);
+  }
+
   /** Looks at the chain. */
   @FunctionalInterface
   public interface Check {
@@ -23,5 +29,20 @@ public record Step(String what, long gas, Check isDone, Act act) {
   public interface Act {
     /** Returns when it is done. */
     void carryOut() throws IOException;
+
+    /** The same, but a failure is ignored if another account was faster. */
+    default Act unlessPreempted(Check isDoneByOther) {
+      return () -> {
+        try {
+          carryOut();
+        } catch (UnconfirmedException pending) {
+          throw pending;
+        } catch (IOException failure) {
+          if (!isDoneByOther.holds()) {
+            throw failure;
+          }
+        }
+      };
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.evm.client;
 
+import dev.mallard.contracts.BridgedToken;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
+import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * A token's name, symbol and decimals. ERC-20 makes all three optional; a wrapped token has all
@@ -32,30 +34,28 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
   private static final Pattern UNSEEN = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
   private static final int WORD = 32;
-  private static final String NAME = "0x06fdde03";
-  private static final String SYMBOL = "0x95d89b41";
-  private static final String DECIMALS = "0x313ce567";
 
   /**
    * What a token reports; for address zero, what is known of the chain's native token.
    *
    * @throws IOException if the chain does not answer
    */
-  public static TokenMetadata read(ChainFile file, ChainClient chain, BridgeAddress token)
-      throws IOException {
-    if (token.equals(BridgeAddress.ZERO)) {
-      return NativeToken.declared(file);
+  public static TokenMetadata read(DeployedChain on, BridgeAddress address) throws IOException {
+    if (address.equals(BridgeAddress.ZERO)) {
+      return NativeToken.declared(on.file());
     }
+    BridgedToken token = on.token(address);
     return new TokenMetadata(
-        text(ask(chain, token, NAME)),
-        text(ask(chain, token, SYMBOL)),
-        number(ask(chain, token, DECIMALS), 0, DECIMALS_MAX));
+        text(ask(on.chain(), address, token.name())),
+        text(ask(on.chain(), address, token.symbol())),
+        number(ask(on.chain(), address, token.decimals()), 0, DECIMALS_MAX));
   }
 
-  /** Empty if the call reverts. */
-  public static Bytes ask(ChainClient chain, BridgeAddress token, String data) throws IOException {
+  /** What a view returns, undecoded; empty if it reverts. */
+  public static Bytes ask(ChainClient chain, BridgeAddress token, RemoteFunctionCall<?> view)
+      throws IOException {
     try {
-      return Bytes.fromHexString(chain.call(token.toHex(), data));
+      return Bytes.fromHexString(chain.call(token.toHex(), view.encodeFunctionCall()));
     } catch (RefusedException notImplemented) {
       return Bytes.EMPTY;
     } catch (IllegalArgumentException notHex) {

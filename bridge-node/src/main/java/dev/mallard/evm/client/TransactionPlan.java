@@ -10,11 +10,16 @@ import java.util.function.Consumer;
 /**
  * Steps on one chain that one account pays for, in order.
  *
- * @param value coins that go with them, beside the gas
+ * @param value wei that go with them, beside the gas
  */
-public record TransactionPlan(ChainClient chain, Wallet payer, BigInteger value, List<Step> steps) {
+public record TransactionPlan(Wallet payer, BigInteger value, List<Step> steps) {
   public TransactionPlan {
     steps = List.copyOf(steps);
+  }
+
+  /** Where they are sent. */
+  public ChainClient chain() {
+    return payer.chain();
   }
 
   /** The steps that no earlier run has done. */
@@ -25,13 +30,13 @@ public record TransactionPlan(ChainClient chain, Wallet payer, BigInteger value,
         open.add(step);
       }
     }
-    return new TransactionPlan(chain, payer, open.isEmpty() ? BigInteger.ZERO : value, open);
+    return new TransactionPlan(payer, open.isEmpty() ? BigInteger.ZERO : value, open);
   }
 
-  /** What all steps take at the chain's present price, in wei, with the coins that go with them. */
+  /** What all steps take at the chain's present price, in wei, with their value. */
   public BigInteger cost() throws IOException {
     long gas = steps.stream().mapToLong(Step::gas).sum();
-    return chain.feePerGas().multiply(BigInteger.valueOf(gas)).add(value);
+    return chain().feePerGas().multiply(BigInteger.valueOf(gas)).add(value);
   }
 
   /**

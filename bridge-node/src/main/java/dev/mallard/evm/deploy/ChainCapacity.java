@@ -7,8 +7,7 @@ import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.evm.BundleLimitsReader;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainEnd;
-import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -64,8 +63,8 @@ public final class ChainCapacity {
    * is already connected passes: its limits are fixed.
    */
   public static void requireConnectable(ChainEnd left, ChainEnd right) throws IOException {
-    var _ = choose(left.file(), left.chain(), right.chain());
-    var _ = choose(right.file(), right.chain(), left.chain());
+    var _ = choose(left, right.chain());
+    var _ = choose(right, left.chain());
   }
 
   /**
@@ -74,7 +73,7 @@ public final class ChainCapacity {
    */
   public static void requireConnectable(ChainEnd here, RsmId ledger, int validators)
       throws IOException {
-    if (!isConnected(here.contracts(), BigInteger.valueOf(ledger.value()))) {
+    if (!isConnected(here, BigInteger.valueOf(ledger.value()))) {
       requireVersion1(
           here.chain(),
           new DeliveryBudget(Math.max(validators, LEDGER_VALIDATORS)),
@@ -85,40 +84,44 @@ public final class ChainCapacity {
   /**
    * Empty if the stream is already connected; throws if its source cannot record limits that fit.
    */
-  public static Optional<Choice> choose(ChainFile file, ChainClient source, ChainClient destination)
+  public static Optional<Choice> choose(DeployedChain source, ChainClient destination)
       throws IOException {
-    ContractViews contracts = ContractViews.of(file, source);
     BigInteger remote = BigInteger.valueOf(destination.chainId());
-    if (isConnected(contracts, remote)) {
+    if (isConnected(source, remote)) {
       return Optional.empty();
     }
     DeliveryBudget budget =
-        new DeliveryBudget(ask(contracts.registry().validatorsMax()).intValueExact());
-    if (BundleLimitsReader.isVersion1(String.valueOf(source.code(file.outbox().toHex())))) {
+        new DeliveryBudget(ask(source.registry().validatorsMax()).intValueExact());
+    if (hasVersion1Limits(source)) {
       requireVersion1(
           destination,
           budget,
           "the largest bundle of chain "
-              + file.id()
+              + source.id()
               + ", whose version 1 Outbox cannot lower its bundle limits,");
       return Optional.of(new Choice(BundleLimits.V1, BundleLimits.V1));
     }
-    require(destination, budget.transactionGasMin(), "the largest entry of chain " + file.id());
-    BundleLimits recorded = recorded(contracts, remote);
+    require(destination, budget.transactionGasMin(), "the largest entry of chain " + source.id());
+    BundleLimits recorded = recorded(source, remote);
     long bytesMax = destination.profile().transactionBytesMax();
     BundleLimits fitting =
         budget
             .fit(recorded, destination.profile().transactionGasMax())
             .flatMap(limits -> budget.fitBytes(limits, bytesMax))
             .orElseThrow(
-                () -> tooLong(destination, bytesMax, "the largest entry of chain " + file.id()));
+                () -> tooLong(destination, bytesMax, "the largest entry of chain " + source.id()));
     return Optional.of(new Choice(recorded, fitting));
   }
 
+  /** Whether the Outbox predates recorded limits. */
+  public static boolean hasVersion1Limits(DeployedChain on) throws IOException {
+    return BundleLimitsReader.isVersion1(
+        String.valueOf(on.chain().code(on.file().outbox().toHex())));
+  }
+
   /** The limits that an Outbox, later than version 1, has for a stream. */
-  public static BundleLimits recorded(ContractViews contracts, BigInteger remote)
-      throws IOException {
-    var limits = ask(contracts.outbox().limits(remote));
+  public static BundleLimits recorded(DeployedChain on, BigInteger remote) throws IOException {
+    var limits = ask(on.outbox().limits(remote));
     return new BundleLimits(
         limits.component2().intValueExact(),
         limits.component3().intValueExact(),
@@ -146,8 +149,8 @@ public final class ChainCapacity {
   }
 
   /** Adding a source to the Inbox also connects the Outbox's stream to that chain. */
-  public static boolean isConnected(ContractViews contracts, BigInteger remote) throws IOException {
-    return ask(contracts.inbox().stream(remote)).component3().signum() > 0;
+  public static boolean isConnected(DeployedChain on, BigInteger remote) throws IOException {
+    return ask(on.inbox().stream(remote)).component3().signum() > 0;
   }
 
   private static void require(ChainClient destination, long needed, String what)

@@ -3,6 +3,7 @@ package dev.mallard.evm.deploy;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.askAddress;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.DeployedChain;
@@ -80,7 +81,7 @@ public final class ConnectionComparison {
       DeployedChain one, DeployedChain other, boolean withAccumulators) throws IOException {
     List<Finding> findings = new ArrayList<>(DeploymentCheck.run(one));
     findings.addAll(DeploymentCheck.run(other));
-    if (one.id().equals(other.id())) {
+    if (one.number().equals(other.number())) {
       findings.add(
           new Finding(
               Severity.ERROR,
@@ -115,19 +116,18 @@ public final class ConnectionComparison {
   }
 
   private void compareOutbox() throws IOException {
-    if (source.firstEpoch(destination.id()).signum() == 0) {
+    if (source.firstEpoch(destination.number()).signum() == 0) {
       add(Severity.INCOMPLETE, "the Outbox has not opened it", CONNECT);
       return;
     }
-    BridgeAddress inbox =
-        BridgeAddress.fromHex(ask(source.contracts().outbox().inboxAt(destination.id())));
-    BridgeAddress outbox = source.outboxAt(destination.id());
+    BridgeAddress inbox = askAddress(source.outbox().inboxAt(destination.number()));
+    BridgeAddress outbox = source.outboxAt(destination.number());
     requireSame("Inbox", inbox, destination.file().inbox());
     requireSame("Outbox", outbox, destination.file().outbox());
     if (!outbox.equals(BridgeAddress.ZERO)) {
       if (!destination.version().has(OPENING)
-          || (destination.firstEpoch(source.id()).signum() > 0
-              && destination.outboxAt(source.id()).equals(BridgeAddress.ZERO))) {
+          || (destination.firstEpoch(source.number()).signum() > 0
+              && destination.outboxAt(source.number()).equals(BridgeAddress.ZERO))) {
         add(
             Severity.ERROR,
             "chain " + source.id() + " uses the digest of version 2, and the other that of 1",
@@ -145,7 +145,7 @@ public final class ConnectionComparison {
   }
 
   private void compareBridge() throws IOException {
-    BridgeAddress peer = source.peer(destination.id());
+    BridgeAddress peer = source.peer(destination.number());
     if (peer.equals(BridgeAddress.ZERO)) {
       add(
           Severity.WARNING,
@@ -195,8 +195,8 @@ public final class ConnectionComparison {
     if (!destination.version().has(REWIND)) {
       return;
     }
-    Inbox inbox = destination.contracts().inbox();
-    BigInteger longest = ask(inbox.tableSecondsMax(source.id()));
+    Inbox inbox = destination.inbox();
+    BigInteger longest = ask(inbox.tableSecondsMax(source.number()));
     if (longest.compareTo(ask(inbox.TABLE_SECONDS_MAX())) > 0) {
       add(
           Severity.WARNING,
@@ -208,12 +208,12 @@ public final class ConnectionComparison {
   }
 
   private void compareAccumulator() throws IOException {
-    var taken = ask(destination.contracts().inbox().stream(source.id()));
+    var taken = ask(destination.inbox().stream(source.number()));
     BigInteger count = taken.component1();
     if (count.signum() == 0) {
       return;
     }
-    var sent = ask(source.contracts().outbox().stream(destination.id()));
+    var sent = ask(source.outbox().stream(destination.number()));
     String held = "the Inbox's accumulator after " + count + " entries";
     if (count.compareTo(sent.component1()) > 0) {
       add(
@@ -238,7 +238,7 @@ public final class ConnectionComparison {
 
   private Optional<byte[]> formerAccumulator(BigInteger count) throws IOException {
     try {
-      return new SentSearch(source.file(), source.chain(), destination.id())
+      return new SentSearch(source, destination.number())
           .at(count.longValue())
           .map(sent -> sent.acc().toBytes());
     } catch (IOException pruned) {

@@ -1,7 +1,7 @@
 package dev.mallard.evm.deploy;
 
 import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.isSomewhere;
+import static dev.mallard.evm.client.ContractViews.isNonZero;
 
 import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.Inbox;
@@ -9,9 +9,8 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
-import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
@@ -26,52 +25,29 @@ import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.abi.datatypes.generated.Uint96;
-import org.web3j.crypto.ContractUtils;
 import org.web3j.crypto.Keys;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 
 /**
- * Brings Mallard's contracts onto a chain. Where they will be follows from the account's next
- * transactions, so their {@link ChainFile} is there before the first of them, and whoever was
- * interrupted goes on by it.
+ * Deploys Mallard's contracts on a chain. Where they will be follows from the account's next
+ * transactions, so their {@link ChainFile} is there before the first of them, and an interrupted
+ * run resumes from it.
+ *
+ * @param end with a file made by {@link #plan}, now or in an earlier run
+ * @param guardian who may pause the bridge for a while
+ * @param rules of the StakeRegistry
  */
-public final class ContractDeployment {
+public record ContractDeployment(
+    ChainEnd end, String guardian, RegistryRules rules, Safeguards safeguards) {
   private static final int CONTRACTS = 4;
-
-  private final ChainFile file;
-  private final ChainClient chain;
-  private final Wallet admin;
-  private final String guardian;
-  private final RegistryRules rules;
-  private final Safeguards safeguards;
-
-  /**
-   * @param file made by {@link #plan}, now or in an earlier run
-   * @param guardian who may pause the bridge for a while
-   * @param rules of the StakeRegistry
-   */
-  public ContractDeployment(
-      ChainFile file,
-      ChainClient chain,
-      Wallet admin,
-      String guardian,
-      RegistryRules rules,
-      Safeguards safeguards) {
-    this.safeguards = safeguards;
-    this.file = file;
-    this.chain = chain;
-    this.admin = admin;
-    this.guardian = guardian;
-    this.rules = rules;
-  }
 
   /** Where the contracts will be if this account deploys them next. */
   public static ChainFile plan(ChainClient chain, URI rpc, Wallet admin, List<BridgeAddress> tokens)
       throws IOException {
     List<BridgeAddress> places = new ArrayList<>();
     for (int i = 0; i < CONTRACTS; i++) {
-      places.add(place(admin, admin.nonce().add(BigInteger.valueOf(i))));
+      places.add(admin.contractAt(admin.nonce().add(BigInteger.valueOf(i))));
     }
     return new ChainFile(
         new RsmId(chain.chainId()),
@@ -88,34 +64,31 @@ public final class ContractDeployment {
    * Whether an earlier release stopped this account's deployment before its last contract. Such a
    * deployment was never usable, and versions cannot be mixed, so it must begin again.
    */
-  public static boolean isAbandoned(ChainFile file, ChainClient chain, Wallet admin)
-      throws IOException {
-    Outbox outbox = ContractViews.of(file, chain).outbox();
-    return isVersion1(file, chain)
-        && !chain.hasCode(file.bridge().toHex())
-        && !isSomewhere(ask(outbox.inbox()))
-        && ContractViews.isSame(ask(outbox.admin()), admin.address());
+  public static boolean isAbandoned(ChainEnd end) throws IOException {
+    return isVersion1(end)
+        && !end.has(end.bridge())
+        && !isNonZero(ask(end.outbox().inbox()))
+        && end.isAdmin();
   }
 
-  private static boolean isVersion1(ChainFile file, ChainClient chain) throws IOException {
-    return chain.hasCode(file.outbox().toHex())
-        && !new DeployedChain(file, chain).version().protectsHolders();
+  private static boolean isVersion1(ChainEnd end) throws IOException {
+    return end.has(end.outbox()) && !end.version().protectsHolders();
   }
 
   /** What the contracts that are not there yet will keep permanently, in words. */
   public List<String> describePermanent() throws IOException {
     List<String> lines = new ArrayList<>();
-    if (!chain.hasCode(file.bridge().toHex())) {
+    if (!end.has(end.bridge())) {
       lines.add(
           "the administrator is "
-              + Keys.toChecksumAddress(admin.address())
+              + Keys.toChecksumAddress(end.admin().address())
               + " until it hands over");
       lines.add(
           "the guardian is "
               + Keys.toChecksumAddress(guardian)
               + " until the administrator names another");
     }
-    if (!chain.hasCode(file.registry().toHex())) {
+    if (!end.has(end.registry())) {
       lines.addAll(rules.describe());
     }
     return lines;
@@ -123,7 +96,7 @@ public final class ContractDeployment {
 
   /** The safeguards in words, while no earlier run can have set others. */
   public List<String> describeSafeguards() throws IOException {
-    return chain.hasCode(file.outbox().toHex())
+    return end.has(end.outbox())
         ? List.of()
         : List.of(safeguards.describeNotice(), safeguards.describeStakeRules(rules.stakePlace()));
   }
@@ -132,7 +105,7 @@ public final class ContractDeployment {
   public TransactionPlan work() throws IOException {
     boolean isElsewhere = rules.stakePlace() == RegistryRules.StakePlace.STAKING_MODULE;
     BridgeAddress staking = isElsewhere ? fifthPlace() : BridgeAddress.ZERO;
-    ContractViews contracts = ContractViews.of(file, chain);
+    ChainFile file = end.file();
     Address outbox = new Address(file.outbox().toHex());
     Address inbox = new Address(file.inbox().toHex());
     Address guards = new Address(guardian);
@@ -164,8 +137,8 @@ public final class ContractDeployment {
     if (isElsewhere) {
       steps.add(deploy("CosmosStaking", 250_000, staking, CosmosStaking.BINARY, List.of()));
     }
-    if (!isVersion1(file, chain)) {
-      steps.addAll(settings(contracts));
+    if (!isVersion1(end)) {
+      steps.addAll(settings());
     } else if (!safeguards.equals(Safeguards.DEFAULT)) {
       throw new IOException(
           "these contracts are version 1, which has no notice, stake limits or admission: leave"
@@ -175,21 +148,17 @@ public final class ContractDeployment {
         new Step(
             "tell the Outbox who writes receipts and validator sets",
             90_000,
-            () ->
-                chain.hasCode(file.outbox().toHex())
-                    && isSomewhere(ask(contracts.outbox().inbox())),
-            ContractViews.transaction(
-                chain,
-                admin,
-                contracts.outbox(),
-                contracts.outbox().setWriters(file.inbox().toHex(), file.registry().toHex()))));
-    return new TransactionPlan(chain, admin, BigInteger.ZERO, steps);
+            () -> end.has(end.outbox()) && isNonZero(ask(end.outbox().inbox())),
+            end.transaction(
+                end.outbox(),
+                end.outbox().setWriters(file.inbox().toHex(), file.registry().toHex()))));
+    return end.plan(steps);
   }
 
   /** They precede the writers, without which no epoch begins and no chain is connected. */
-  private List<Step> settings(ContractViews contracts) {
-    Outbox outbox = contracts.outbox();
-    StakeRegistry registry = contracts.registry();
+  private List<Step> settings() {
+    Outbox outbox = end.outbox();
+    StakeRegistry registry = end.registry();
     List<Step> steps = new ArrayList<>();
     if (!safeguards.notice().equals(Safeguards.DEFAULT.notice())) {
       BigInteger notice = BigInteger.valueOf(safeguards.notice().toSeconds());
@@ -216,8 +185,8 @@ public final class ContractDeployment {
         setting(
             "tell the Outbox which TokenBridge may hold and cancel payouts",
             outbox,
-            outbox.setBridge(file.bridge().toHex()),
-            () -> isSomewhere(ask(outbox.bridge()))));
+            outbox.setBridge(end.file().bridge().toHex()),
+            () -> isNonZero(ask(outbox.bridge()))));
     return steps;
   }
 
@@ -228,29 +197,21 @@ public final class ContractDeployment {
   }
 
   private Step setting(String what, Contract to, RemoteFunctionCall<?> call, Step.Check isSet) {
-    return new Step(
-        what,
-        80_000,
-        () -> chain.hasCode(to.getContractAddress()) && isSet.holds(),
-        ContractViews.transaction(chain, admin, to, call));
+    return new Step(what, 80_000, () -> end.has(to) && isSet.holds(), end.transaction(to, call));
   }
 
   /**
    * Where the contract is that follows those of the file; it follows from where the first one is.
    */
   private BridgeAddress fifthPlace() throws IOException {
-    for (BigInteger nonce = admin.nonce();
+    for (BigInteger nonce = end.admin().nonce();
         nonce.signum() >= 0;
         nonce = nonce.subtract(BigInteger.ONE)) {
-      if (place(admin, nonce).equals(file.outbox())) {
-        return place(admin, nonce.add(BigInteger.valueOf(CONTRACTS)));
+      if (end.admin().contractAt(nonce).equals(end.file().outbox())) {
+        return end.admin().contractAt(nonce.add(BigInteger.valueOf(CONTRACTS)));
       }
     }
     throw otherAccount();
-  }
-
-  private static BridgeAddress place(Wallet admin, BigInteger nonce) {
-    return BridgeAddress.fromHex(ContractUtils.generateContractAddress(admin.address(), nonce));
   }
 
   @SuppressWarnings("rawtypes") // as web3j's encoder takes them
@@ -259,23 +220,19 @@ public final class ContractDeployment {
     return new Step(
         "deploy the " + name,
         gas,
-        () -> chain.hasCode(place.toHex()),
+        () -> end.chain().hasCode(place.toHex()),
         () -> {
-          requireNext(place);
-          chain.deploy(admin, binary, arguments);
+          if (!end.admin().contractAt(end.admin().nonce()).equals(place)) {
+            throw otherAccount();
+          }
+          end.chain().deploy(end.admin(), binary, arguments);
         });
-  }
-
-  private void requireNext(BridgeAddress place) throws IOException {
-    if (!place(admin, admin.nonce()).equals(place)) {
-      throw otherAccount();
-    }
   }
 
   private IOException otherAccount() {
     return new IOException(
         "account "
-            + admin.address()
+            + end.admin().address()
             + " did not start this deployment, or has sent other transactions since; restart with another file");
   }
 }

@@ -2,15 +2,15 @@ package dev.mallard.evm.deploy;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.isSomewhere;
-import static dev.mallard.evm.client.PinnedChain.askIfImplemented;
+import static dev.mallard.evm.client.ContractViews.askIfImplemented;
+import static dev.mallard.evm.client.ContractViews.isNonZero;
+import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.deploy.ConnectionComparison.Finding;
 import dev.mallard.evm.deploy.ConnectionComparison.Severity;
@@ -19,11 +19,9 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
@@ -36,13 +34,11 @@ public final class DeploymentCheck {
 
   private final DeployedChain side;
   private final ChainFile file;
-  private final ContractViews contracts;
   private final List<Finding> findings = new ArrayList<>();
 
   private DeploymentCheck(DeployedChain side) {
     this.side = side;
     this.file = side.file();
-    this.contracts = side.contracts();
   }
 
   /**
@@ -106,31 +102,31 @@ public final class DeploymentCheck {
 
   /** Each of these three views exists in one contract only, which tells the contracts apart. */
   private void checkPointers() throws IOException {
-    requireKind("outbox", file.outbox(), "Outbox", contracts.outbox().source());
-    requireKind("inbox", file.inbox(), "Inbox", contracts.inbox().destination());
-    requireKind("bridge", file.bridge(), "TokenBridge", contracts.bridge().chain());
+    requireKind("outbox", file.outbox(), "Outbox", side.outbox().source());
+    requireKind("inbox", file.inbox(), "Inbox", side.inbox().destination());
+    requireKind("bridge", file.bridge(), "TokenBridge", side.bridge().chain());
     if (!findings.isEmpty()) {
       return;
     }
-    if (!isSomewhere(ask(contracts.outbox().inbox()))) {
+    if (!isNonZero(ask(side.outbox().inbox()))) {
       add(Severity.ERROR, "the deployment is unfinished", "repeat `mallard deploy`");
       return;
     }
-    requireSame("Outbox's inbox", contracts.outbox().inbox(), file.inbox());
-    requireSame("Outbox's registry", contracts.outbox().registry(), file.registry());
-    requireSame("Inbox's outbox", contracts.inbox().outbox(), file.outbox());
-    requireSame("StakeRegistry's outbox", contracts.registry().outbox(), file.outbox());
-    requireSame("TokenBridge's outbox", contracts.bridge().outbox(), file.outbox());
-    requireSame("TokenBridge's inbox", contracts.bridge().inbox(), file.inbox());
-    if (side.version().has(NOTICE) && isSomewhere(ask(contracts.outbox().bridge()))) {
-      requireSame("Outbox's bridge", contracts.outbox().bridge(), file.bridge());
+    requireSame("Outbox's inbox", side.outbox().inbox(), file.inbox());
+    requireSame("Outbox's registry", side.outbox().registry(), file.registry());
+    requireSame("Inbox's outbox", side.inbox().outbox(), file.outbox());
+    requireSame("StakeRegistry's outbox", side.registry().outbox(), file.outbox());
+    requireSame("TokenBridge's outbox", side.bridge().outbox(), file.outbox());
+    requireSame("TokenBridge's inbox", side.bridge().inbox(), file.inbox());
+    if (side.version().has(NOTICE) && isNonZero(ask(side.outbox().bridge()))) {
+      requireSame("Outbox's bridge", side.outbox().bridge(), file.bridge());
     }
   }
 
   private void requireKind(
       String key, BridgeAddress place, String contract, RemoteFunctionCall<BigInteger> chainId)
       throws IOException {
-    if (!askIfImplemented(chainId).equals(Optional.of(side.id()))) {
+    if (!askIfImplemented(chainId).equals(Optional.of(side.number()))) {
       add(Severity.ERROR, key + " " + place.toHex() + " is no " + contract, CORRECT);
     }
   }
@@ -144,12 +140,8 @@ public final class DeploymentCheck {
   }
 
   private void checkCouncils() throws IOException {
-    Set<String> admins = new LinkedHashSet<>();
-    admins.add(ask(contracts.outbox().admin()));
-    admins.add(ask(contracts.inbox().admin()));
-    admins.add(ask(contracts.bridge().admin()));
     ChainClient chain = side.chain();
-    for (String admin : admins) {
+    for (String admin : side.admins()) {
       if (!chain.isContract(admin)) {
         continue;
       }
@@ -158,7 +150,7 @@ public final class DeploymentCheck {
           askIfImplemented(council.delaySeconds()).isPresent()
               ? askIfImplemented(council.registry())
               : Optional.empty();
-      if (registry.isPresent() && !ContractViews.isSame(registry.get(), file.registry().toHex())) {
+      if (registry.isPresent() && !isSame(registry.get(), file.registry().toHex())) {
         add(
             Severity.ERROR,
             "the administrator " + admin + " is the council of another registry, " + registry.get(),
@@ -168,14 +160,14 @@ public final class DeploymentCheck {
   }
 
   private void checkSafeguards() throws IOException {
-    StakeRegistry registry = contracts.registry();
+    StakeRegistry registry = side.registry();
     RegistryRules.StakePlace place =
-        isSomewhere(ask(registry.stakeModule()))
+        isNonZero(ask(registry.stakeModule()))
             ? RegistryRules.StakePlace.STAKING_MODULE
             : RegistryRules.StakePlace.REGISTRY;
     Safeguards found =
         new Safeguards(
-            seconds(ask(contracts.outbox().noticeSeconds())),
+            seconds(ask(side.outbox().noticeSeconds())),
             ask(registry.stakeFloor()),
             seconds(ask(registry.growthSeconds())),
             ask(registry.needsAdmission()));
@@ -188,7 +180,7 @@ public final class DeploymentCheck {
     for (String shortened : delays) {
       add(Severity.WARNING, shortened, "bridge nothing of value");
     }
-    if (!isSomewhere(ask(contracts.outbox().bridge()))) {
+    if (!isNonZero(ask(side.outbox().bridge()))) {
       add(
           Severity.WARNING,
           "the Outbox does not name the TokenBridge, which can neither prolong a pause nor cancel",

@@ -1,6 +1,8 @@
 package dev.mallard.evm.gateway;
 
 import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.config.Eip55;
@@ -60,11 +62,7 @@ public final class GatewayContract {
    * @throws IOException if it names none, or another contract
    */
   public static GatewayContract open(DeployedChain side) throws IOException {
-    Optional<GatewayContract> found = find(side);
-    if (found.isEmpty()) {
-      throw new IOException(absence(side.file()));
-    }
-    return found.get();
+    return find(side).orElseThrow(() -> new IOException(absence(side.file())));
   }
 
   /** The same; empty if the file names none, or another contract. */
@@ -110,11 +108,7 @@ public final class GatewayContract {
    * so an interrupted run leaves at most an unused contract.
    */
   public static Step installation(ChainEnd end, Recorder recorder) {
-    return new Step(
-        "deploy the ERC-7786 gateway",
-        DEPLOY_GAS,
-        () -> false,
-        () -> recorder.record(install(end)));
+    return new Step("deploy the ERC-7786 gateway", DEPLOY_GAS, () -> recorder.record(install(end)));
   }
 
   /** The same at once; the chain file that names it. */
@@ -148,7 +142,7 @@ public final class GatewayContract {
 
   /** Its chain. */
   public RsmId chain() {
-    return side.file().id();
+    return side.id();
   }
 
   /** Where it is. */
@@ -168,8 +162,7 @@ public final class GatewayContract {
 
   /** The gateway that is linked for another chain. */
   Optional<BridgeAddress> linked(RsmId other) throws IOException {
-    BridgeAddress linked =
-        BridgeAddress.fromHex(ask(contract.links(BigInteger.valueOf(other.value()))));
+    BridgeAddress linked = askAddress(contract.links(BigInteger.valueOf(other.value())));
     return Optional.of(linked).filter(address -> !address.equals(BridgeAddress.ZERO));
   }
 
@@ -185,7 +178,7 @@ public final class GatewayContract {
    */
   public TransactionPlan deposit(Wallet payer, BridgeAddress app, BigInteger wei)
       throws IOException {
-    if (!side.chain().hasCode(app.toHex()) && !ContractViews.isSame(app.toHex(), payer.address())) {
+    if (!side.chain().hasCode(app.toHex()) && !isSame(app.toHex(), payer.address())) {
       throw new IOException(
           Eip55.checksummed(app)
               + " is no contract on chain "
@@ -236,14 +229,13 @@ public final class GatewayContract {
             + " on chain "
             + other.chain(),
         BigInteger.ZERO,
-        contract.link(other.side.id(), other.address().toHex()));
+        contract.link(other.side.number(), other.address().toHex()));
   }
 
   private TransactionPlan work(
       Wallet payer, String what, BigInteger wei, RemoteFunctionCall<?> call) {
-    Step.Act act = ContractViews.transaction(side.chain(), payer, contract, wei, call);
-    return new TransactionPlan(
-        side.chain(), payer, wei, List.of(new Step(what, CALL_GAS, () -> false, act)));
+    Step.Act act = () -> payer.send(contract, wei, call);
+    return new TransactionPlan(payer, wei, List.of(new Step(what, CALL_GAS, act)));
   }
 
   DeployedChain side() {

@@ -137,8 +137,7 @@ public final class GatewayLink {
     List<TransactionPlan> works = new ArrayList<>();
     for (Half half : open) {
       for (ChainEnd end : ends) {
-        if (end.file().id().equals(half.here().chain())
-            && half.here().isAdministeredBy(end.admin())) {
+        if (end.id().equals(half.here().chain()) && half.here().isAdministeredBy(end.admin())) {
           works.add(half.here().linking(end.admin(), half.there()));
         }
       }

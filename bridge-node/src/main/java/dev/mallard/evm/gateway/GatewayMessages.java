@@ -6,8 +6,10 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.config.Eip55;
 import dev.mallard.contracts.Gateway;
-import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
+import dev.mallard.evm.client.EventQuery;
+import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
@@ -40,7 +42,7 @@ public final class GatewayMessages {
 
   private final GatewayContract gateway;
   private final Gateway contract;
-  private final ChainClient chain;
+  private final DeployedChain side;
 
   /** The two applications of a message. */
   public record Parties(BridgeAddress sender, BridgeAddress recipient) {
@@ -70,17 +72,11 @@ public final class GatewayMessages {
    */
   public record Failed(MessageId id, Parties parties, String reason, boolean isVoid) {}
 
-  /** Reads a log; empty if it does not belong in the result. */
-  @FunctionalInterface
-  private interface Reader<T> {
-    Optional<T> read(Log log) throws IOException;
-  }
-
   /** Of one gateway. */
   public GatewayMessages(GatewayContract gateway) {
     this.gateway = gateway;
     this.contract = gateway.wrapper();
-    this.chain = gateway.side().chain();
+    this.side = gateway.side();
   }
 
   /**
@@ -90,9 +86,7 @@ public final class GatewayMessages {
    */
   public List<Unpaid> unpaid(long blocks, Optional<BridgeAddress> app) throws IOException {
     return newest(
-        Gateway.PAYMENTDUE_EVENT,
-        List.of(),
-        firstOf(blocks),
+        recent(Gateway.PAYMENTDUE_EVENT, blocks),
         LISTED_MAX,
         log -> {
           var due = Gateway.getPaymentDueEventFromLog(log);
@@ -113,9 +107,7 @@ public final class GatewayMessages {
   /** The same for failed messages. */
   public List<Failed> failed(long blocks, Optional<BridgeAddress> app) throws IOException {
     return newest(
-        Gateway.MESSAGEFAILED_EVENT,
-        List.of(),
-        firstOf(blocks),
+        recent(Gateway.MESSAGEFAILED_EVENT, blocks),
         LISTED_MAX,
         log -> {
           var failure = Gateway.getMessageFailedEventFromLog(log);
@@ -148,10 +140,7 @@ public final class GatewayMessages {
       }
       BigInteger bytes = BigInteger.valueOf(due.envelope.length - ADDRESSES_BYTES);
       BigInteger fee = ask(contract.quote(due.destination, due.gas, bytes));
-      String call =
-          contract
-              .pay(due.sendId, due.destination, due.gas, due.envelope, fee)
-              .encodeFunctionCall();
+      var call = contract.pay(due.sendId, due.destination, due.gas, due.envelope, fee);
       total = total.add(fee);
       steps.add(
           new Step(
@@ -162,12 +151,9 @@ public final class GatewayMessages {
                   + " on chain "
                   + due.destination,
               PAY_GAS,
-              () -> false,
-              () ->
-                  sent.accept(
-                      idIn(chain.transact(payer, contract.getContractAddress(), fee, call)))));
+              () -> sent.accept(idIn(payer.send(contract, fee, call)))));
     }
-    return new TransactionPlan(chain, payer, total, steps);
+    return new TransactionPlan(payer, total, steps);
   }
 
   /**
@@ -176,7 +162,7 @@ public final class GatewayMessages {
    * @throws IOException if it is not stored, or would fail again
    */
   public TransactionPlan retry(Wallet payer, MessageId id) throws IOException {
-    List<Gateway.MessageFailedEventResponse> stored = stored(id, deploymentBlock());
+    List<Gateway.MessageFailedEventResponse> stored = stored(id, side.file().deploymentBlock());
     if (stored.isEmpty()) {
       throw new IOException(
           "the gateway of chain "
@@ -186,22 +172,14 @@ public final class GatewayMessages {
               + " to retry: it has run, has not arrived, is void, or is no gateway message; see `mallard gateway status`");
     }
     var failure = stored.getFirst();
-    String call =
-        contract
-            .retry(failure.source, failure.index, failure.entryHash, failure.envelope)
-            .encodeFunctionCall();
-    Optional<String> refusal = chain.refusal(payer.address(), contract.getContractAddress(), call);
+    var call = contract.retry(failure.source, failure.index, failure.entryHash, failure.envelope);
+    Optional<String> refusal = payer.refusal(contract, call);
     if (refusal.isPresent()) {
       throw new IOException(
           "message " + id + " stays stored, because it would fail again: " + refusal.get());
     }
-    Step step =
-        new Step(
-            "retry message " + id + ", " + Parties.of(failure.envelope),
-            RETRY_GAS,
-            () -> false,
-            () -> chain.transact(payer, contract.getContractAddress(), BigInteger.ZERO, call));
-    return new TransactionPlan(chain, payer, BigInteger.ZERO, List.of(step));
+    String what = "retry message " + id + ", " + Parties.of(failure.envelope);
+    return payer.plan(List.of(new Step(what, RETRY_GAS, payer.transaction(contract, call))));
   }
 
   /**
@@ -216,10 +194,10 @@ public final class GatewayMessages {
   /** At most one. After a rewind, forged entries share the genuine one's ID. */
   private List<Gateway.MessageFailedEventResponse> stored(MessageId id, long fromBlock)
       throws IOException {
+    BigInteger source = BigInteger.valueOf(id.stream().source().value());
+    BigInteger index = BigInteger.valueOf(id.index());
     return newest(
-        Gateway.MESSAGEFAILED_EVENT,
-        List.of(BigInteger.valueOf(id.stream().source().value()), BigInteger.valueOf(id.index())),
-        fromBlock,
+        side.events(contract, Gateway.MESSAGEFAILED_EVENT, source, index).since(fromBlock),
         1,
         log -> {
           var failure = Gateway.getMessageFailedEventFromLog(log);
@@ -229,20 +207,18 @@ public final class GatewayMessages {
 
   private List<Log> dueLogs(Hash32 id) throws IOException {
     if (ask(contract.isUnpaid(id.toBytes()))) {
-      List<BigInteger> topics = List.of(new BigInteger(1, id.toBytes()));
-      List<Log> found =
-          newest(Gateway.PAYMENTDUE_EVENT, topics, deploymentBlock(), 1, Optional::of);
-      if (found.isEmpty()) {
-        throw new IOException(
-            "the RPC of chain "
-                + gateway.chain()
-                + " lacks the log of "
-                + id.toHex()
-                + ": use one that keeps all logs");
-      }
-      return found;
+      return List.of(
+          side.events(contract, Gateway.PAYMENTDUE_EVENT, new BigInteger(1, id.toBytes()))
+              .newest()
+              .orElseThrow(() ->
+                  new IOException(
+                      "the RPC of chain "
+                          + side.id()
+                          + " lacks the log of "
+                          + id.toHex()
+                          + ": use one that keeps all logs")));
     }
-    return chain
+    return side.chain()
         .receipt(id.toHex())
         .map(
             receipt -> EventLogs.of(receipt.getLogs(), gateway.address(), Gateway.PAYMENTDUE_EVENT))
@@ -269,40 +245,32 @@ public final class GatewayMessages {
 
   private boolean isVoid(Gateway.MessageFailedEventResponse failure) throws IOException {
     return !Hash32.of(failure.entryHash).equals(Hash32.ZERO)
-        && ask(gateway.side().contracts().inbox().isVoid(failure.source, failure.entryHash));
+        && ask(side.inbox().isVoid(failure.source, failure.entryHash));
   }
 
-  private <T> List<T> newest(
-      Event event, List<BigInteger> topics, long fromBlock, int count, Reader<T> reader)
+  /** What a reader makes of the newest logs; it returns empty for one that does not count. */
+  private static <T> List<T> newest(EventQuery logs, int count, IoFunction<Log, Optional<T>> reader)
       throws IOException {
     List<T> found = new ArrayList<>();
     try {
       Optional<Log> _ =
-          chain.newestLog(
-              contract.getContractAddress(),
-              event,
-              topics,
-              fromBlock,
-              log -> {
-                try {
-                  reader.read(log).ifPresent(found::add);
-                } catch (IOException unread) {
-                  throw new UncheckedIOException(unread.getMessage(), unread);
-                }
-                return found.size() == count;
-              });
+          logs.newest(log -> {
+            try {
+              reader.apply(log).ifPresent(found::add);
+            } catch (IOException unread) {
+              throw new UncheckedIOException(unread.getMessage(), unread);
+            }
+            return found.size() == count;
+          });
     } catch (UncheckedIOException unread) {
       throw new IOException(unread.getMessage(), unread);
     }
     return found;
   }
 
-  private long firstOf(long blocks) throws IOException {
-    return Math.max(deploymentBlock(), chain.latestBlock() - blocks + 1);
-  }
-
-  private long deploymentBlock() {
-    return gateway.side().file().deploymentBlock();
+  private EventQuery recent(Event event, long blocks) throws IOException {
+    long first = side.chain().latestBlock() - blocks + 1;
+    return side.events(contract, event).since(Math.max(side.file().deploymentBlock(), first));
   }
 
   /** The contracts take ids that no node serves. */

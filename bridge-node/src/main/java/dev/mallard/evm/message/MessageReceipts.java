@@ -1,5 +1,7 @@
 package dev.mallard.evm.message;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.EvmNode;
@@ -8,11 +10,9 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.AnswerPayload;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
-import dev.mallard.evm.client.ReadChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.guide.MessageDetails;
@@ -29,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.methods.response.EthGetTransactionReceipt;
@@ -51,15 +52,15 @@ public final class MessageReceipts implements AutoCloseable {
   private static final int READS_MAX = 4;
 
   private final Semaphore reads = new Semaphore(READS_MAX, true);
-  private final List<ChainFile> files;
-  private final Map<RsmId, ReadChain> opened = new ConcurrentHashMap<>();
 
-  /** A {@link ReadChain} drops the logs of receipts. */
+  /** The clients for third parties drop the logs of receipts. */
   private final Map<RsmId, Web3j> withLogs = new ConcurrentHashMap<>();
 
-  /** Connects to a chain when it is first read. */
-  public MessageReceipts(List<ChainFile> files) {
-    this.files = List.copyOf(files);
+  private final Function<RsmId, DeployedChain> chains;
+
+  /** The caller closes the chains. */
+  public MessageReceipts(Function<RsmId, DeployedChain> chains) {
+    this.chains = chains;
   }
 
   /** Empty if the source chain does not show the message in that transaction. */
@@ -82,8 +83,8 @@ public final class MessageReceipts implements AutoCloseable {
 
   private Optional<MessageDetails> details(
       MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn) throws IOException {
-    ReadChain source = chain(id.stream().source());
-    ReadChain destination = chain(id.stream().destination());
+    DeployedChain source = chains.apply(id.stream().source());
+    DeployedChain destination = chains.apply(id.stream().destination());
     Optional<TransactionReceipt> sending = receipt(source, sentIn);
     if (sending.isEmpty()) {
       return Optional.empty();
@@ -91,7 +92,7 @@ public final class MessageReceipts implements AutoCloseable {
     List<Log> sent =
         EventLogs.of(sending.get().getLogs(), source.file().outbox(), Outbox.SENT_EVENT);
     Optional<Sent> own =
-        SentSearch.in(sent, source.file(), destination.id()).stream()
+        SentSearch.in(sent, source.file(), destination.number()).stream()
             .filter(one -> one.id().equals(id))
             .findFirst();
     if (own.isEmpty()) {
@@ -113,12 +114,7 @@ public final class MessageReceipts implements AutoCloseable {
             delivery.isEmpty() ? Optional.empty() : stored(id, delivery.get(), destination)));
   }
 
-  private ReadChain chain(RsmId id) {
-    ChainFile file = files.stream().filter(one -> one.id().equals(id)).findAny().orElseThrow();
-    return opened.computeIfAbsent(id, any -> ReadChain.open(file));
-  }
-
-  private Optional<TransactionReceipt> receipt(ReadChain chain, Hash32 transaction)
+  private Optional<TransactionReceipt> receipt(DeployedChain chain, Hash32 transaction)
       throws IOException {
     ChainFile file = chain.file();
     Web3j rpc =
@@ -132,7 +128,7 @@ public final class MessageReceipts implements AutoCloseable {
   }
 
   private static Optional<BridgeAddress> transferSender(
-      MessageId id, TransactionReceipt receipt, ReadChain source) {
+      MessageId id, TransactionReceipt receipt, DeployedChain source) {
     long to = id.stream().destination().value();
     return EventLogs.of(
             receipt.getLogs(),
@@ -153,7 +149,7 @@ public final class MessageReceipts implements AutoCloseable {
   }
 
   /** A retry has no such event, and runs one message. */
-  private static int delivered(TransactionReceipt receipt, ReadChain destination) {
+  private static int delivered(TransactionReceipt receipt, DeployedChain destination) {
     return Math.max(
         1,
         EventLogs.of(receipt.getLogs(), destination.file().inbox(), Inbox.DELIVERED_EVENT).stream()
@@ -163,7 +159,7 @@ public final class MessageReceipts implements AutoCloseable {
 
   /** The delivery sends the return data back in a system entry, which is well formed. */
   private static Optional<Bytes> result(
-      MessageId id, TransactionReceipt delivery, ReadChain destination) {
+      MessageId id, TransactionReceipt delivery, DeployedChain destination) {
     BigInteger back = BigInteger.valueOf(id.stream().source().value());
     return SentSearch.in(delivery.getLogs(), destination.file(), back).stream()
         .flatMap(sent -> AnswerPayload.of(sent.entry()).stream())
@@ -173,7 +169,7 @@ public final class MessageReceipts implements AutoCloseable {
   }
 
   private static Optional<MessageDetails.GatewayFailure> stored(
-      MessageId id, TransactionReceipt delivery, ReadChain destination) throws IOException {
+      MessageId id, TransactionReceipt delivery, DeployedChain destination) throws IOException {
     long from = id.stream().source().value();
     Optional<Log> failed =
         destination
@@ -188,17 +184,16 @@ public final class MessageReceipts implements AutoCloseable {
       return Optional.empty();
     }
     Gateway.MessageFailedEventResponse event = Gateway.getMessageFailedEventFromLog(failed.get());
-    ChainClient chain = destination.chain();
-    Gateway gateway = chain.load(Gateway::load, failed.get().getAddress());
-    return ContractViews.ask(gateway.isFailed(event.receiveId))
+    Gateway gateway = destination.chain().load(Gateway::load, failed.get().getAddress());
+    return ask(gateway.isFailed(event.receiveId))
         ? Optional.of(
             new MessageDetails.GatewayFailure(Hash32.of(event.entryHash), Bytes.wrap(event.reason)))
         : Optional.empty();
   }
 
   /** The Inbox's own deadline, or the message's if that is earlier. */
-  private static OptionalLong keptUntil(Sent sent, ReadChain destination) throws IOException {
-    BigInteger until = sent.keptUntil(destination.contracts().inbox());
+  private static OptionalLong keptUntil(Sent sent, DeployedChain destination) throws IOException {
+    BigInteger until = sent.keptUntil(destination.inbox());
     BigInteger deadline = sent.entry().deadlineSeconds() == 0 ? NEVER : sent.forInbox().deadline;
     return until.signum() == 0
         ? OptionalLong.empty()
@@ -207,7 +202,6 @@ public final class MessageReceipts implements AutoCloseable {
 
   @Override
   public void close() {
-    opened.values().forEach(chain -> chain.chain().close());
     withLogs.values().forEach(Web3j::shutdown);
   }
 }

@@ -4,9 +4,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainEnd;
-import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.client.Step;
@@ -16,6 +14,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
+import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * Runs again what an Inbox has kept: a failed message whose sender asked for that, or a response
@@ -28,16 +27,13 @@ public final class MessageRetry {
   private final ChainEnd end;
   private final Inbox inbox;
   private final Sent sent;
-  private final String data;
+  private final RemoteFunctionCall<?> call;
 
   private MessageRetry(Sent sent, ChainEnd destination) {
     this.end = destination;
-    this.inbox = destination.contracts().inbox();
+    this.inbox = destination.inbox();
     this.sent = sent;
-    this.data =
-        inbox
-            .retry(BigInteger.valueOf(sent.stream().source().value()), sent.forInbox())
-            .encodeFunctionCall();
+    this.call = inbox.retry(BigInteger.valueOf(sent.stream().source().value()), sent.forInbox());
   }
 
   /**
@@ -48,7 +44,7 @@ public final class MessageRetry {
    */
   public static Optional<TransactionPlan> plan(MessageId id, ChainEnd source, ChainEnd destination)
       throws IOException {
-    Sent sent = SentSearch.of(id, source.deployed());
+    Sent sent = SentSearch.of(id, source);
     MessageRetry message = new MessageRetry(sent, destination);
     // A message that can run no more may still have a response that can.
     Optional<String> obstacle = Optional.empty();
@@ -72,58 +68,54 @@ public final class MessageRetry {
     if (obstacle.isPresent()) {
       throw new IOException("message " + id + " cannot be retried: " + obstacle.get());
     }
-    requireExecuted(sent, source.file(), destination.file());
+    requireExecuted(sent, source, destination);
     return Optional.empty();
   }
 
   private static Optional<MessageRetry> untakenResponse(
       MessageId id, ChainEnd source, ChainEnd destination) throws IOException {
+    BigInteger index = BigInteger.valueOf(id.index());
     Optional<Inbox.AnswerReceivedEventResponse> untaken =
         source
-            .deployed()
-            .newestLog(
-                source.file().inbox(),
-                Inbox.ANSWERRECEIVED_EVENT,
-                destination.deployed().id(),
-                BigInteger.valueOf(id.index()))
+            .events(source.inbox(), Inbox.ANSWERRECEIVED_EVENT, destination.number(), index)
+            .newest()
             .map(Inbox::getAnswerReceivedEventFromLog)
             .filter(answer -> !answer.handled);
     if (untaken.isEmpty()) {
       return Optional.empty();
     }
     MessageId back = new MessageId(id.stream().reverse(), untaken.get().entry.longValueExact());
-    MessageRetry response = new MessageRetry(SentSearch.of(back, destination.deployed()), source);
+    MessageRetry response = new MessageRetry(SentSearch.of(back, destination), source);
     return response.isKept() ? Optional.of(response) : Optional.empty();
   }
 
-  private static void requireExecuted(Sent sent, ChainFile source, ChainFile destination)
+  private static void requireExecuted(Sent sent, ChainEnd source, ChainEnd destination)
       throws IOException {
     MessageId id = sent.id();
-    try (MessageTracker records = MessageTracker.open(source, destination)) {
-      MessageTracker.Arrival arrival =
-          records
-              .arrival(id)
-              .orElseThrow(() ->
-                  new IOException(
-                      "message "
-                          + id
-                          + " has not been delivered: wait, or run `mallard deliver "
-                          + id
-                          + "`"));
-      if (arrival.outcome() != Outcome.EXECUTED) {
-        throw new IOException(
-            "message "
-                + id
-                + (arrival.outcome() == Outcome.FAILED
-                    ? " failed (" + arrival.reason() + ")"
-                    : " expired")
-                + ", and the Inbox has not kept it: "
-                + (sent.transfer(source).isPresent()
-                    ? "a transfer is refunded instead"
-                    : "its sender must send it again"));
-      }
+    MessageTracker.Arrival arrival =
+        new MessageTracker(source, destination)
+            .arrival(id)
+            .orElseThrow(() ->
+                new IOException(
+                    "message "
+                        + id
+                        + " has not been delivered: wait, or run `mallard deliver "
+                        + id
+                        + "`"));
+    if (arrival.outcome() != Outcome.EXECUTED) {
+      throw new IOException(
+          "message "
+              + id
+              + (arrival.outcome() == Outcome.FAILED
+                  ? " failed (" + arrival.reason() + ")"
+                  : " expired")
+              + ", and the Inbox has not kept it: "
+              + (sent.transfer(source.file()).isPresent()
+                  ? "a transfer is refunded instead"
+                  : "its sender must send it again"));
     }
     if (destination
+        .file()
         .gateway()
         .filter(gateway -> Bytes.wrap(gateway.toBytes()).equals(sent.entry().recipient()))
         .isPresent()) {
@@ -143,18 +135,16 @@ public final class MessageRetry {
   private Optional<String> obstacle() throws IOException {
     BigInteger until = sent.keptUntil(inbox);
     if (until.compareTo(ChainTime.now(end.chain())) < 0) {
-      return Optional.of("the Inbox kept it only until " + PinnedChain.instant(until));
+      return Optional.of("the Inbox kept it only until " + ChainTime.instant(until));
     }
     if (end.chain().hasCode(end.admin().address())) {
       return Optional.of(
           "the Inbox takes no retry from an account with code (EIP-7702): use another --key");
     }
-    return end.chain().refusal(end.admin().address(), inbox.getContractAddress(), data);
+    return end.admin().refusal(inbox, call);
   }
 
   private TransactionPlan work(String what) {
-    Step.Act act =
-        () -> end.chain().transact(end.admin(), inbox.getContractAddress(), BigInteger.ZERO, data);
-    return end.plan(List.of(new Step(what, GAS, () -> !isKept(), act)));
+    return end.plan(List.of(new Step(what, GAS, () -> !isKept(), end.transaction(inbox, call))));
   }
 }

@@ -1,20 +1,15 @@
 package dev.mallard.evm.message;
 
-import static dev.mallard.evm.client.ContractViews.ask;
-
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
@@ -22,25 +17,9 @@ import org.web3j.protocol.core.methods.response.Log;
 /**
  * What two chains themselves say of the messages from one to the other; no bridge node is asked.
  */
-public final class MessageTracker implements AutoCloseable {
+public record MessageTracker(DeployedChain source, DeployedChain destination)
+    implements AutoCloseable {
   private static final ContractErrors ERRORS = new ContractErrors();
-
-  private final ChainFile source;
-  private final ChainFile destination;
-  private final ChainClient here;
-  private final ChainClient there;
-
-  /**
-   * @param here the source chain; closed with this
-   * @param there the destination chain; closed with this
-   */
-  private MessageTracker(
-      ChainFile source, ChainClient here, ChainFile destination, ChainClient there) {
-    this.source = source;
-    this.here = here;
-    this.destination = destination;
-    this.there = there;
-  }
 
   /**
    * Opens both chains.
@@ -48,13 +27,12 @@ public final class MessageTracker implements AutoCloseable {
    * @throws IOException if one doesn't answer
    */
   public static MessageTracker open(ChainFile source, ChainFile destination) throws IOException {
-    ChainClient here = ChainClient.connect(source);
+    DeployedChain here = DeployedChain.connect(source);
     try {
-      ChainClient there = ChainClient.connect(destination);
-      return new MessageTracker(source, here, destination, there);
-    } catch (IOException away) {
+      return new MessageTracker(here, DeployedChain.connect(destination));
+    } catch (IOException unreachable) {
       here.close();
-      throw away;
+      throw unreachable;
     }
   }
 
@@ -62,17 +40,13 @@ public final class MessageTracker implements AutoCloseable {
    * How far the messages are, receipts among them.
    *
    * @param sent have left the source
-   * @param arrived were taken up by the destination, whatever became of them
+   * @param arrived were accepted by the destination, whatever became of them
    */
   public record Count(long sent, long arrived) {}
 
   /** Counts messages. */
   public Count count() throws IOException {
-    Outbox outbox = ContractViews.of(source, here).outbox();
-    Inbox inbox = ContractViews.of(destination, there).inbox();
-    return new Count(
-        ask(outbox.stream(destination.number())).component1().longValueExact(),
-        ask(inbox.stream(source.number())).component1().longValueExact());
+    return new Count(source.sentTo(destination), destination.acceptedFrom(source));
   }
 
   /** Where a chain has something on record. */
@@ -83,14 +57,10 @@ public final class MessageTracker implements AutoCloseable {
     if (id.index() > count().sent()) {
       return Optional.empty();
     }
+    BigInteger index = BigInteger.valueOf(id.index());
     Optional<Log> sent =
-        new DeployedChain(source, here)
-            .newestLog(
-                source.outbox(),
-                Outbox.SENT_EVENT,
-                destination.number(),
-                BigInteger.valueOf(id.index()));
-    return sent.isEmpty() ? Optional.empty() : Optional.of(mark(here, sent.get()));
+        source.events(source.outbox(), Outbox.SENT_EVENT, destination.number(), index).newest();
+    return sent.isEmpty() ? Optional.empty() : Optional.of(mark(source, sent.get()));
   }
 
   /**
@@ -106,12 +76,9 @@ public final class MessageTracker implements AutoCloseable {
       return Optional.empty();
     }
     Optional<Log> delivered =
-        there.newestLog(
-            destination.inbox().toHex(),
-            Inbox.DELIVERED_EVENT,
-            List.of(source.number()),
-            destination.deploymentBlock(),
-            log -> firstIndex(log) <= id.index());
+        destination
+            .events(destination.inbox(), Inbox.DELIVERED_EVENT, source.number())
+            .newest(log -> firstIndex(log) <= id.index());
     return delivered.isEmpty() ? Optional.empty() : Optional.of(arrival(id, delivered.get()));
   }
 
@@ -123,38 +90,36 @@ public final class MessageTracker implements AutoCloseable {
     byte[] outcomes = Inbox.getDeliveredEventFromLog(delivered).outcomes;
     Outcome outcome = Outcome.ofCode(outcomes[(int) (id.index() - firstIndex(delivered))]);
     if (outcome != Outcome.FAILED) {
-      return new Arrival(mark(there, delivered), outcome, "");
+      return new Arrival(mark(destination, delivered), outcome, "");
     }
     Optional<Log> again = since(delivered, Inbox.RETRIED_EVENT, id);
     if (again.isPresent()) {
-      return new Arrival(mark(there, again.get()), Outcome.EXECUTED, "");
+      return new Arrival(mark(destination, again.get()), Outcome.EXECUTED, "");
     }
     String reason =
         since(delivered, Inbox.ENTRYFAILED_EVENT, id)
             .map(failed -> ERRORS.explain(Inbox.getEntryFailedEventFromLog(failed).reason))
             .orElse("");
-    return new Arrival(mark(there, delivered), outcome, reason);
+    return new Arrival(mark(destination, delivered), outcome, reason);
   }
 
   /** What the Inbox has said of a message since it was delivered. */
   private Optional<Log> since(Log delivered, Event event, MessageId id) throws IOException {
-    return there.newestLog(
-        destination.inbox().toHex(),
-        event,
-        List.of(source.number(), BigInteger.valueOf(id.index())),
-        delivered.getBlockNumber().longValueExact(),
-        log -> true);
+    return destination
+        .events(destination.inbox(), event, source.number(), BigInteger.valueOf(id.index()))
+        .since(delivered.getBlockNumber().longValueExact())
+        .newest();
   }
 
-  private static Mark mark(ChainClient chain, Log log) throws IOException {
+  private static Mark mark(DeployedChain on, Log log) throws IOException {
     long block = log.getBlockNumber().longValueExact();
-    long seconds = chain.block(block).getTimestamp().longValueExact();
+    long seconds = on.chain().block(block).getTimestamp().longValueExact();
     return new Mark(Instant.ofEpochSecond(seconds), block, log.getTransactionHash());
   }
 
   @Override
   public void close() {
-    here.close();
-    there.close();
+    source.close();
+    destination.close();
   }
 }

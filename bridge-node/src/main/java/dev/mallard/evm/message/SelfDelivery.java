@@ -8,7 +8,6 @@ import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.InboxCalls;
-import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainEnd;
@@ -47,7 +46,7 @@ public final class SelfDelivery {
   public SelfDelivery(ChainEnd destination, MessageId target, List<? extends BundleSource> nodes) {
     this.destination = destination;
     this.chain = destination.chain();
-    this.inbox = destination.contracts().inbox();
+    this.inbox = destination.inbox();
     this.target = target;
     this.source = BigInteger.valueOf(target.stream().source().value());
     this.nodes = new ArrayList<>(nodes);
@@ -90,8 +89,7 @@ public final class SelfDelivery {
             + " from chain "
             + source
             + (transactions == 1 ? " in 1 transaction" : " in " + transactions + " transactions");
-    Step step = new Step(what, gas, this::isDone, this::deliverAll);
-    return new TransactionPlan(chain, destination.admin(), BigInteger.ZERO, List.of(step));
+    return destination.plan(List.of(new Step(what, gas, this::isDone, this::deliverAll)));
   }
 
   /** The last entry that this account's deliveries sent back: receipts, refunds. */
@@ -102,20 +100,18 @@ public final class SelfDelivery {
 
   private void deliverAll() throws IOException {
     for (Position at = position(); at.count() < target.index(); at = position()) {
-      try {
-        String call = InboxCalls.deliver(accepted(at));
-        TransactionReceipt receipt =
-            chain.transact(destination.admin(), inbox.getContractAddress(), BigInteger.ZERO, call);
-        SentSearch.in(receipt.getLogs(), destination.file(), source)
-            .forEach(reply -> lastReply = reply.entry().index());
-      } catch (UnconfirmedException pending) {
-        throw pending;
-      } catch (IOException failure) {
-        if (position().count() <= at.count()) { // else another account won the race
-          throw failure;
-        }
-      }
+      Position from = at;
+      Step.Act next = () -> deliver(from);
+      next.unlessPreempted(() -> position().count() > from.count()).carryOut();
     }
+  }
+
+  private void deliver(Position from) throws IOException {
+    String call = InboxCalls.deliver(accepted(from));
+    TransactionReceipt receipt =
+        chain.transact(destination.admin(), inbox.getContractAddress(), BigInteger.ZERO, call);
+    SentSearch.in(receipt.getLogs(), destination.file(), source)
+        .forEach(reply -> lastReply = reply.entry().index());
   }
 
   /** The next delivery, which the Inbox accepts in a simulation. */
@@ -173,7 +169,7 @@ public final class SelfDelivery {
     if (at.epoch() == 0) {
       throw new IOException(name + " is not connected to chain " + source);
     }
-    RemoteSetStatus set = RemoteSetStatus.read(chain, destination.contracts(), source);
+    RemoteSetStatus set = RemoteSetStatus.read(destination, source);
     if (set.isExpired()) {
       throw new IOException(
           set.expiry() + ": nothing can be delivered until the administrator replaces it");

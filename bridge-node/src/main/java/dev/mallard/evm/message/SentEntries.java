@@ -79,8 +79,8 @@ public final class SentEntries {
   public SentEntries(PinnedChain source, PinnedChain destination) throws IOException {
     this.source = source;
     this.destination = destination;
-    var outbox = ask(source.contracts().outbox().stream(destination.number()));
-    var inbox = ask(destination.contracts().inbox().stream(source.number()));
+    var outbox = ask(source.outbox().stream(destination.number()));
+    var inbox = ask(destination.inbox().stream(source.number()));
     this.sent = outbox.component1().longValueExact();
     this.executed = inbox.component1().longValueExact();
     this.executedAcc = Hash32.of(inbox.component4());
@@ -138,9 +138,7 @@ public final class SentEntries {
     if (wanted >= lowest) {
       return;
     }
-    var _ =
-        new SentSearch(source.file(), source.chain(), destination.number())
-            .newest(one -> take(one) <= wanted);
+    var _ = new SentSearch(source, destination.number()).newest(one -> take(one) <= wanted);
     if (lowest > wanted) {
       throw new IOException(
           "the RPC of chain "

@@ -1,9 +1,10 @@
 package dev.mallard.evm.recovery;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -31,34 +32,24 @@ public final class AcceptedHistory {
   /** An entry that the Inbox holds, with the accumulator before it. */
   public record Held(DeliveryCall.Entry entry, Hash32 accBefore, Delivery delivery) {}
 
-  private AcceptedHistory(DeployedChain destination, StreamId stream, State state) {
+  private AcceptedHistory(DeployedChain source, DeployedChain destination) throws IOException {
     this.destination = destination;
-    this.stream = stream;
-    this.state = state;
-  }
-
-  static State state(DeployedChain source, DeployedChain destination) throws IOException {
-    var said = ContractViews.ask(destination.contracts().inbox().stream(source.id()));
-    return new State(
-        said.component1().longValueExact(),
-        said.component2().longValueExact(),
-        said.component3().longValue(),
-        Hash32.of(said.component4()));
+    this.stream = new StreamId(source.id(), destination.id());
+    var said = ask(destination.inbox().stream(source.number()));
+    this.state =
+        new State(
+            said.component1().longValueExact(),
+            said.component2().longValueExact(),
+            said.component3().longValue(),
+            Hash32.of(said.component4()));
   }
 
   static AcceptedHistory read(DeployedChain source, DeployedChain destination) throws IOException {
     ChainFile file = destination.file();
-    AcceptedHistory history =
-        new AcceptedHistory(
-            destination, new StreamId(source.file().id(), file.id()), state(source, destination));
-    long newest = destination.chain().latestBlock();
-    destination.scan(
-        file.inbox(),
-        Inbox.DELIVERED_EVENT,
-        source.id(),
-        file.deploymentBlock(),
-        newest,
-        history::add);
+    AcceptedHistory history = new AcceptedHistory(source, destination);
+    destination
+        .events(destination.inbox(), Inbox.DELIVERED_EVENT, source.number())
+        .forEach(destination.chain().latestBlock(), history::add);
     history.dropFrom(history.state.count() + 1);
     long next = 1;
     for (Delivery delivery : history.standing) {

@@ -9,48 +9,16 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /** Compares what an Inbox has accepted with what the source's Outbox has sent. */
-public final class Divergence {
-  private final DeployedChain source;
-  private final DeployedChain destination;
-  private final AcceptedHistory accepted;
-  private final SentHistory sent;
-
+public record Divergence(
+    DeployedChain source, DeployedChain destination, AcceptedHistory accepted, SentHistory sent) {
   /** The last delivery that honest validators could have certified; zeros if there is none. */
   public record Anchor(long count, long sequence) {}
-
-  private Divergence(
-      DeployedChain source, DeployedChain destination, AcceptedHistory accepted, SentHistory sent) {
-    this.source = source;
-    this.destination = destination;
-    this.accepted = accepted;
-    this.sent = sent;
-  }
 
   /** Reads the Inbox first: whatever it had by then was sent before the source is read. */
   public static Divergence read(DeployedChain source, DeployedChain destination)
       throws IOException {
     AcceptedHistory accepted = AcceptedHistory.read(source, destination);
     return new Divergence(source, destination, accepted, SentHistory.read(source, destination));
-  }
-
-  /** The chain that sends. */
-  public DeployedChain source() {
-    return source;
-  }
-
-  /** The chain whose Inbox is judged. */
-  public DeployedChain destination() {
-    return destination;
-  }
-
-  /** What the Inbox has accepted. */
-  public AcceptedHistory accepted() {
-    return accepted;
-  }
-
-  /** What the Outbox has sent. */
-  public SentHistory sent() {
-    return sent;
   }
 
   /** Whether the Inbox stands where no genuine bundle ends. */

@@ -2,6 +2,8 @@ package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.SignatureSchemes;
@@ -10,7 +12,6 @@ import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EntryProof;
 import dev.mallard.evm.client.SentSearch;
@@ -54,7 +55,7 @@ public final class FalseCertificates {
     this.divergence = divergence;
     this.source = divergence.source();
     this.version = source.version();
-    this.registry = source.contracts().registry();
+    this.registry = source.registry();
   }
 
   /** Takes them from the delivery transactions. */
@@ -71,7 +72,7 @@ public final class FalseCertificates {
     DeployedChain destination = divergence.destination();
     StakeRegistry.Attestation said =
         new StakeRegistry.Attestation(
-            destination.id(),
+            destination.number(),
             call.epoch(),
             BigInteger.valueOf(delivery.sequence()),
             BigInteger.valueOf(delivery.count()),
@@ -81,10 +82,9 @@ public final class FalseCertificates {
         Hash32.of(
             ask(
                 destination
-                    .contracts()
                     .inbox()
                     .attestationDigest(
-                        source.id(),
+                        source.number(),
                         said.epoch,
                         said.sequence,
                         said.count,
@@ -105,10 +105,8 @@ public final class FalseCertificates {
   /** Whether more of an epoch's stake than may be Byzantine has signed one, or is slashed. */
   public boolean taint(BigInteger epoch) throws IOException {
     var table = ask(registry.table(epoch));
-    List<?> rows = table.component1();
     BigInteger faulty = BigInteger.ZERO;
-    for (Object row : rows) {
-      StakeRegistry.Validator validator = (StakeRegistry.Validator) row;
+    for (StakeRegistry.Validator validator : table.component1()) {
       BridgeAddress key = BridgeAddress.fromHex(validator.bridgeKey);
       if (signers.contains(key) || isSlashed(key)) {
         faulty = faulty.add(validator.stake);
@@ -140,15 +138,14 @@ public final class FalseCertificates {
   private boolean isSlashed(BridgeAddress key) throws IOException {
     return version.has(STAKE_LIMITS)
         ? ask(registry.isSlashed(key.toHex()))
-        : BridgeAddress.fromHex(ask(registry.ownerOf(key.toHex()))).equals(RegistryReader.NOBODY);
+        : askAddress(registry.ownerOf(key.toHex())).equals(RegistryReader.NOBODY);
   }
 
   /** Whether the source knows the Inbox that they were signed for; it cannot judge them before. */
   public boolean canBeJudged() throws IOException {
     DeployedChain destination = divergence.destination();
-    return ContractViews.isSame(
-        ask(source.contracts().outbox().inboxAt(destination.id())),
-        destination.file().inbox().toHex());
+    return isSame(
+        ask(source.outbox().inboxAt(destination.number())), destination.file().inbox().toHex());
   }
 
   /**
@@ -171,12 +168,12 @@ public final class FalseCertificates {
     if (!steps.isEmpty() && !canBeJudged()) {
       throw new IOException(
           "chain "
-              + source.file().id()
+              + source.id()
               + " cannot slash this forgery: its Outbox does not know the Inbox of chain "
-              + divergence.destination().file().id()
+              + divergence.destination().id()
               + ", which version 1 learns only after the connection's first epoch");
     }
-    return new TransactionPlan(source.chain(), reporter, BigInteger.ZERO, steps);
+    return reporter.plan(steps);
   }
 
   private Step slashing(Wallet reporter, Forgery forgery, List<BridgeAddress> keys) {
@@ -193,11 +190,8 @@ public final class FalseCertificates {
             + forgery.delivery().transaction(),
         SIGNER_GAS * (keys.size() + 1),
         () -> slashable(forgery).stream().noneMatch(keys::contains),
-        ContractViews.transaction(
-            source.chain(),
-            reporter,
-            registry,
-            registry.report(forgery.attestation(), signatures.toArray())));
+        reporter.transaction(
+            registry, registry.report(forgery.attestation(), signatures.toArray())));
   }
 
   /** A count that was not reached, or an impossible sequence, needs no note. */
@@ -206,7 +200,7 @@ public final class FalseCertificates {
       return Optional.empty();
     }
     SentSearch.Sent genuine =
-        new SentSearch(source.file(), source.chain(), divergence.destination().id())
+        new SentSearch(source, divergence.destination().number())
             .at(delivery.count())
             .orElseThrow(() -> new IOException("the source's RPC lacks entry " + delivery.count()));
     ChainEnd end = new ChainEnd(source.file(), source.chain(), reporter);

@@ -1,19 +1,19 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.AnswerPayload;
-import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
+import dev.mallard.evm.transfer.DelayedPayouts;
+import dev.mallard.evm.transfer.DelayedPayouts.Payout;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ import org.web3j.protocol.core.methods.response.Log;
  * @param inFlight answers that the source has not received
  * @param waiting refunds that wait on the source; version 1 does not record which they are
  */
-public record ProvokedRefunds(int inFlight, List<ForgedPayout> waiting) {
+public record ProvokedRefunds(int inFlight, List<Payout> waiting) {
 
   /** Those of one stream. */
   public static ProvokedRefunds find(Divergence divergence) throws IOException {
@@ -41,22 +41,17 @@ public record ProvokedRefunds(int inFlight, List<ForgedPayout> waiting) {
       return new ProvokedRefunds(0, List.of());
     }
     DeployedChain source = divergence.source();
-    long received =
-        AcceptedHistory.state(/* source= */ divergence.destination(), /* destination= */ source)
-            .count();
+    long received = source.acceptedFrom(divergence.destination());
     Set<Long> answered =
         answers.values().stream().map(ProvokedRefunds::answered).collect(Collectors.toSet());
-    List<ForgedPayout> waiting =
+    DelayedPayouts.Filter isProvoked =
+        event ->
+            answered.contains(event.index.longValue())
+                && answers.containsKey(Hash32.of(ask(source.bridge().causeOf(event.id))));
+    List<Payout> waiting =
         source.version().has(CLAIMS)
-            ? ForgedPayout.waiting(
-                source,
-                divergence.destination(),
-                source.file().deploymentBlock(),
-                event ->
-                    answered.contains(event.index.longValue())
-                        && answers.containsKey(
-                            Hash32.of(
-                                ContractViews.ask(source.contracts().bridge().causeOf(event.id)))))
+            ? new DelayedPayouts(source)
+                .waiting(divergence.destination().id(), source.file().deploymentBlock(), isProvoked)
             : List.of();
     long inFlight = answers.values().stream().filter(entry -> entry.index() > received).count();
     return new ProvokedRefunds(Math.toIntExact(inFlight), waiting);
@@ -66,23 +61,19 @@ public record ProvokedRefunds(int inFlight, List<ForgedPayout> waiting) {
       Divergence divergence, Delivery delivery, Map<Hash32, OutboxEntry> answers)
       throws IOException {
     DeployedChain destination = divergence.destination();
-    ChainFile source = divergence.source().file();
-
-    List<Log> logs = new ArrayList<>();
-    destination.scan(
-        destination.file().outbox(),
-        Outbox.SENT_EVENT,
-        divergence.source().id(),
-        delivery.block(),
-        delivery.block(),
-        logs::add);
+    DeployedChain source = divergence.source();
+    List<Log> logs =
+        destination
+            .events(destination.outbox(), Outbox.SENT_EVENT, source.number())
+            .since(delivery.block())
+            .upTo(delivery.block());
     List<Sent> refunds =
         logs.stream()
             .filter(log -> log.getTransactionHash().equals(delivery.transaction()))
             .map(log -> SentSearch.read(destination.file(), log))
             .filter(sent ->
                 AnswerPayload.of(sent.entry())
-                    .filter(answer -> answer.sender().equals(source.bridge()))
+                    .filter(answer -> answer.sender().equals(source.file().bridge()))
                     .isPresent())
             .toList();
     if (refunds.isEmpty()) {

@@ -5,14 +5,14 @@ import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.recovery.AcceptedHistory.Held;
+import dev.mallard.evm.transfer.DelayedPayouts;
+import dev.mallard.evm.transfer.DelayedPayouts.Payout;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -33,7 +33,7 @@ public final class Rewind {
     if (!destination.version().has(REWIND)) {
       return OptionalLong.empty();
     }
-    var recovery = ask(destination.contracts().inbox().recoveryOf(divergence.source().id()));
+    var recovery = ask(destination.inbox().recoveryOf(divergence.source().number()));
     return recovery.component1()
         ? OptionalLong.of(recovery.component2().longValueExact())
         : OptionalLong.empty();
@@ -62,25 +62,23 @@ public final class Rewind {
             unwinding(divergence, payer, held.subList(Math.max(0, end - ENTRIES_A_STEP), end)));
       }
     }
-    TokenBridge bridge = destination.contracts().bridge();
-    for (ForgedPayout payout : ForgedPayout.find(divergence, divergence.forged())) {
+    TokenBridge bridge = destination.bridge();
+    for (Payout payout : ForgedPayouts.find(divergence, divergence.forged())) {
       steps.add(
           new Step(
-              "cancel the void payout " + payout.id() + " to " + payout.recipient(),
+              "cancel the void payout " + payout.number() + " to " + payout.recipient(),
               CALL_GAS,
-              () -> ask(bridge.delayed(payout.id())).component5().signum() == 0,
-              ContractViews.transaction(
-                  destination.chain(), payer, bridge, bridge.cancel(payout.id()))));
+              () -> new DelayedPayouts(destination).isGone(payout),
+              payer.transaction(bridge, bridge.cancel(payout.number()))));
     }
-    return new TransactionPlan(destination.chain(), payer, BigInteger.ZERO, steps);
+    return payer.plan(steps);
   }
 
   private static Step unwinding(Divergence divergence, Wallet payer, List<Held> entries) {
-    DeployedChain destination = divergence.destination();
-    Inbox inbox = destination.contracts().inbox();
+    Inbox inbox = divergence.destination().inbox();
     var call =
         inbox.unwind(
-            divergence.source().id(),
+            divergence.source().number(),
             entries.getFirst().accBefore().toBytes(),
             entries.stream().map(held -> held.entry().hash().toBytes()).toList());
     return new Step(
@@ -91,7 +89,6 @@ public final class Rewind {
             + " from chain "
             + divergence.source().id(),
         CALL_GAS + ENTRY_GAS * entries.size(),
-        () -> false,
-        ContractViews.transaction(destination.chain(), payer, inbox, call));
+        payer.transaction(inbox, call));
   }
 }

@@ -1,12 +1,11 @@
 package dev.mallard.evm.recovery;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.evm.BundleLimitsReader;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.deploy.ChainCapacity;
@@ -47,12 +46,11 @@ public final class SentHistory {
 
   static SentHistory read(DeployedChain source, DeployedChain destination) throws IOException {
     BundleLimits limits =
-        BundleLimitsReader.isVersion1(
-                String.valueOf(source.chain().code(source.file().outbox().toHex())))
+        ChainCapacity.hasVersion1Limits(source)
             ? BundleLimits.V1
-            : ChainCapacity.recorded(source.contracts(), destination.id());
+            : ChainCapacity.recorded(source, destination.number());
     SentHistory history =
-        new SentHistory(source, new StreamId(source.file().id(), destination.file().id()), limits);
+        new SentHistory(source, new StreamId(source.id(), destination.id()), limits);
     history.replay();
     return history;
   }
@@ -60,10 +58,9 @@ public final class SentHistory {
   /** Reads all logs, and checks them against the Outbox's accumulator. */
   private void replay() throws IOException {
     BigInteger to = BigInteger.valueOf(stream.destination().value());
-    var state = ContractViews.ask(source.contracts().outbox().stream(to));
+    var state = ask(source.outbox().stream(to));
     lastBlock = source.chain().latestBlock();
-    ChainFile file = source.file();
-    source.scan(file.outbox(), Outbox.SENT_EVENT, to, file.deploymentBlock(), lastBlock, this::add);
+    source.events(source.outbox(), Outbox.SENT_EVENT, to).forEach(lastBlock, this::add);
     cut();
     if (!has(state.component1().longValueExact(), Hash32.of(state.component2()))) {
       throw new IOException(

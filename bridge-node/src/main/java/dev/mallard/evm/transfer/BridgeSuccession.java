@@ -8,8 +8,6 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
-import dev.mallard.evm.client.ReadChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -48,30 +46,20 @@ public record BridgeSuccession(
     if (originOf(token).isPresent()) {
       return Optional.of(token);
     }
-    return wrappedBy(holder.file(), token);
+    return holder.wrapped(origin.number(), token);
   }
 
   /** The account's balance of a token on the holder's chain. */
   public BigInteger balance(BridgeAddress token) throws IOException {
-    return new ReadChain(holder.file(), holder.chain(), holder.contracts())
-        .balance(token, BridgeAddress.fromHex(holder.admin().address()));
+    return holder.balance(token, BridgeAddress.fromHex(holder.admin().address()));
   }
 
   /** The original of one of the old bridge's wrapped tokens. */
   Optional<BridgeAddress> originOf(BridgeAddress wrapped) throws IOException {
-    var home = ask(holder.contracts().bridge().homeOf(wrapped.toHex()));
-    return home.component1().equals(origin.file().number())
+    var home = ask(holder.bridge().homeOf(wrapped.toHex()));
+    return home.component1().equals(origin.number())
         ? Optional.of(BridgeAddress.fromHex(home.component2()))
         : Optional.empty();
-  }
-
-  /** What a bridge on the holder's chain mints for an original. */
-  Optional<BridgeAddress> wrappedBy(ChainFile bridge, BridgeAddress original) throws IOException {
-    ChainClient chain = holder.chain();
-    return TokenRoute.bridged(
-        new ReadChain(bridge, chain, ContractViews.of(bridge, chain)),
-        origin.file().number(),
-        original);
   }
 
   private static void requireSuccessor(ChainEnd old, ChainFile next) throws IOException {
@@ -87,7 +75,7 @@ public record BridgeSuccession(
 
   private static void requirePeer(ChainClient chain, ChainFile here, ChainFile there)
       throws IOException {
-    TokenBridge bridge = ContractViews.of(here, chain).bridge();
+    TokenBridge bridge = chain.load(TokenBridge::load, here.bridge().toHex());
     if (!chain.hasCode(here.bridge().toHex())
         || !isSame(ask(bridge.peers(there.number())), there.bridge().toHex())
         || !isSame(ask(bridge.outbox()), here.outbox().toHex())) {

@@ -3,10 +3,8 @@ package dev.mallard.evm.transfer;
 import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainEnd;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.EntryProof;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
@@ -24,7 +22,6 @@ final class Claim {
   private static final long GAS = 2_300_000;
 
   private final ChainEnd end;
-  private final ContractViews contracts;
   private final BigInteger other;
   private final byte[] cause;
   private final Sent sent;
@@ -36,7 +33,6 @@ final class Claim {
    */
   Claim(ChainEnd end, byte[] cause, Sent sent, boolean isOfRefund) {
     this.end = end;
-    this.contracts = end.contracts();
     this.other = BigInteger.valueOf(sent.stream().destination().value());
     this.cause = cause.clone();
     this.sent = sent;
@@ -44,13 +40,13 @@ final class Claim {
   }
 
   Claimable owed() throws IOException {
-    String name = "The claim for " + sent.id() + " on chain " + end.file().id();
-    if (ask(contracts.inbox().recoveryOf(other)).component1()
-        || ask(contracts.inbox().isVoid(other, cause))) {
+    String name = "The claim for " + sent.id() + " on chain " + end.id();
+    if (ask(end.inbox().recoveryOf(other)).component1() || ask(end.inbox().isVoid(other, cause))) {
       return new Claimable.Left(
           name + " waits: the Inbox was rewound, and its cancellation must be delivered again.");
     }
-    Step settling = new Step(what(), GAS, this::isClosed, this::settle);
+    Step.Act settle = this::settle;
+    Step settling = new Step(what(), GAS, this::isClosed, settle.unlessPreempted(this::isClosed));
     List<Step> steps = List.of(new EntryProof(end, sent).step(), settling);
     return new Claimable.Due(end.plan(steps), () -> next);
   }
@@ -65,33 +61,19 @@ final class Claim {
   }
 
   private boolean isClosed() throws IOException {
-    return Hash32.of(ask(contracts.outbox().claims(other, cause))).equals(Hash32.ZERO);
+    return Hash32.of(ask(end.outbox().claims(other, cause))).equals(Hash32.ZERO);
   }
 
   private void settle() throws IOException {
-    String call =
-        contracts
-            .inbox()
-            .claim(other, cause, sent.forInbox(), accBefore().toBytes())
-            .encodeFunctionCall();
-    try {
-      next =
-          next(
-              end.chain().transact(end.admin(), end.file().inbox().toHex(), BigInteger.ZERO, call));
-    } catch (UnconfirmedException pending) {
-      throw pending;
-    } catch (IOException failure) {
-      if (!isClosed()) { // else another account was faster
-        throw failure;
-      }
-    }
+    var call = end.inbox().claim(other, cause, sent.forInbox(), accBefore().toBytes());
+    next = next(end.admin().send(end.inbox(), BigInteger.ZERO, call));
   }
 
   private Hash32 accBefore() throws IOException {
     long before = sent.entry().index() - 1;
     return before == 0
         ? Hash32.ZERO
-        : new SentSearch(end.file(), end.chain(), other)
+        : new SentSearch(end, other)
             .at(before)
             .orElseThrow(() ->
                 new IOException(

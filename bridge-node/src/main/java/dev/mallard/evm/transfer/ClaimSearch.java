@@ -1,11 +1,11 @@
 package dev.mallard.evm.transfer;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.AnswerPayload;
 import dev.mallard.evm.client.ChainEnd;
-import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.evm.message.SentEntries;
@@ -27,12 +27,10 @@ import org.web3j.protocol.core.methods.response.Log;
 /** Finds the open claims of one chain towards another, and the entries that prove them. */
 final class ClaimSearch {
   private final ChainEnd end;
-  private final Outbox outbox;
   private final BigInteger other;
 
   ClaimSearch(ChainEnd end, RsmId other) {
     this.end = end;
-    this.outbox = end.contracts().outbox();
     this.other = BigInteger.valueOf(other.value());
   }
 
@@ -61,7 +59,7 @@ final class ClaimSearch {
         "Claim "
             + Hash32.of(cause).toHex()
             + " on chain "
-            + end.file().id()
+            + end.id()
             + " matches no transfer to chain "
             + other
             + " in the Outbox's logs: its payout was forged. It stays open.");
@@ -70,12 +68,10 @@ final class ClaimSearch {
   private Map<Hash32, List<byte[]>> openCausesBySubject() throws IOException {
     Map<Hash32, List<byte[]>> causes = new LinkedHashMap<>();
     Set<Hash32> seen = new HashSet<>();
-    ChainFile file = end.file();
-    for (Log log :
-        end.chain().logs(file.outbox().toHex(), Outbox.CLAIMOPENED_EVENT, file.deploymentBlock())) {
+    for (Log log : end.events(end.outbox(), Outbox.CLAIMOPENED_EVENT).all()) {
       Outbox.ClaimOpenedEventResponse opened = Outbox.getClaimOpenedEventFromLog(log);
       if (opened.chain.equals(other) && seen.add(Hash32.of(opened.cause))) {
-        Hash32 subject = Hash32.of(ContractViews.ask(outbox.claims(other, opened.cause)));
+        Hash32 subject = Hash32.of(ask(end.outbox().claims(other, opened.cause)));
         if (!subject.equals(Hash32.ZERO)) {
           causes.computeIfAbsent(subject, first -> new ArrayList<>()).add(opened.cause);
         }
@@ -89,7 +85,7 @@ final class ClaimSearch {
     Map<Hash32, Sent> proofs = new LinkedHashMap<>();
     if (!subjects.isEmpty()) {
       var _ =
-          new SentSearch(end.file(), end.chain(), other)
+          new SentSearch(end, other)
               .newest(sent -> {
                 subjectsOf(sent).stream()
                     .filter(subjects::contains)

@@ -1,7 +1,5 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
-
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.evm.client.ChainEnd;
@@ -11,7 +9,6 @@ import dev.mallard.evm.client.SentSearch.Sent;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +34,8 @@ public final class Claimables {
   /** Those of one transfer, for any recipient. */
   public static List<Claimable> of(MessageId id, ChainEnd source, ChainEnd destination)
       throws IOException {
-    Sent sent = SentSearch.of(id, source.deployed());
-    TokenTransfer transfer = transfer(sent, source.deployed());
+    Sent sent = SentSearch.of(id, source);
+    TokenTransfer transfer = transfer(sent, source);
     List<Claimable> found = new ArrayList<>();
     found.addAll(on(source, destination, Optional.of(sent), transfer.refundTo().toHex()));
     found.addAll(on(destination, source, Optional.of(sent), transfer.recipient().toHex()));
@@ -50,7 +47,7 @@ public final class Claimables {
       MessageId id, DeployedChain source, DeployedChain on) throws IOException {
     TokenTransfer transfer = transfer(SentSearch.of(id, source), source);
     OptionalLong index = OptionalLong.of(id.index());
-    return on.file().id().equals(source.file().id())
+    return on.id().equals(source.id())
         ? new DelayedPayouts(on)
             .waiting(id.stream().destination(), transfer.refundTo().toHex(), index)
         : new DelayedPayouts(on).waiting(id.stream().source(), transfer.recipient().toHex(), index);
@@ -68,11 +65,9 @@ public final class Claimables {
     List<MessageId> last = new ArrayList<>();
     for (ChainEnd from : ends) {
       for (ChainEnd to : ends) {
-        BigInteger sent = ask(from.contracts().outbox().stream(to.file().number())).component1();
-        if (sent.compareTo(ask(to.contracts().inbox().stream(from.file().number())).component1())
-            > 0) {
-          last.add(
-              new MessageId(new StreamId(from.file().id(), to.file().id()), sent.longValueExact()));
+        long sent = from.sentTo(to);
+        if (sent > to.acceptedFrom(from)) {
+          last.add(new MessageId(new StreamId(from.id(), to.id()), sent));
         }
       }
     }
@@ -82,10 +77,10 @@ public final class Claimables {
   /** Version 1 contracts open no claims, so that their logs show none. */
   private static List<Claimable> on(
       ChainEnd here, ChainEnd there, Optional<Sent> only, String recipient) throws IOException {
-    RsmId other = there.file().id();
+    RsmId other = there.id();
     OptionalLong index = only.stream().mapToLong(sent -> sent.entry().index()).findFirst();
     List<Claimable> found = new ArrayList<>(new ClaimSearch(here, other).find(only));
-    DelayedPayouts delayed = new DelayedPayouts(here.deployed());
+    DelayedPayouts delayed = new DelayedPayouts(here);
     for (DelayedPayouts.Payout payout : delayed.waiting(other, recipient, index)) {
       found.add(delayed.owed(payout, here.admin()));
     }

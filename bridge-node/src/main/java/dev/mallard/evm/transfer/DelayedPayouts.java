@@ -1,16 +1,17 @@
 package dev.mallard.evm.transfer;
 
 import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.askIfImplemented;
+import static dev.mallard.evm.client.ContractViews.isNonZero;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
-import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.config.Amounts;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
-import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.client.EventQuery;
+import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
@@ -25,11 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Predicate;
-import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
-import org.web3j.utils.Numeric;
 
 /**
  * The payouts that wait in one chain's TokenBridge, for transfers and refunds from other chains.
@@ -63,19 +61,22 @@ public final class DelayedPayouts {
       BigInteger readyAt) {
     /** Empty if no rate limit held it. */
     public Optional<Instant> limitEnd() {
-      return readyAt.signum() == 0 ? Optional.empty() : Optional.of(PinnedChain.instant(readyAt));
+      return readyAt.signum() == 0 ? Optional.empty() : Optional.of(ChainTime.instant(readyAt));
     }
   }
+
+  /** Selects payouts by the event that announced them. */
+  public interface Filter extends IoFunction<TokenBridge.TransferDelayedEventResponse, Boolean> {}
 
   /** Those of a chain. */
   public DelayedPayouts(DeployedChain on) {
     this.on = on;
-    this.bridge = on.contracts().bridge();
+    this.bridge = on.bridge();
   }
 
   /** All, the oldest first. */
   public List<Payout> waiting() throws IOException {
-    return waiting(delayed -> true);
+    return waiting(on.events(bridge, TokenBridge.TRANSFERDELAYED_EVENT), delayed -> true);
   }
 
   /**
@@ -84,24 +85,30 @@ public final class DelayedPayouts {
    * @param index of the transfer, if only its payout is wanted
    */
   List<Payout> waiting(RsmId remote, String recipient, OptionalLong index) throws IOException {
-    return waiting(delayed ->
-            delayed.source.longValue() == remote.value()
-                && (index.isEmpty() || index.getAsLong() == delayed.index.longValue()))
+    long first = on.file().deploymentBlock();
+    return waiting(
+            remote, first, event -> index.isEmpty() || index.getAsLong() == event.index.longValue())
         .stream()
         .filter(payout -> isSame(payout.recipient(), recipient))
         .toList();
   }
 
-  private List<Payout> waiting(Predicate<TokenBridge.TransferDelayedEventResponse> isWanted)
-      throws IOException {
-    Set<String> released = new HashSet<>();
-    logs(TokenBridge.DELAYEDRELEASED_EVENT).forEach(log -> released.add(log.getTopics().get(1)));
+  /** Those from one chain that were delayed since a block, and that a filter accepts. */
+  public List<Payout> waiting(RsmId remote, long fromBlock, Filter filter) throws IOException {
+    BigInteger source = BigInteger.valueOf(remote.value());
+    return waiting(
+        on.events(bridge, TokenBridge.TRANSFERDELAYED_EVENT, source).since(fromBlock), filter);
+  }
+
+  private List<Payout> waiting(EventQuery delays, Filter filter) throws IOException {
+    Set<BigInteger> released = new HashSet<>();
+    for (Log log : releases().since(delays.fromBlock()).all()) {
+      released.add(TokenBridge.getDelayedReleasedEventFromLog(log).id);
+    }
     List<Payout> found = new ArrayList<>();
-    for (Log log : logs(TokenBridge.TRANSFERDELAYED_EVENT)) {
-      TokenBridge.TransferDelayedEventResponse delayed =
-          TokenBridge.getTransferDelayedEventFromLog(log);
-      if (!isWanted.test(delayed)
-          || released.contains(Numeric.toHexStringWithPrefixZeroPadded(delayed.id, 64))) {
+    for (Log log : delays.all()) {
+      var delayed = TokenBridge.getTransferDelayedEventFromLog(log);
+      if (released.contains(delayed.id) || !filter.apply(delayed)) {
         continue;
       }
       var stored = ask(bridge.delayed(delayed.id));
@@ -120,17 +127,13 @@ public final class DelayedPayouts {
     return found;
   }
 
-  private List<Log> logs(Event event) throws IOException {
-    return on.chain().logs(bridge.getContractAddress(), event, on.file().deploymentBlock());
-  }
-
   /** Its amount and token, in whole tokens if the token tells its decimals. */
   public String amount(Payout payout) throws IOException {
-    if (!ContractViews.isSomewhere(payout.token())) {
+    if (!isNonZero(payout.token())) {
       return Amounts.format(payout.amount(), Amounts.NATIVE_DECIMALS) + " native tokens";
     }
-    BridgedToken token = on.chain().load(BridgedToken::load, payout.token());
-    return PinnedChain.askIfImplemented(token.decimals())
+    BridgedToken token = on.token(BridgeAddress.fromHex(payout.token()));
+    return askIfImplemented(token.decimals())
             .map(decimals -> Amounts.format(payout.amount(), decimals.intValue()))
             .orElse(payout.amount() + " units")
         + " of token "
@@ -181,7 +184,7 @@ public final class DelayedPayouts {
     List<Step> steps = new ArrayList<>();
     for (Payout payout : payouts) {
       if (steps.isEmpty() && awaitsBlock(payout)) {
-        steps.add(ChainTime.reaching(on.chain(), payer, payout.readyAt()));
+        steps.add(ChainTime.reaching(payer, payout.readyAt()));
       }
     }
     for (Payout payout : payouts) {
@@ -195,30 +198,24 @@ public final class DelayedPayouts {
                   + amount(payout),
               GAS,
               () -> isGone(payout),
-              () -> release(payout, payer, to)));
+              payer
+                  .transaction(bridge, call(payout, to))
+                  .unlessPreempted(() -> to.isEmpty() && wasReleased(payout))));
     }
-    return new TransactionPlan(on.chain(), payer, BigInteger.ZERO, steps);
-  }
-
-  private void release(Payout payout, Wallet payer, Optional<BridgeAddress> to) throws IOException {
-    try {
-      ContractViews.transaction(on.chain(), payer, bridge, call(payout, to)).carryOut();
-    } catch (UnconfirmedException pending) {
-      throw pending;
-    } catch (IOException failure) {
-      if (to.isPresent() || !wasReleased(payout)) { // else another account was faster
-        throw failure;
-      }
-    }
+    return payer.plan(steps);
   }
 
   private boolean wasReleased(Payout payout) throws IOException {
-    return isGone(payout)
-        && on.newestLog(on.file().bridge(), TokenBridge.DELAYEDRELEASED_EVENT, payout.number())
-            .isPresent();
+    return isGone(payout) && releases(payout.number()).newest().isPresent();
   }
 
-  private boolean isGone(Payout payout) throws IOException {
+  /** The releases of all payouts, or of the one with a number. */
+  EventQuery releases(BigInteger... number) {
+    return on.events(bridge, TokenBridge.DELAYEDRELEASED_EVENT, number);
+  }
+
+  /** Whether it has been released or cancelled. */
+  public boolean isGone(Payout payout) throws IOException {
     return ask(bridge.delayed(payout.number())).component5().signum() == 0;
   }
 

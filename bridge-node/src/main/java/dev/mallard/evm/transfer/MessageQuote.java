@@ -1,7 +1,7 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.evm.client.Later;
-import dev.mallard.evm.client.ReadChain;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.IoFuture;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.Quote.Price;
 import dev.mallard.guide.QuoteRequest;
@@ -10,27 +10,25 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Optional;
 
-/** What the contracts say of a message that somebody thinks of sending. */
+/** What the contracts say of a message that an account is about to send. */
 final class MessageQuote {
   private MessageQuote() {}
 
-  static Quote read(QuoteRequest.OfMessage message, ReadChain here, ReadChain there)
+  static Quote read(QuoteRequest.OfMessage message, DeployedChain here, DeployedChain there)
       throws IOException {
-    Later<Boolean> isHeldHere = Later.ask(here.contracts().outbox().isPaused(there.id()));
-    Later<Boolean> isHeldThere = Later.ask(there.contracts().inbox().isPaused(here.id()));
-    Later<BigInteger> asked =
-        Later.ask(
-            here.contracts()
-                .outbox()
+    IoFuture<Boolean> isHeldHere = IoFuture.ask(here.outbox().isPaused(there.number()));
+    IoFuture<Boolean> isHeldThere = IoFuture.ask(there.inbox().isPaused(here.number()));
+    IoFuture<BigInteger> asked =
+        IoFuture.ask(
+            here.outbox()
                 .quote(
-                    there.id(),
+                    there.number(),
                     BigInteger.valueOf(message.gas()),
                     BigInteger.valueOf(message.flags()),
                     BigInteger.valueOf(message.payloadBytes())));
-    Optional<Later<BigInteger>> funds =
-        message.account().map(who -> Later.ask(() -> here.balance(BridgeAddress.ZERO, who)));
-    Optional<Later<Boolean>> isContract =
-        message.recipient().map(who -> Later.ask(() -> there.chain().isContract(who.toHex())));
+    var funds = IoFuture.ask(message.account(), who -> here.balance(BridgeAddress.ZERO, who));
+    var isContract =
+        IoFuture.ask(message.recipient(), who -> there.chain().isContract(who.toHex()));
     QuoteWarnings warnings = new QuoteWarnings(here, there);
     if (isHeldHere.get()) {
       warnings.pausedHere();
@@ -39,14 +37,13 @@ final class MessageQuote {
     }
     Optional<Price> price =
         warnings.fee(asked).map(wei -> new Price(wei, Transfer.value(wei, BigInteger.ZERO)));
-    Optional<BigInteger> balance = Optional.empty();
-    if (funds.isPresent()) {
-      balance = Optional.of(funds.get().get());
-      if (price.isPresent() && balance.get().compareTo(price.get().value()) < 0) {
-        warnings.tooPoor();
-      }
+    Optional<BigInteger> balance = funds.get();
+    if (balance.isPresent()
+        && price.isPresent()
+        && balance.get().compareTo(price.get().value()) < 0) {
+      warnings.tooPoor();
     }
-    if (isContract.isPresent() && !isContract.get().get()) {
+    if (!isContract.get().orElse(true)) {
       warnings.noContract(message.recipient().orElseThrow());
     }
     return new Quote(

@@ -1,9 +1,11 @@
 package dev.mallard.evm.transfer;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.guide.Quote;
@@ -31,6 +33,7 @@ public final class Migration {
 
   private final BridgeSuccession bridges;
   private final MigratorContract migrator;
+  private final DeployedChain successor;
   private final BridgeAddress recipient;
   private final BridgeAddress original;
   private final BridgeAddress newToken;
@@ -51,10 +54,13 @@ public final class Migration {
       throws IOException {
     this.bridges = bridges;
     this.migrator = migrator;
+    this.successor = new DeployedChain(bridges.newOrigin(), bridges.origin().chain());
     this.recipient = recipient;
     this.original = bridges.originOf(wrapped).orElseThrow();
-    Optional<BridgeAddress> minted = bridges.wrappedBy(bridges.newHolder(), original);
-    if (minted.isEmpty() || !ContractViews.ask(successor().bridge().isHome(original.toHex()))) {
+    Optional<BridgeAddress> minted =
+        new DeployedChain(bridges.newHolder(), bridges.holder().chain())
+            .wrapped(bridges.origin().number(), original);
+    if (minted.isEmpty() || !ask(successor.bridge().isHome(original.toHex()))) {
       throw new IOException(
           "the successor does not carry token "
               + original.toHex()
@@ -129,7 +135,7 @@ public final class Migration {
 
   /** The successor's fee, in wei of the origin chain. */
   public BigInteger secondFee() throws IOException {
-    return ContractViews.ask(Transfer.quote(successor(), bridges.newHolder(), 0, 0));
+    return ask(Transfer.quote(successor, bridges.newHolder(), 0, 0));
   }
 
   /** What the account does on the origin chain, then on its own. */
@@ -158,7 +164,6 @@ public final class Migration {
    * @param transaction that executed the first leg
    */
   public MessageId secondLeg(String transaction) throws IOException {
-
     boolean isReleased = false;
     for (Log log : bridges.origin().chain().awaitReceipt(transaction).getLogs()) {
       if (EventLogs.isOf(
@@ -175,9 +180,5 @@ public final class Migration {
 
   private static long index(Log log) {
     return Numeric.toBigInt(log.getTopics().get(2)).longValueExact();
-  }
-
-  private ContractViews successor() {
-    return ContractViews.of(bridges.newOrigin(), bridges.origin().chain());
   }
 }

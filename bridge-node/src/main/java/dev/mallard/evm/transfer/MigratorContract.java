@@ -1,12 +1,13 @@
 package dev.mallard.evm.transfer;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ContractBuild;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Type;
-import org.web3j.crypto.ContractUtils;
 
 /** The Migrator between two TokenBridges on the tokens' origin chain, deployed or yet to be. */
 public final class MigratorContract {
@@ -42,15 +42,8 @@ public final class MigratorContract {
     this.newBridge = successor.bridge();
     this.isNew = address.isEmpty();
     Wallet payer = origin.admin();
-    this.contract =
-        origin
-            .chain()
-            .load(
-                Migrator::load,
-                address
-                    .map(BridgeAddress::toHex)
-                    .orElseGet(() ->
-                        ContractUtils.generateContractAddress(payer.address(), payer.nonce())));
+    BridgeAddress place = address.orElseGet(() -> payer.contractAt(payer.nonce()));
+    this.contract = origin.chain().load(Migrator::load, place.toHex());
     if (!isNew) {
       requireGenuine();
     }
@@ -74,33 +67,24 @@ public final class MigratorContract {
 
   /** Wei of the account's prepaid fees. */
   public BigInteger prepaid() throws IOException {
-    return ContractViews.ask(contract.feeBalance(origin.admin().address()));
+    return ask(contract.feeBalance(origin.admin().address()));
   }
 
   /** Deploys it if necessary, and prepays so many wei. */
   TransactionPlan preparation(BigInteger wei) {
-    ChainClient chain = origin.chain();
     Wallet payer = origin.admin();
     List<Step> steps = new ArrayList<>();
     if (isNew) {
-      steps.add(
-          new Step(
-              "deploy a Migrator at " + address().toHex(), DEPLOY_GAS, () -> false, this::deploy));
+      steps.add(new Step("deploy a Migrator at " + address().toHex(), DEPLOY_GAS, this::deploy));
     }
     if (wei.signum() > 0) {
       steps.add(
           new Step(
               "prepay the successor's fee to the Migrator",
               FEE_GAS,
-              () -> false,
-              ContractViews.transaction(
-                  chain,
-                  payer,
-                  contract,
-                  wei,
-                  contract.deposit(payer.address(), BigInteger.ZERO))));
+              () -> payer.send(contract, wei, contract.deposit(payer.address(), BigInteger.ZERO))));
     }
-    return new TransactionPlan(chain, payer, wei, steps);
+    return new TransactionPlan(payer, wei, steps);
   }
 
   private void deploy() throws IOException {

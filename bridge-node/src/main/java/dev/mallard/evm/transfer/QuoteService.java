@@ -5,10 +5,11 @@ import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.ExpiringCache;
 import dev.mallard.evm.client.NativeToken;
-import dev.mallard.evm.client.ReadChain;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.evm.message.MessageReceipts;
 import dev.mallard.guide.BridgeDirectory;
@@ -33,11 +34,11 @@ import org.apache.tuweni.bytes.Bytes;
 /** Asks the chains themselves, by way of the nodes that the chain files name. */
 public final class QuoteService implements BridgeGuide {
   /** How long token routes, pauses and limits are cached. */
-  private static final Duration WAY_GOOD = Duration.ofSeconds(5);
+  private static final Duration ROUTE_TTL = Duration.ofSeconds(5);
 
-  private static final int WAYS_MAX = 256;
+  private static final int ROUTES_MAX = 256;
 
-  private static final Duration NAME_GOOD = Duration.ofMinutes(10);
+  private static final Duration NAME_TTL = Duration.ofMinutes(10);
   private static final int NAMES_MAX = 4_096;
 
   /** How long a request waits for the logs; what takes longer shows in a later one. */
@@ -45,30 +46,35 @@ public final class QuoteService implements BridgeGuide {
 
   private static final ContractErrors ERRORS = new ContractErrors();
 
-  private final List<ReadChain> chains;
+  private final List<DeployedChain> chains;
   private final MessageReceipts receipts;
   private final List<TokenScan> scans;
   private final ExpiringCache<BridgeDirectory.Place, TokenMetadata> names =
-      new ExpiringCache<>(NAME_GOOD, NAMES_MAX, System::nanoTime);
-  private final Map<String, String> abis;
-  private final ExpiringCache<TokenRoute.Key, TokenRoute> ways =
-      new ExpiringCache<>(WAY_GOOD, WAYS_MAX, System::nanoTime);
+      new ExpiringCache<>(NAME_TTL, NAMES_MAX, System::nanoTime);
+  private final Map<String, String> abis =
+      Map.of(
+          "outbox",
+          abiOf(Outbox.class),
+          "inbox",
+          abiOf(Inbox.class),
+          "bridge",
+          abiOf(TokenBridge.class));
+  private final ExpiringCache<TokenRoute.Key, TokenRoute> routes =
+      new ExpiringCache<>(ROUTE_TTL, ROUTES_MAX, System::nanoTime);
 
-  private QuoteService(List<ReadChain> chains, Map<String, String> abis) {
+  private QuoteService(List<DeployedChain> chains) {
     this.chains = chains;
     this.scans = chains.stream().map(chain -> new TokenScan(chain.file())).toList();
-    this.abis = abis;
-    this.receipts = new MessageReceipts(files());
+    this.receipts = new MessageReceipts(this::chain);
   }
 
   /** Asks nothing yet. */
   public static QuoteService open(List<ChainFile> files) {
-    return new QuoteService(
-        files.stream().map(ReadChain::open).toList(),
-        Map.of(
-            "outbox", abiOf(Outbox.class),
-            "inbox", abiOf(Inbox.class),
-            "bridge", abiOf(TokenBridge.class)));
+    return new QuoteService(files.stream().map(QuoteService::open).toList());
+  }
+
+  private static DeployedChain open(ChainFile file) {
+    return new DeployedChain(file, ChainClient.openForStrangers(file.id().value(), file.rpc()));
   }
 
   private static String abiOf(Class<?> contract) {
@@ -85,11 +91,7 @@ public final class QuoteService implements BridgeGuide {
 
   @Override
   public List<RsmId> chains() {
-    return files().stream().map(ChainFile::id).toList();
-  }
-
-  private List<ChainFile> files() {
-    return chains.stream().map(ReadChain::file).toList();
+    return chains.stream().map(DeployedChain::id).toList();
   }
 
   @Override
@@ -105,7 +107,7 @@ public final class QuoteService implements BridgeGuide {
       listed.addAll(tokens.read(chains.get(i), scans.get(i).tokens()));
     }
     return new BridgeDirectory(
-        files().stream().map(file -> describe(file, listed)).toList(),
+        chains.stream().map(chain -> describe(chain.file(), listed)).toList(),
         listed,
         isScanned && tokens.isComplete(),
         abis);
@@ -114,13 +116,14 @@ public final class QuoteService implements BridgeGuide {
   /** A chain as dapps see it. Its file names its native token, or else its wrapped token does. */
   public static BridgeDirectory.Chain describe(ChainFile file, List<BridgeDirectory.Token> tokens) {
     BridgeDirectory.Place place = new BridgeDirectory.Place(file.id(), BridgeAddress.ZERO);
-    TokenMetadata coin = NativeToken.declared(file);
+    TokenMetadata currency = NativeToken.declared(file);
     for (BridgeDirectory.Token token : tokens) {
       if (token.home().equals(place)) {
-        coin = coin.or(new TokenMetadata(token.name(), token.symbol(), coin.decimals()));
+        currency =
+            currency.or(new TokenMetadata(token.name(), token.symbol(), currency.decimals()));
       }
     }
-    coin = coin.or(NativeToken.orPlaceholder(file));
+    currency = currency.or(NativeToken.orPlaceholder(file));
     return new BridgeDirectory.Chain(
         file.id(),
         file.name(),
@@ -129,7 +132,8 @@ public final class QuoteService implements BridgeGuide {
         file.inbox(),
         file.registry(),
         file.bridge(),
-        new BridgeDirectory.Currency(coin.symbol(), coin.name(), coin.decimals().orElseThrow()),
+        new BridgeDirectory.Currency(
+            currency.symbol(), currency.name(), currency.decimals().orElseThrow()),
         file.listing().explorer().map(URI::toString),
         file.gateway());
   }
@@ -147,28 +151,28 @@ public final class QuoteService implements BridgeGuide {
 
   @Override
   public Quote quote(QuoteRequest request) throws IOException {
-    ReadChain here = chain(request.from());
-    ReadChain there = chain(request.to());
+    DeployedChain here = chain(request.from());
+    DeployedChain there = chain(request.to());
     return switch (request) {
       case QuoteRequest.OfMessage message -> MessageQuote.read(message, here, there);
       case QuoteRequest.OfTransfer transfer -> {
-        TokenRoute way =
-            ways.get(
+        TokenRoute route =
+            routes.get(
                 new TokenRoute.Key(transfer.from(), transfer.to(), transfer.token()),
                 () -> TokenRoute.read(here, there, transfer.token()));
-        yield new TransferQuote(transfer, way, here, there).read();
+        yield new TransferQuote(transfer, route, here, there).read();
       }
     };
   }
 
-  private ReadChain chain(RsmId id) {
-    return chains.stream().filter(chain -> chain.file().id().equals(id)).findAny().orElseThrow();
+  private DeployedChain chain(RsmId id) {
+    return chains.stream().filter(chain -> chain.id().equals(id)).findAny().orElseThrow();
   }
 
   @Override
   public void close() {
     scans.forEach(TokenScan::close);
     receipts.close();
-    chains.forEach(chain -> chain.chain().close());
+    chains.forEach(DeployedChain::close);
   }
 }

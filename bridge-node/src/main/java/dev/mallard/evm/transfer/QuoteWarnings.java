@@ -1,7 +1,7 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.evm.client.Later;
-import dev.mallard.evm.client.ReadChain;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.guide.Quote.Warning;
 import dev.mallard.stake.BridgeAddress;
@@ -16,11 +16,11 @@ import java.util.Optional;
 final class QuoteWarnings {
   private static final String LATER = "Try again later; a pause ends by itself, in a week at most.";
 
-  private final ReadChain here;
-  private final ReadChain there;
+  private final DeployedChain here;
+  private final DeployedChain there;
   private final List<Warning> found = new ArrayList<>();
 
-  QuoteWarnings(ReadChain here, ReadChain there) {
+  QuoteWarnings(DeployedChain here, DeployedChain there) {
     this.here = here;
     this.there = there;
   }
@@ -66,7 +66,7 @@ final class QuoteWarnings {
   }
 
   /** The fee, in wei; empty if the contract names none, because it would refuse now. */
-  Optional<BigInteger> fee(Later<BigInteger> asked) throws IOException {
+  Optional<BigInteger> fee(IoFuture<BigInteger> asked) throws IOException {
     try {
       return Optional.of(asked.get());
     } catch (RefusedException refused) {

@@ -3,21 +3,19 @@ package dev.mallard.evm.transfer;
 import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.RateLimit;
-import dev.mallard.evm.client.ReadChain;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.web3j.protocol.core.methods.response.Log;
 
 /** A bridge's tokens as its chains have registered them, for commands. */
 public final class TokenCatalog implements AutoCloseable {
@@ -94,7 +92,7 @@ public final class TokenCatalog implements AutoCloseable {
     TokenCatalog catalog = new TokenCatalog();
     try {
       for (ChainFile file : files) {
-        catalog.chains.add(new DeployedChain(file, ChainClient.connect(file)));
+        catalog.chains.add(DeployedChain.connect(file));
       }
       return catalog;
     } catch (IOException unreachable) {
@@ -110,10 +108,9 @@ public final class TokenCatalog implements AutoCloseable {
       ChainFile file = origin.file();
       Set<BridgeAddress> tokens = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
       tokens.addAll(file.tokens());
-      origin
-          .chain()
-          .logs(file.bridge().toHex(), TokenBridge.HOMEREGISTERED_EVENT, file.deploymentBlock())
-          .forEach(log -> tokens.add(TokenScan.tokenOf(log)));
+      for (Log log : origin.events(origin.bridge(), TokenBridge.HOMEREGISTERED_EVENT).all()) {
+        tokens.add(TokenScan.tokenOf(log));
+      }
       for (BridgeAddress token : tokens) {
         entries.add(entry(origin, token));
       }
@@ -132,10 +129,10 @@ public final class TokenCatalog implements AutoCloseable {
   public List<Entry> withAddress(BridgeAddress address) throws IOException {
     Set<Entry> entries = new LinkedHashSet<>();
     for (DeployedChain chain : chains) {
-      var home = ask(chain.contracts().bridge().homeOf(address.toHex()));
+      var home = ask(chain.bridge().homeOf(address.toHex()));
       for (DeployedChain origin : chains) {
-        if (origin.id().equals(home.component1())
-            && ask(origin.contracts().bridge().isHome(home.component2()))) {
+        if (origin.number().equals(home.component1())
+            && ask(origin.bridge().isHome(home.component2()))) {
           entries.add(entry(origin, BridgeAddress.fromHex(home.component2())));
         }
       }
@@ -146,33 +143,27 @@ public final class TokenCatalog implements AutoCloseable {
   private Entry entry(DeployedChain origin, BridgeAddress token) throws IOException {
     List<Wrapped> wrapped = new ArrayList<>();
     for (DeployedChain other : chains) {
-      Optional<BridgeAddress> address = wrappedOn(other, origin.id(), token);
+      Optional<BridgeAddress> address = other.wrapped(origin.number(), token);
       if (address.isPresent()) {
         wrapped.add(
             new Wrapped(
                 other.file(),
                 address.get(),
-                TokenMetadata.read(other.file(), other.chain(), address.get()),
-                RateLimit.read(other.contracts(), address.get(), origin.id()),
-                RateLimit.read(origin.contracts(), token, other.id())));
+                TokenMetadata.read(other, address.get()),
+                RateLimit.read(other, address.get(), origin.number()),
+                RateLimit.read(origin, token, other.number())));
       }
     }
     return new Entry(
         origin.file(),
         token,
-        TokenMetadata.read(origin.file(), origin.chain(), token),
-        ask(origin.contracts().bridge().isHome(token.toHex())),
+        TokenMetadata.read(origin, token),
+        ask(origin.bridge().isHome(token.toHex())),
         wrapped);
-  }
-
-  /** The wrapped token that a chain has for a token of another one. */
-  public static Optional<BridgeAddress> wrappedOn(
-      DeployedChain at, BigInteger origin, BridgeAddress token) throws IOException {
-    return TokenRoute.bridged(new ReadChain(at.file(), at.chain(), at.contracts()), origin, token);
   }
 
   @Override
   public void close() {
-    chains.forEach(chain -> chain.chain().close());
+    chains.forEach(DeployedChain::close);
   }
 }

@@ -1,8 +1,10 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.evm.client.ContractViews;
-import dev.mallard.evm.client.Later;
-import dev.mallard.evm.client.ReadChain;
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.IoFuture;
+import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
@@ -31,49 +33,31 @@ record TokenRoute(
     boolean isHeldHere,
     boolean isHeldThere,
     BigInteger arrivalGas,
-    Optional<Limit> limit,
+    Optional<RateLimit> limit,
     List<Quote.Warning> trust) {
   /** Which one. */
   record Key(RsmId from, RsmId to, BridgeAddress token) {}
 
-  /**
-   * A rate limit.
-   *
-   * @param room amount that may be released now
-   */
-  record Limit(BigInteger perSecond, BigInteger room) {
-    /** Seconds that an amount waits; 0 if it need not. */
-    BigInteger secondsFor(BigInteger amount) {
-      return amount
-          .subtract(room)
-          .max(BigInteger.ZERO)
-          .add(perSecond)
-          .subtract(BigInteger.ONE)
-          .divide(perSecond);
-    }
-  }
-
-  static TokenRoute read(ReadChain here, ReadChain there, BridgeAddress token) throws IOException {
-    ContractViews ours = here.contracts();
-    ContractViews theirs = there.contracts();
-    Later<Boolean> isHome = Later.ask(ours.bridge().isHome(token.toHex()));
-    Later<Boolean> isBridgeHeldHere = Later.ask(ours.bridge().isPaused(there.id()));
-    Later<Boolean> isOutboxHeld = Later.ask(ours.outbox().isPaused(there.id()));
-    Later<Boolean> isBridgeHeldThere = Later.ask(theirs.bridge().isPaused(here.id()));
-    Later<BigInteger> arrivalGas = Later.ask(ours.bridge().arrivalGas(there.id()));
-    Later<Boolean> isInboxHeld = Later.ask(theirs.inbox().isPaused(here.id()));
-    Later<RemoteSetStatus> setHere =
-        Later.ask(() -> RemoteSetStatus.read(here.chain(), ours, there.id()));
-    Later<RemoteSetStatus> setThere =
-        Later.ask(() -> RemoteSetStatus.read(there.chain(), theirs, here.id()));
-    var home = ContractViews.ask(ours.bridge().homeOf(token.toHex()));
+  static TokenRoute read(DeployedChain here, DeployedChain there, BridgeAddress token)
+      throws IOException {
+    IoFuture<Boolean> isHome = IoFuture.ask(here.bridge().isHome(token.toHex()));
+    IoFuture<Boolean> isBridgeHeldHere = IoFuture.ask(here.bridge().isPaused(there.number()));
+    IoFuture<Boolean> isOutboxHeld = IoFuture.ask(here.outbox().isPaused(there.number()));
+    IoFuture<Boolean> isBridgeHeldThere = IoFuture.ask(there.bridge().isPaused(here.number()));
+    IoFuture<BigInteger> arrivalGas = IoFuture.ask(here.bridge().arrivalGas(there.number()));
+    IoFuture<Boolean> isInboxHeld = IoFuture.ask(there.inbox().isPaused(here.number()));
+    IoFuture<RemoteSetStatus> setHere =
+        IoFuture.ask(() -> RemoteSetStatus.read(here, there.number()));
+    IoFuture<RemoteSetStatus> setThere =
+        IoFuture.ask(() -> RemoteSetStatus.read(there, here.number()));
+    var home = ask(here.bridge().homeOf(token.toHex()));
     BigInteger homeChain = home.component1();
     BridgeAddress homeToken = BridgeAddress.fromHex(home.component2());
     Optional<BridgeAddress> arrives = Optional.empty();
-    if (homeChain.equals(there.id())) {
+    if (homeChain.equals(there.number())) {
       arrives = Optional.of(homeToken);
-    } else if (homeChain.equals(here.id()) && isHome.get()) {
-      arrives = bridged(there, homeChain, homeToken);
+    } else if (homeChain.equals(here.number()) && isHome.get()) {
+      arrives = there.wrapped(homeChain, homeToken);
     }
     return new TokenRoute(
         homeChain,
@@ -82,25 +66,8 @@ record TokenRoute(
         isBridgeHeldHere.get() || isOutboxHeld.get(),
         isBridgeHeldThere.get() || isInboxHeld.get(),
         arrivalGas.get(),
-        arrives.isEmpty() ? Optional.empty() : limit(here, there, arrives.get()),
-        TrustWarnings.of(setHere.get(), Optional.of(setThere.get()), homeChain.equals(here.id())));
-  }
-
-  /** What stands on a chain for a token of another one. */
-  static Optional<BridgeAddress> bridged(
-      ReadChain at, BigInteger homeChain, BridgeAddress homeToken) throws IOException {
-    String address =
-        ContractViews.ask(at.contracts().bridge().bridged(homeChain, homeToken.toHex()));
-    return ContractViews.isSomewhere(address)
-        ? Optional.of(BridgeAddress.fromHex(address))
-        : Optional.empty();
-  }
-
-  private static Optional<Limit> limit(ReadChain here, ReadChain there, BridgeAddress arrives)
-      throws IOException {
-    var limit = ContractViews.ask(there.contracts().bridge().limitOf(arrives.toHex(), here.id()));
-    return limit.component1().signum() == 0
-        ? Optional.empty()
-        : Optional.of(new Limit(limit.component2(), limit.component3()));
+        arrives.isEmpty() ? Optional.empty() : RateLimit.read(there, arrives.get(), here.number()),
+        TrustWarnings.of(
+            setHere.get(), Optional.of(setThere.get()), homeChain.equals(here.number())));
   }
 }

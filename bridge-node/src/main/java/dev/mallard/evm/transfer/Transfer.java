@@ -3,7 +3,7 @@ package dev.mallard.evm.transfer;
 import dev.mallard.chain.MessageId;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.ContractViews;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.message.MessageTracker;
@@ -34,8 +34,7 @@ public final class Transfer {
   public Transfer(ChainEnd here, ChainFile there, TransferRequest request) {
     this.here = here;
     this.calls =
-        new TransferCalls(
-            here.deployed(), there, request, BridgeAddress.fromHex(here.admin().address()));
+        new TransferCalls(here, there, request, BridgeAddress.fromHex(here.admin().address()));
   }
 
   /** What the bridge asks for it now, in wei. */
@@ -45,17 +44,14 @@ public final class Transfer {
 
   /** Asks a bridge for its fee. */
   static RemoteFunctionCall<BigInteger> quote(
-      ContractViews here, ChainFile there, long callGas, long dataBytes) {
+      DeployedChain here, ChainFile there, long callGas, long dataBytes) {
     return here.bridge()
-        .quote(
-            BigInteger.valueOf(there.id().value()),
-            BigInteger.valueOf(callGas),
-            BigInteger.valueOf(dataBytes));
+        .quote(there.number(), BigInteger.valueOf(callGas), BigInteger.valueOf(dataBytes));
   }
 
   /** What goes along, in wei. */
-  static BigInteger value(BigInteger fee, BigInteger coins) {
-    return fee.multiply(FEES).add(coins);
+  static BigInteger value(BigInteger fee, BigInteger sentWei) {
+    return fee.multiply(FEES).add(sentWei);
   }
 
   /** The steps: a deposit of an ERC-20 token needs an approval first. */
@@ -68,7 +64,7 @@ public final class Transfer {
     Call last = listed.getLast();
     List<Step> steps = new ArrayList<>();
     for (Call approval : listed.subList(0, listed.size() - 1)) {
-      steps.add(new Step(approval.what(), approval.gas(), () -> false, () -> make(approval)));
+      steps.add(new Step(approval.what(), approval.gas(), () -> make(approval)));
     }
     steps.add(
         new Step(
@@ -76,7 +72,7 @@ public final class Transfer {
             last.gas(),
             () -> sent != null,
             () -> sent = TransferSent.in(here.file(), make(last)).getFirst()));
-    return new TransactionPlan(here.chain(), here.admin(), last.value(), steps);
+    return new TransactionPlan(here.admin(), last.value(), steps);
   }
 
   private TransactionReceipt make(Call call) throws IOException {

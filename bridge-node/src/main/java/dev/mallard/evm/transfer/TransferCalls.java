@@ -1,10 +1,10 @@
 package dev.mallard.evm.transfer;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.contracts.BridgedToken;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.NativeToken;
 import dev.mallard.evm.client.RefusedException;
@@ -22,16 +22,14 @@ import org.web3j.utils.Numeric;
 /**
  * The calls by which an account makes a transfer, whoever submits them: its own key, a multisig's
  * owners, a bundler or a sponsor.
+ *
+ * @param here where the account sends
+ * @param there where the recipient is
  */
-public final class TransferCalls {
+public record TransferCalls(
+    DeployedChain here, ChainFile there, TransferRequest request, BridgeAddress sender) {
   private static final long APPROVE_GAS = 60_000;
   private static final long SEND_GAS = 300_000;
-
-  private final DeployedChain here;
-  private final ChainFile there;
-  private final ContractViews contracts;
-  private final TransferRequest request;
-  private final BridgeAddress sender;
 
   /**
    * One call from the account.
@@ -42,36 +40,20 @@ public final class TransferCalls {
    */
   public record Call(String what, BridgeAddress to, BigInteger value, String data, long gas) {}
 
-  /**
-   * @param here where the account sends
-   * @param there where the recipient is
-   */
-  public TransferCalls(
-      DeployedChain here, ChainFile there, TransferRequest request, BridgeAddress sender) {
-    this.here = here;
-    this.there = there;
-    this.contracts = here.contracts();
-    this.request = request;
-    this.sender = sender;
-  }
-
   /** What the bridge asks for it now, in wei. */
   public BigInteger fee() throws IOException {
-    return ContractViews.ask(
-        Transfer.quote(contracts, there, request.callGas(), request.data().size()));
+    return ask(Transfer.quote(here, there, request.callGas(), request.data().size()));
   }
 
   /** The warnings that the sending chain alone can give, for when the other is unreachable. */
   public List<Quote.Warning> localWarnings() throws IOException {
-    RemoteSetStatus set = RemoteSetStatus.read(here.chain(), contracts, there.number());
+    RemoteSetStatus set = RemoteSetStatus.read(here, there.number());
     return TrustWarnings.of(set, Optional.empty(), isDeposit());
   }
 
   /** Whether the tokens are locked; wrapped tokens are burnt. */
   private boolean isDeposit() throws IOException {
-    return ContractViews.ask(contracts.bridge().homeOf(request.token().toHex()))
-        .component1()
-        .equals(here.id());
+    return ask(here.bridge().homeOf(request.token().toHex())).component1().equals(here.number());
   }
 
   /** In order: the approvals that the present allowance makes necessary, then the transfer. */
@@ -80,7 +62,7 @@ public final class TransferCalls {
         request.isCoin()
             ? new TokenMetadata(
                 "", ChainText.nativeUnit(here.file()), NativeToken.declared(here.file()).decimals())
-            : TokenMetadata.read(here.file(), here.chain(), request.token());
+            : TokenMetadata.read(here, request.token());
     String amount = token.format(request.amount());
     List<Call> calls = new ArrayList<>();
     if (!request.isCoin() && isDeposit()) {
@@ -91,11 +73,9 @@ public final class TransferCalls {
   }
 
   private List<Call> approvals(String amount) throws IOException {
-    ChainClient chain = here.chain();
-    BridgedToken token = // any ERC-20 token has these functions
-        chain.load(BridgedToken::load, request.token().toHex());
+    BridgedToken token = here.token(request.token());
     String bridge = here.file().bridge().toHex();
-    BigInteger allowance = ContractViews.ask(token.allowance(sender.toHex(), bridge));
+    BigInteger allowance = ask(token.allowance(sender.toHex(), bridge));
     if (allowance.compareTo(request.amount()) >= 0) {
       return List.of();
     }
@@ -130,8 +110,7 @@ public final class TransferCalls {
   /** Names the sender for refunds: the bridge assumes that only of a transaction's own signer. */
   private Call send(String amount) throws IOException {
     String data =
-        contracts
-            .bridge()
+        here.bridge()
             .send(
                 request.token().toHex(),
                 there.number(),

@@ -5,12 +5,12 @@ import static dev.mallard.evm.client.ContractViews.ask;
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
-import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.client.RateLimit;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -38,18 +38,16 @@ public record TransferPayout(State state, String why) {
    */
   public static TransferPayout read(ChainFile destination, MessageId id, String transaction)
       throws IOException {
-    try (ChainClient chain = ChainClient.connect(destination)) {
+    try (DeployedChain at = DeployedChain.connect(destination)) {
       List<Log> logs =
-          chain
+          at.chain()
               .receipt(transaction)
               .orElseThrow(() ->
                   new IOException(
                       "chain " + destination.id() + " has no receipt of " + transaction + " yet"))
               .getLogs();
       Optional<Log> delay = delayOf(destination, id, logs);
-      return delay.isEmpty()
-          ? new TransferPayout(State.PAID, "")
-          : ofDelay(new DeployedChain(destination, chain), delay.get());
+      return delay.isEmpty() ? new TransferPayout(State.PAID, "") : ofDelay(at, delay.get());
     }
   }
 
@@ -75,25 +73,20 @@ public record TransferPayout(State state, String why) {
 
   private static TransferPayout ofDelay(DeployedChain at, Log log) throws IOException {
     var delay = TokenBridge.getTransferDelayedEventFromLog(log);
-    TokenBridge bridge = at.contracts().bridge();
+    TokenBridge bridge = at.bridge();
     var waiting = ask(bridge.delayed(delay.id));
     if (waiting.component5().signum() == 0) {
-      Optional<Log> released =
-          at.chain()
-              .newestLog(
-                  at.file().bridge().toHex(),
-                  TokenBridge.DELAYEDRELEASED_EVENT,
-                  List.of(delay.id),
-                  log.getBlockNumber().longValueExact(),
-                  any -> true);
+      long block = log.getBlockNumber().longValueExact();
+      Optional<Log> released = new DelayedPayouts(at).releases(delay.id).since(block).newest();
       return new TransferPayout(released.isPresent() ? State.PAID : State.CANCELLED, "");
     }
     String why = "until an account releases it";
     if (ask(bridge.isPaused(delay.source))) {
       why = "until the pause ends";
     } else if (delay.readyAt.compareTo(ChainTime.now(at.chain())) > 0
-        && ask(bridge.limitOf(waiting.component1(), delay.source)).component1().signum() != 0) {
-      why = "for the rate limit, until " + PinnedChain.instant(delay.readyAt);
+        && RateLimit.read(at, BridgeAddress.fromHex(waiting.component1()), delay.source)
+            .isPresent()) {
+      why = "for the rate limit, until " + ChainTime.instant(delay.readyAt);
     }
     return new TransferPayout(State.DELAYED, why);
   }

@@ -1,7 +1,9 @@
 package dev.mallard.evm.transfer;
 
-import dev.mallard.evm.client.Later;
-import dev.mallard.evm.client.ReadChain;
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.IoFuture;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.Quote.Price;
 import dev.mallard.guide.QuoteRequest;
@@ -21,45 +23,36 @@ final class TransferQuote {
 
   private static final BigInteger MINUTE = BigInteger.valueOf(60);
 
-  private final ReadChain here;
-  private final ReadChain there;
+  private final DeployedChain here;
+  private final DeployedChain there;
   private final QuoteRequest.OfTransfer request;
-  private final TokenRoute way;
+  private final TokenRoute route;
   private final QuoteWarnings warnings;
-
-  /**
-   * What the sender has.
-   *
-   * @param allowance what the bridge may take of it; empty if it needs no leave
-   */
-  private record Funds(
-      Later<BigInteger> balance, Later<BigInteger> coins, Optional<Later<BigInteger>> allowance) {}
 
   /**
    * What the tokens find.
    *
-   * @param balance of the recipient there
    * @param isContract there, and {@code isContractHere} on the chain that they leave; a delegated
    *     account (EIP-7702) is none, but can be called
    * @param refusal why the bridge would not give them to the recipient
    */
   private record Arrival(
       BridgeAddress recipient,
-      Later<BigInteger> balance,
-      Later<Boolean> isContract,
-      Later<Boolean> isContractHere,
-      Later<Optional<String>> refusal) {}
+      IoFuture<Boolean> isContract,
+      IoFuture<Boolean> isContractHere,
+      IoFuture<Optional<String>> refusal) {}
 
-  TransferQuote(QuoteRequest.OfTransfer request, TokenRoute way, ReadChain here, ReadChain there) {
+  TransferQuote(
+      QuoteRequest.OfTransfer request, TokenRoute route, DeployedChain here, DeployedChain there) {
     this.here = here;
     this.there = there;
     this.request = request;
-    this.way = way;
+    this.route = route;
     this.warnings = new QuoteWarnings(here, there);
   }
 
   Quote read() throws IOException {
-    if (way.arrives().isEmpty()) {
+    if (route.arrives().isEmpty()) {
       warnings.add(
           "unknown-token",
           "Token " + request.token().toHex() + " doesn't go to chain " + there.id() + ".",
@@ -73,41 +66,43 @@ final class TransferQuote {
           Optional.empty(),
           warnings.found());
     }
-    Later<BigInteger> fee =
-        Later.ask(
-            Transfer.quote(here.contracts(), there.file(), request.callGas(), request.dataBytes()));
-    Optional<Funds> funds = request.account().map(this::funds);
-    Optional<Arrival> arrival =
-        request.recipient().or(request::account).map(who -> arrival(who, way.arrives().get()));
-    warnings.found().addAll(way.trust());
+    IoFuture<BigInteger> fee =
+        IoFuture.ask(Transfer.quote(here, there.file(), request.callGas(), request.dataBytes()));
+    Optional<BridgeAddress> sender = request.account();
+    Optional<BridgeAddress> recipient = request.recipient().or(() -> sender);
+    var wei = IoFuture.ask(sender, who -> here.balance(BridgeAddress.ZERO, who));
+    var balance =
+        request.isCoin() ? wei : IoFuture.ask(sender, who -> here.balance(request.token(), who));
+    var allowance = IoFuture.ask(sender.filter(who -> needsApproval()), this::allowance);
+    var balanceThere = IoFuture.ask(recipient, who -> there.balance(route.arrives().get(), who));
+    Optional<Arrival> arrival = recipient.map(this::arrival);
+    warnings.found().addAll(route.trust());
     warnOfWaiting();
     Optional<Price> price = price(fee);
-    Optional<BigInteger> balance = Optional.empty();
-    Optional<BigInteger> allowance = Optional.empty();
-    if (funds.isPresent()) {
-      balance = Optional.of(funds.get().balance().get());
-      warnOfPoverty(balance.get(), funds.get().coins().get(), price);
-      if (funds.get().allowance().isPresent()) {
-        allowance = Optional.of(funds.get().allowance().get().get());
-      }
+    if (sender.isPresent()) {
+      warnOfLowBalance(balance.get().orElseThrow(), wei.get().orElseThrow(), price);
     }
-    Optional<BigInteger> balanceThere = Optional.empty();
     if (arrival.isPresent()) {
-      balanceThere = Optional.of(arrival.get().balance().get());
       warnOfArrival(arrival.get());
     }
-    return new Quote(price, way.arrives(), balance, allowance, balanceThere, warnings.found());
+    return new Quote(
+        price,
+        route.arrives(),
+        balance.get(),
+        allowance.get(),
+        balanceThere.get(),
+        warnings.found());
   }
 
   private void warnOfWaiting() {
-    if (way.isHeldHere()) {
+    if (route.isHeldHere()) {
       warnings.pausedHere();
     }
-    if (way.isHeldThere()) {
+    if (route.isHeldThere()) {
       warnings.pausedThere(request.isCall());
     }
     BigInteger seconds =
-        way.limit().map(limit -> limit.secondsFor(request.amount())).orElse(BigInteger.ZERO);
+        route.limit().map(limit -> limit.secondsFor(request.amount())).orElse(BigInteger.ZERO);
     if (seconds.signum() > 0) {
       warnings.add(
           "limit",
@@ -128,53 +123,44 @@ final class TransferQuote {
     return minutes.equals(BigInteger.ONE) ? "a minute" : minutes + " minutes";
   }
 
-  private Optional<Price> price(Later<BigInteger> fee) throws IOException {
-    BigInteger coins = request.isCoin() ? request.amount() : BigInteger.ZERO;
-    return warnings.fee(fee).map(wei -> new Price(wei, Transfer.value(wei, coins)));
+  private Optional<Price> price(IoFuture<BigInteger> fee) throws IOException {
+    BigInteger nativeTokens = request.isCoin() ? request.amount() : BigInteger.ZERO;
+    return warnings.fee(fee).map(wei -> new Price(wei, Transfer.value(wei, nativeTokens)));
   }
 
-  /** Only a token that is at home here is taken; others are burnt, which needs no leave. */
-  private Funds funds(BridgeAddress account) {
-    Later<BigInteger> coins = Later.ask(() -> here.balance(BridgeAddress.ZERO, account));
-    if (request.isCoin()) {
-      return new Funds(coins, coins, Optional.empty());
-    }
-    Later<BigInteger> balance = Later.ask(() -> here.balance(request.token(), account));
-    return new Funds(
-        balance,
-        coins,
-        way.homeChain().equals(here.id())
-            ? Optional.of(
-                Later.ask(
-                    here.token(request.token())
-                        .allowance(account.toHex(), here.file().bridge().toHex())))
-            : Optional.empty());
+  /** Only a token on its origin chain is taken; a wrapped one is burnt. */
+  private boolean needsApproval() {
+    return !request.isCoin() && route.homeChain().equals(here.number());
   }
 
-  private void warnOfPoverty(BigInteger balance, BigInteger coins, Optional<Price> price) {
+  private BigInteger allowance(BridgeAddress owner) throws IOException {
+    return ask(here.token(request.token()).allowance(owner.toHex(), here.file().bridge().toHex()));
+  }
+
+  private void warnOfLowBalance(
+      BigInteger balance, BigInteger nativeTokens, Optional<Price> price) {
     if (balance.compareTo(request.amount()) < 0
-        || price.map(wei -> coins.compareTo(wei.value()) < 0).orElse(false)) {
+        || price.map(wei -> nativeTokens.compareTo(wei.value()) < 0).orElse(false)) {
       warnings.tooPoor();
     }
   }
 
-  private Arrival arrival(BridgeAddress recipient, BridgeAddress token) {
+  private Arrival arrival(BridgeAddress recipient) {
     return new Arrival(
         recipient,
-        Later.ask(() -> there.balance(token, recipient)),
-        Later.ask(() ->
+        IoFuture.ask(() ->
             request.isCall()
                 ? there.chain().hasCode(recipient.toHex())
                 : there.chain().isContract(recipient.toHex())),
-        Later.ask(() -> here.chain().isContract(recipient.toHex())),
-        Later.ask(() ->
+        IoFuture.ask(() -> here.chain().isContract(recipient.toHex())),
+        IoFuture.ask(() ->
             there
                 .chain()
                 .refusal(
                     there.file().inbox().toHex(),
                     there.file().bridge().toHex(),
                     arrivalCall(recipient),
-                    way.arrivalGas().add(CALL_OVERHEAD_GAS))));
+                    route.arrivalGas().add(CALL_OVERHEAD_GAS))));
   }
 
   private void warnOfArrival(Arrival arrival) throws IOException {
@@ -217,16 +203,15 @@ final class TransferQuote {
   private String arrivalCall(BridgeAddress recipient) {
     Bytes payload =
         Bytes.concatenate(
-            Bytes.ofUnsignedLong(way.homeChain().longValueExact()),
-            Bytes.wrap(way.homeToken().toBytes()),
+            Bytes.ofUnsignedLong(route.homeChain().longValueExact()),
+            Bytes.wrap(route.homeToken().toBytes()),
             Bytes.wrap(new byte[AMOUNT_BYTES]),
             Bytes.wrap(recipient.toBytes()),
             Bytes.wrap(recipient.toBytes()));
     return there
-        .contracts()
         .bridge()
         .onMessageDelivered(
-            here.id(), BigInteger.ONE, here.file().bridge().toHex(), payload.toArrayUnsafe())
+            here.number(), BigInteger.ONE, here.file().bridge().toHex(), payload.toArrayUnsafe())
         .encodeFunctionCall();
   }
 }

@@ -2,7 +2,8 @@ package dev.mallard.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.isSomewhere;
+import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.isNonZero;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;
@@ -10,7 +11,6 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -111,7 +111,7 @@ public record EpochOutlook(
    */
   public static EpochOutlook read(
       BridgeAddress registry, ChainClient chain, Optional<BridgeAddress> own) throws IOException {
-    StakeRegistry contract = ContractViews.registry(registry, chain);
+    StakeRegistry contract = chain.load(StakeRegistry::load, registry.toHex());
     BigInteger epoch = ask(contract.epoch());
     Instant now = time(ChainTime.now(chain)).orElseThrow();
     Map<BridgeAddress, BigInteger> present = table(contract, epoch);
@@ -123,7 +123,7 @@ public record EpochOutlook(
     }
     Rules rules =
         new Rules(
-            ContractViews.outbox(ask(contract.outbox()), chain),
+            chain.load(Outbox::load, ask(contract.outbox())),
             epoch,
             now,
             ask(contract.AWAKE_SECONDS()),
@@ -151,7 +151,7 @@ public record EpochOutlook(
         time(ask(contract.epochs(epoch)).component2()).orElseThrow(),
         now,
         chain.refusal(registry.toHex(), contract.endEpoch().encodeFunctionCall()),
-        isSomewhere(ask(contract.stakeModule())),
+        isNonZero(ask(contract.stakeModule())),
         isKnownEverywhere(rules.outbox(), epoch),
         members,
         formerKeys,
@@ -175,7 +175,7 @@ public record EpochOutlook(
       StakeRegistry contract, BridgeAddress key, BigInteger stake, Rules rules) throws IOException {
     var link = ask(contract.links(key.toHex()));
     var node = ask(contract.nodes(key.toHex()));
-    boolean isListed = isSomewhere(link.component1());
+    boolean isListed = isNonZero(link.component1());
     Optional<Instant> freeAt =
         isListed ? Optional.empty() : time(ask(contract.bondFreeAt(key.toHex())));
     return new Member(
@@ -184,7 +184,7 @@ public record EpochOutlook(
         node.component3().equals(rules.epoch()) ? node.component4() : stake,
         link.component2(),
         isListed,
-        BridgeAddress.fromHex(ask(contract.ownerOf(key.toHex()))).equals(RegistryReader.NOBODY),
+        askAddress(contract.ownerOf(key.toHex())).equals(RegistryReader.NOBODY),
         node.component4().signum() > 0 && node.component3().equals(rules.epoch()),
         time(node.component2().add(rules.epochMin())).orElseThrow(),
         !rules.now().isAfter(time(node.component1().add(rules.awake())).orElseThrow()),

@@ -8,8 +8,7 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractViews;
-import dev.mallard.evm.client.Destinations;
-import dev.mallard.evm.client.Later;
+import dev.mallard.evm.client.IoFuture;
 import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
@@ -67,14 +66,14 @@ public final class FeeAccount {
   public static FeeAccount open(
       ChainClient remote, BridgeAddress inbox, RsmId home, BridgeAddress key) throws IOException {
     Inbox contract = inbox(remote, inbox);
-    Outbox outbox = ContractViews.outbox(ask(contract.outbox()), remote);
+    Outbox outbox = remote.load(Outbox::load, ask(contract.outbox()));
     return new FeeAccount(remote, contract, outbox, home, key);
   }
 
   /** The chains whose validators can earn fees on a chain. */
   public static List<RsmId> earners(ChainClient chain, BridgeAddress inbox) throws IOException {
     String outbox = ask(inbox(chain, inbox).outbox());
-    return Destinations.of(ContractViews.outbox(outbox, chain)).stream()
+    return ContractViews.destinations(chain.load(Outbox::load, outbox)).stream()
         .map(id -> new RsmId(id.longValueExact()))
         .toList();
   }
@@ -95,12 +94,12 @@ public final class FeeAccount {
   public List<EpochFees> read(long first, long last) throws IOException {
     List<EpochFees> earned = new ArrayList<>();
     for (long done = 0; done <= last - first; done += EPOCHS_AT_ONCE) {
-      List<Later<Optional<EpochFees>>> asked = new ArrayList<>();
+      List<IoFuture<Optional<EpochFees>>> asked = new ArrayList<>();
       for (long i = done; i < done + EPOCHS_AT_ONCE && i <= last - first; i++) {
         long epoch = first + i;
-        asked.add(Later.ask(() -> read(epoch)));
+        asked.add(IoFuture.ask(() -> read(epoch)));
       }
-      for (Later<Optional<EpochFees>> answer : asked) {
+      for (IoFuture<Optional<EpochFees>> answer : asked) {
         answer.get().ifPresent(earned::add);
       }
     }
@@ -111,7 +110,7 @@ public final class FeeAccount {
     BigInteger epoch = BigInteger.valueOf(number);
     BigInteger shared = ask(outbox.feesEarned(home, epoch));
     // Every delivery adds to what is shared, too.
-    Optional<Place> place = shared.signum() == 0 ? Optional.empty() : place(epoch);
+    Optional<Row> place = shared.signum() == 0 ? Optional.empty() : place(epoch);
     if (place.isEmpty()) {
       return Optional.empty();
     }
@@ -129,10 +128,11 @@ public final class FeeAccount {
         new EpochFees(number, index, share, paid.add(claimed), unpaid.add(claimed), due));
   }
 
-  private record Place(int index, BigInteger stake, BigInteger total) {}
+  /** A validator in a set; {@code total} is the stake of that set. */
+  private record Row(int index, BridgeAddress key, BigInteger stake, BigInteger total) {}
 
   /** A binary search, since sets are ordered by key. It tries the last place and its neighbour. */
-  private Optional<Place> place(BigInteger epoch) throws IOException {
+  private Optional<Row> place(BigInteger epoch) throws IOException {
     int low = 0;
     int high = VALIDATORS_MAX;
     int index = lastIndex;
@@ -141,7 +141,7 @@ public final class FeeAccount {
       int order = row.map(found -> found.key().compareTo(key)).orElse(1);
       if (order == 0) {
         lastIndex = index;
-        return row.map(Row::place);
+        return row;
       }
       if (order < 0) {
         low = index + 1;
@@ -155,16 +155,14 @@ public final class FeeAccount {
     return Optional.empty();
   }
 
-  private record Row(BridgeAddress key, Place place) {}
-
   /** Empty behind the set's end, and if the remote chain never had a set for the epoch. */
   private Optional<Row> row(BigInteger epoch, int index) throws IOException {
     try {
       var row = ask(inbox.validatorAt(home, epoch, BigInteger.valueOf(index)));
       return Optional.of(row.component1())
-          .filter(ContractViews::isSomewhere)
+          .filter(ContractViews::isNonZero)
           .map(BridgeAddress::fromHex)
-          .map(found -> new Row(found, new Place(index, row.component2(), row.component3())));
+          .map(found -> new Row(index, found, row.component2(), row.component3()));
     } catch (RefusedException noSet) {
       return Optional.empty();
     }
@@ -183,9 +181,7 @@ public final class FeeAccount {
     for (EpochFees fees : epochs) {
       Step.Check isPaid = () -> read(fees.epoch()).filter(now -> now.due().signum() > 0).isEmpty();
       Step.Act pay =
-          ContractViews.transaction(
-              remote,
-              payer,
+          payer.transaction(
               outbox,
               outbox.payFees(
                   home, BigInteger.valueOf(fees.epoch()), BigInteger.valueOf(fees.index())));
@@ -200,6 +196,6 @@ public final class FeeAccount {
                 }
               }));
     }
-    return new TransactionPlan(remote, payer, BigInteger.ZERO, steps);
+    return payer.plan(steps);
   }
 }

@@ -2,6 +2,7 @@ package dev.mallard.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isNonZero;
 
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ContractsVersion;
@@ -9,7 +10,6 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ContractViews;
-import dev.mallard.evm.client.Destinations;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -73,7 +73,7 @@ public final class KeyReuse {
    *     are signed here and the chain's history cannot be searched
    */
   public void requireSafe(BridgeAddress key) throws IOException {
-    Digests here = digests(ask(ContractViews.registry(registry, chain).outbox()));
+    Digests here = digests(ask(chain.load(StakeRegistry::load, registry.toHex()).outbox()));
     if (here == Digests.NAMED) {
       return;
     }
@@ -138,13 +138,13 @@ public final class KeyReuse {
   private Optional<String> outboxOf(BridgeAddress contract) throws IOException {
     Optional<String> outbox =
         ContractViews.address(
-                chain, contract.toHex(), ContractViews.registry(contract, chain).outbox())
+                chain, contract.toHex(), chain.load(StakeRegistry::load, contract.toHex()).outbox())
             .map(BridgeAddress::toHex);
     if (outbox.isEmpty()) {
       return outbox;
     }
     return ContractViews.address(
-            chain, outbox.get(), ContractViews.outbox(outbox.get(), chain).registry())
+            chain, outbox.get(), chain.load(Outbox::load, outbox.get()).registry())
         .filter(contract::equals)
         .flatMap(named -> outbox);
   }
@@ -153,10 +153,10 @@ public final class KeyReuse {
     if (!ContractsVersion.read(chain.web3j(), address).has(OPENING)) {
       return Digests.UNNAMED;
     }
-    Outbox outbox = ContractViews.outbox(address, chain);
-    List<BigInteger> remotes = Destinations.of(outbox);
+    Outbox outbox = chain.load(Outbox::load, address);
+    List<BigInteger> remotes = ContractViews.destinations(outbox);
     for (BigInteger remote : remotes) {
-      if (!ContractViews.isSomewhere(ask(outbox.outboxAt(remote)))) {
+      if (!isNonZero(ask(outbox.outboxAt(remote)))) {
         return Digests.UNNAMED;
       }
     }

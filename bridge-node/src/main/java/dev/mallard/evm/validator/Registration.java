@@ -1,7 +1,9 @@
 package dev.mallard.evm.validator;
 
 import static dev.mallard.evm.client.ContractViews.ask;
-import static dev.mallard.evm.client.ContractViews.isSomewhere;
+import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.isNonZero;
+import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeSigner;
@@ -12,7 +14,6 @@ import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainTime;
-import dev.mallard.evm.client.ContractViews;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
@@ -27,7 +28,7 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 /**
  * What makes a bridge key a validator, and ends that: its owner bonds stake for it, gives the bond
  * another key, leaves, and is paid back. Where a staking module holds the stake, the owner is its
- * operator there, and no coins go anywhere.
+ * operator there, and no native tokens move.
  */
 public final class Registration {
   private final StakeRegistry registry;
@@ -40,9 +41,9 @@ public final class Registration {
    * @param owner who bonds, and decides about the bond from then on
    * @param key the node's bridge key
    */
-  public Registration(BridgeAddress registry, ChainClient chain, Wallet owner, BridgeAddress key) {
-    this.registry = ContractViews.registry(registry, chain);
-    this.chain = chain;
+  public Registration(BridgeAddress registry, Wallet owner, BridgeAddress key) {
+    this.chain = owner.chain();
+    this.registry = chain.load(StakeRegistry::load, registry.toHex());
     this.owner = owner;
     this.key = key;
   }
@@ -65,7 +66,7 @@ public final class Registration {
               400_000,
               this::isRegistered,
               transaction(paid, registry.register(key.toHex(), endpoint.toString(), proof, paid)));
-      return new TransactionPlan(chain, owner, paid, List.of(register));
+      return new TransactionPlan(owner, paid, List.of(register));
     }
     if (isReplaced()) {
       throw replaced();
@@ -91,9 +92,8 @@ public final class Registration {
             "tell the registry that the node is at " + endpoint,
             80_000,
             () -> isKnownAt(endpoint),
-            transaction(
-                BigInteger.ZERO, registry.updateEndpoint(key.toHex(), endpoint.toString())));
-    return new TransactionPlan(chain, owner, missing, List.of(add, correct));
+            owner.transaction(registry, registry.updateEndpoint(key.toHex(), endpoint.toString())));
+    return new TransactionPlan(owner, missing, List.of(add, correct));
   }
 
   /**
@@ -139,21 +139,22 @@ public final class Registration {
             "take " + key.toHex() + " out of the next epoch",
             120_000,
             () -> !isListed(),
-            transaction(BigInteger.ZERO, registry.resign(key.toHex())));
-    return new TransactionPlan(chain, owner, BigInteger.ZERO, List.of(leave));
+            owner.transaction(registry, registry.resign(key.toHex())));
+    return owner.plan(List.of(leave));
   }
 
   /**
    * Gives the bond another bridge key. Until the epoch ends the old one still validates.
    *
-   * @param next whose account has coins: by a transaction of its own it shows that its node runs
+   * @param next whose account has a balance: by a transaction of its own it shows that its node
+   *     runs
    */
   public TransactionPlan replacement(BridgeKey next) throws IOException {
     requireRegistered();
     String successor = next.address().toHex();
     Registration after =
         new Registration(
-            BridgeAddress.fromHex(registry.getContractAddress()), chain, owner, next.address());
+            BridgeAddress.fromHex(registry.getContractAddress()), owner, next.address());
     if (after.isRegistered() && bonded().signum() > 0) {
       throw new IOException(
           successor + " is registered already: make a new key with `mallard init --dir FOLDER`");
@@ -163,18 +164,15 @@ public final class Registration {
             "say that the node of " + successor + " runs",
             50_000,
             after::isRegistered,
-            () ->
-                ContractViews.transaction(
-                        chain, Wallet.open(chain, next), registry, registry.awake())
-                    .carryOut());
+            () -> Wallet.open(chain, next).send(registry, BigInteger.ZERO, registry.awake()));
     byte[] proof = proof(next);
     Step replace =
         new Step(
             "let " + successor + " take the place of " + key.toHex(),
             350_000,
             after::isRegistered,
-            transaction(BigInteger.ZERO, registry.replaceKey(key.toHex(), successor, proof)));
-    return new TransactionPlan(chain, owner, BigInteger.ZERO, List.of(awake, replace));
+            owner.transaction(registry, registry.replaceKey(key.toHex(), successor, proof)));
+    return owner.plan(List.of(awake, replace));
   }
 
   /** Pays the bond of who has left back to its owner. */
@@ -186,9 +184,9 @@ public final class Registration {
                 : "take back the bond of " + key.toHex(),
             100_000,
             () -> !isRegistered(),
-            transaction(BigInteger.ZERO, registry.withdraw(key.toHex())));
-    Step block = ChainTime.reaching(chain, owner, ask(registry.bondFreeAt(key.toHex())));
-    return new TransactionPlan(chain, owner, BigInteger.ZERO, List.of(block, withdraw));
+            owner.transaction(registry, registry.withdraw(key.toHex())));
+    Step block = ChainTime.reaching(owner, ask(registry.bondFreeAt(key.toHex())));
+    return owner.plan(List.of(block, withdraw));
   }
 
   /** Fills the account that pays for the node's deliveries up to so many wei. */
@@ -205,7 +203,7 @@ public final class Registration {
             21_000,
             () -> chain.balance(account).compareTo(wei) >= 0,
             () -> chain.transact(owner, account, missing, "0x"));
-    return new TransactionPlan(chain, owner, missing, List.of(fund));
+    return new TransactionPlan(owner, missing, List.of(fund));
   }
 
   private static String bonding(BigInteger wei) {
@@ -213,7 +211,7 @@ public final class Registration {
   }
 
   private Step.Act transaction(BigInteger value, RemoteFunctionCall<?> call) {
-    return ContractViews.transaction(chain, owner, registry, value, call);
+    return () -> owner.send(registry, value, call);
   }
 
   /** The least bond, in wei. */
@@ -223,7 +221,7 @@ public final class Registration {
 
   /** Whether a staking module holds the stake: then nobody bonds here. */
   public boolean isStakeElsewhere() throws IOException {
-    return isSomewhere(ask(registry.stakeModule()));
+    return isNonZero(ask(registry.stakeModule()));
   }
 
   /** What the staking module has for the owner, in wei. */
@@ -234,7 +232,7 @@ public final class Registration {
 
   private boolean isReplaced() throws IOException {
     return isStakeElsewhere()
-        ? !ContractViews.isSame(ask(registry.keyOf(owner.address())), key.toHex())
+        ? !isSame(ask(registry.keyOf(owner.address())), key.toHex())
         : bonded().signum() == 0;
   }
 
@@ -245,7 +243,7 @@ public final class Registration {
 
   /** Whether the key will be in the epochs to come. */
   private boolean isListed() throws IOException {
-    return isSomewhere(ask(registry.links(key.toHex())).component1());
+    return isNonZero(ask(registry.links(key.toHex())).component1());
   }
 
   private byte[] proof(BridgeSigner signer) {
@@ -261,10 +259,10 @@ public final class Registration {
   /**
    * Whether this owner has registered the key already.
    *
-   * @throws IOException if somebody else has
+   * @throws IOException if another account has
    */
   public boolean isRegistered() throws IOException {
-    BridgeAddress registrant = BridgeAddress.fromHex(ask(registry.ownerOf(key.toHex())));
+    BridgeAddress registrant = askAddress(registry.ownerOf(key.toHex()));
     if (registrant.equals(BridgeAddress.ZERO)) {
       return false;
     }

@@ -142,12 +142,12 @@ public final class EpochRecords implements AutoCloseable {
   /** The key that was given the bond of another one. */
   private Optional<BridgeAddress> successor(BridgeAddress key) throws IOException {
     return chain
-        .newestLog(
+        .events(
             registry.getContractAddress(),
             StakeRegistry.KEYREPLACED_EVENT,
-            List.of(Numeric.toBigInt(key.toHex())),
-            1,
-            any -> true)
+            List.of(Numeric.toBigInt(key.toHex())))
+        .since(1)
+        .newest()
         .map(log -> BridgeAddress.fromHex(StakeRegistry.getKeyReplacedEventFromLog(log).newKey));
   }
 
@@ -168,7 +168,9 @@ public final class EpochRecords implements AutoCloseable {
       ChainClient chain, String contract, Event event, List<BigInteger> topics, Predicate<Log> fits)
       throws IOException {
     return chain
-        .newestLog(contract, event, topics, 1, fits)
+        .events(contract, event, topics)
+        .since(1)
+        .newest(fits)
         .orElseThrow(() ->
             new IOException("chain " + chain.chainId() + " has lost a log " + event.getName()));
   }

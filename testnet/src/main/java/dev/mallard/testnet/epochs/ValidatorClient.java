@@ -113,7 +113,7 @@ public final class ValidatorClient implements AutoCloseable {
   }
 
   private void fund(BridgeAddress account, BigInteger wei) throws IOException {
-    carryOut(new Registration(address, chain, Wallet.open(chain, OWNER), account).funding(wei));
+    carryOut(new Registration(address, Wallet.open(chain, OWNER), account).funding(wei));
   }
 
   /** Bonds so many units for a validator, in all, and tells where its node is. */
@@ -194,7 +194,7 @@ public final class ValidatorClient implements AutoCloseable {
   private Registration registration(Node node) throws IOException {
     Wallet owner =
         homes.isPresent() ? operator(node, homes.get()).wallet() : Wallet.open(chain, OWNER);
-    return new Registration(address, chain, owner, BridgeAddress.fromHex(node.key()));
+    return new Registration(address, owner, BridgeAddress.fromHex(node.key()));
   }
 
   /** Who has registered a key, or else operates the chain node with the bridge node's number. */

@@ -152,7 +152,9 @@ final class BridgeSetup implements Deployment {
             place.operators().isEmpty()
                 ? RegistryRules.StakePlace.REGISTRY
                 : RegistryRules.StakePlace.STAKING_MODULE);
-    carryOut(new ContractDeployment(file, chain, admin, admin.address(), rules, safeguards).work());
+    carryOut(
+        new ContractDeployment(new ChainEnd(file, chain, admin), admin.address(), rules, safeguards)
+            .work());
     return new ChainEnd(GatewayContract.install(new ChainEnd(file, chain, admin)), chain, admin);
   }
 
@@ -165,7 +167,7 @@ final class BridgeSetup implements Deployment {
               ? end.admin()
               : StakingModule.open(end.chain(), place.operators().get(i)).wallet();
       carryOut(
-          new Registration(end.file().registry(), end.chain(), owner, keys.bridge().address())
+          new Registration(end.file().registry(), owner, keys.bridge().address())
               .joining(keys.bridge(), validator.endpoint(), validator.stake()));
     }
     carryOut(FirstEpoch.look(end, Set.of()).work());
@@ -193,8 +195,7 @@ final class BridgeSetup implements Deployment {
         throw new IOException(
             "chain " + here.file().id() + " could not connect chain " + there.file().id());
       }
-      for (TransactionPlan link :
-          GatewayLink.check(here.deployed(), there.deployed()).works(List.of(here))) {
+      for (TransactionPlan link : GatewayLink.check(here, there).works(List.of(here))) {
         carryOut(link);
       }
       wrapped.put(

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Council;
 import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.Wallet;
@@ -203,7 +204,7 @@ final class DeployCommandTest {
     Wallet admin = chain.admin();
     RegistryRules rules = RegistryRules.usual(BigInteger.ONE);
     return new ContractDeployment(
-            file, chain.client, admin, admin.address(), rules, Safeguards.DEFAULT)
+            new ChainEnd(file, chain.client, admin), admin.address(), rules, Safeguards.DEFAULT)
         .work()
         .steps();
   }

@@ -114,8 +114,7 @@ final class HolderBridge implements AutoCloseable {
     if (!isReleased) {
       chain.asAdmin(side.outbox(), side.outbox().setBridge(bridge));
     }
-    new Registration(
-            file.registry(), client, Wallet.open(client, HolderChains.ADMIN), VALIDATOR.address())
+    new Registration(file.registry(), Wallet.open(client, HolderChains.ADMIN), VALIDATOR.address())
         .joining(VALIDATOR, new Endpoint("127.0.0.1", 700), BigInteger.TEN)
         .carryOut(step -> {});
     chain.asAdmin(side.registry(), side.registry().activate(BigInteger.ONE, BigInteger.TEN));

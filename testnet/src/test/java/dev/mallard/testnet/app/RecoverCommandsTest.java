@@ -312,7 +312,7 @@ final class RecoverCommandsTest {
   private BridgeKey newEpoch(int account) throws Exception {
     BridgeKey key = account(account);
     BridgeAddress registry = BridgeAddress.fromHex(source.registry.getContractAddress());
-    new Registration(registry, source.client, Wallet.open(source.client, key), key.address())
+    new Registration(registry, Wallet.open(source.client, key), key.address())
         .joining(key, new Endpoint("127.0.0.1", 700), BigInteger.valueOf(100))
         .open()
         .carryOut(step -> {});

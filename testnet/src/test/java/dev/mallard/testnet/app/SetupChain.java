@@ -75,7 +75,7 @@ final class SetupChain implements AutoCloseable {
       beginVersion1(4);
     }
     Typed.run(deployCommand(options));
-    new Registration(file().registry(), client, admin(), validator.address())
+    new Registration(file().registry(), admin(), validator.address())
         .joining(validator, new Endpoint("127.0.0.1", 1), BigInteger.TEN.pow(18))
         .open()
         .carryOut(step -> {});

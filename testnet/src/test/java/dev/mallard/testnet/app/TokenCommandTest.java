@@ -74,7 +74,7 @@ final class TokenCommandTest {
     for (int account : VALIDATORS) {
       BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
       b.rpc.order("anvil_setBalance", key.address().toHex(), "0xde0b6b3a7640000");
-      new Registration(b.file().registry(), b.client, b.admin(), key.address())
+      new Registration(b.file().registry(), b.admin(), key.address())
           .joining(key, new Endpoint("127.0.0.1", account), HolderChains.tokens(10))
           .carryOut(step -> {});
     }

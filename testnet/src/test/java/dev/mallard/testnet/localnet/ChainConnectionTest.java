@@ -164,7 +164,8 @@ final class ChainConnectionTest {
     Wallet admin = Wallet.open(client, 0);
     ChainFile file = ContractDeployment.plan(client, chain.rpcUrl(), admin, List.of());
     RegistryRules rules = RegistryRules.usual(BigInteger.ONE);
-    new ContractDeployment(file, client, admin, admin.address(), rules, Safeguards.DEFAULT)
+    new ContractDeployment(
+            new ChainEnd(file, client, admin), admin.address(), rules, Safeguards.DEFAULT)
         .work()
         .open()
         .carryOut(step -> {});
@@ -173,8 +174,7 @@ final class ChainConnectionTest {
 
   private static TransactionPlan registration(ChainEnd end, ValidatorKeys keys) throws IOException {
     Endpoint endpoint = new Endpoint("127.0.0.1", 700);
-    return new Registration(
-            end.file().registry(), end.chain(), end.admin(), keys.bridge().address())
+    return new Registration(end.file().registry(), end.admin(), keys.bridge().address())
         .joining(keys.bridge(), endpoint, BigInteger.TEN);
   }
 

@@ -118,7 +118,7 @@ final class ChainLimitsTest {
       assertEquals(List.of(), b.connection(a).steps());
 
       carryOut(CouncilClient.handOver(a.end));
-      CouncilClient council = CouncilClient.open(a.end.file(), a.end.chain());
+      CouncilClient council = CouncilClient.open(a.end);
       Wallet validator = Wallet.open(a.end.chain(), a.validatorKey());
       CouncilCall open = CouncilCall.named("Outbox.open").orElseThrow();
       List<String> places =
@@ -139,7 +139,7 @@ final class ChainLimitsTest {
       assertEquals(new BundleLimits(32, 20_000, 4_587_344), limitsAtNode(a, b));
 
       CouncilCall add = CouncilCall.named("Inbox.addSource").orElseThrow();
-      byte[] validators = b.end.deployed().tableUpdate(b.end.deployed().finalEpoch());
+      byte[] validators = b.end.tableUpdate(b.end.finalEpoch());
       carryOut(council.proposing(validator, add, add.encode(List.of("62"), validators)));
       a.rpc.order("evm_increaseTime", 11);
       a.rpc.order("anvil_mine", 1);

@@ -108,12 +108,13 @@ final class HardforkChain implements AutoCloseable {
       ReleasedContracts.deploy(1, file, client, admin, rules, 4);
     }
     carryOut(
-        new ContractDeployment(file, client, admin, admin.address(), rules, Safeguards.DEFAULT)
+        new ContractDeployment(
+                new ChainEnd(file, client, admin), admin.address(), rules, Safeguards.DEFAULT)
             .work());
     BridgeKey key = validatorKey();
     rpc.order("anvil_setBalance", key.address().toHex(), "0x3635c9adc5dea00000");
     carryOut(
-        new Registration(file.registry(), client, admin, key.address())
+        new Registration(file.registry(), admin, key.address())
             .joining(key, endpoint, BigInteger.TEN));
     ChainEnd deployed = new ChainEnd(file, client, admin);
     carryOut(FirstEpoch.look(deployed, Set.of()).work());

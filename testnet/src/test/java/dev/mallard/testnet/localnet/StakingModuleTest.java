@@ -84,7 +84,8 @@ final class StakingModuleTest {
     Wallet admin = Wallet.open(client, 0);
     ChainFile file = ContractDeployment.plan(client, chain.rpcUrl(), admin, List.of());
     carryOut(
-        new ContractDeployment(file, client, admin, admin.address(), RULES, Safeguards.DEFAULT)
+        new ContractDeployment(
+                new ChainEnd(file, client, admin), admin.address(), RULES, Safeguards.DEFAULT)
             .work());
     StakeRegistry registry =
         StakeRegistry.load(
@@ -96,7 +97,7 @@ final class StakingModuleTest {
       StakingModule operator = StakingModule.open(client, homes.resolve("node" + operators.size()));
       operators.add(operator);
       carryOut(
-          new Registration(file.registry(), client, operator.wallet(), key.bridge().address())
+          new Registration(file.registry(), operator.wallet(), key.bridge().address())
               .joining(key.bridge(), new Endpoint("127.0.0.1", 700), BigInteger.ZERO));
     }
     carryOut(FirstEpoch.look(new ChainEnd(file, client, admin), Set.of()).work());

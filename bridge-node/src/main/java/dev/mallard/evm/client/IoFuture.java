@@ -2,28 +2,35 @@ package dev.mallard.evm.client;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.web3j.protocol.core.RemoteFunctionCall;
 
-/** An answer that a chain still owes, so that it can be asked for others at the same time. */
-public final class Later<T> {
+/** A read of a chain that runs concurrently with others, and whose failure is an IOException. */
+public final class IoFuture<T> {
   private final FutureTask<T> question;
 
-  private Later(FutureTask<T> question) {
+  private IoFuture(FutureTask<T> question) {
     this.question = question;
   }
 
   /** Asks on a virtual thread. */
-  public static <T> Later<T> ask(ExpiringCache.Question<T> question) {
+  public static <T> IoFuture<T> ask(ExpiringCache.Question<T> question) {
     FutureTask<T> task = new FutureTask<>(question::ask);
     Thread.startVirtualThread(task);
-    return new Later<>(task);
+    return new IoFuture<>(task);
   }
 
   /** Asks on a virtual thread. */
-  public static <T> Later<T> ask(RemoteFunctionCall<T> view) {
+  public static <T> IoFuture<T> ask(RemoteFunctionCall<T> view) {
     return ask(() -> ContractViews.ask(view));
+  }
+
+  /** The same if there is an argument; otherwise the result is empty. */
+  public static <A, T> IoFuture<Optional<T>> ask(Optional<A> argument, IoFunction<A, T> read) {
+    return ask(
+        () -> argument.isEmpty() ? Optional.empty() : Optional.of(read.apply(argument.get())));
   }
 
   /** Waits for it. */

@@ -1,0 +1,59 @@
+package dev.mallard.evm.recovery;
+
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.recovery.AcceptedHistory.Held;
+import dev.mallard.evm.transfer.DelayedPayouts;
+import dev.mallard.evm.transfer.DelayedPayouts.Payout;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the payouts that still wait, and rest on an entry that was never sent. */
+public final class ForgedPayouts {
+  private ForgedPayouts() {}
+
+  /** All of a stream, in order; also those whose entries a rewind has made void. */
+  public static List<Payout> find(Divergence divergence, List<Held> forged) throws IOException {
+    OptionalLong since = divergence.firstFalseBlock();
+    if (since.isEmpty()) {
+      return List.of();
+    }
+    DeployedChain destination = divergence.destination();
+    boolean hasCauses = destination.version().has(CLAIMS);
+    Set<Hash32> hashes =
+        forged.stream().map(held -> held.entry().hash()).collect(Collectors.toSet());
+    return new DelayedPayouts(destination)
+        .waiting(
+            divergence.source().id(),
+            since.getAsLong(),
+            event ->
+                hasCauses ? hasForgedCause(divergence, hashes, event.id) : cameWith(forged, event));
+  }
+
+  /** A void entry that the source did send becomes valid when it is delivered again. */
+  private static boolean hasForgedCause(Divergence divergence, Set<Hash32> forged, BigInteger id)
+      throws IOException {
+    DeployedChain destination = divergence.destination();
+    byte[] cause = ask(destination.bridge().causeOf(id));
+    return forged.contains(Hash32.of(cause))
+        || (ask(destination.inbox().isVoid(divergence.source().number(), cause))
+            && !divergence.sent().contains(Hash32.of(cause)));
+  }
+
+  /** Version 1 records no cause. */
+  private static boolean cameWith(
+      List<Held> forged, TokenBridge.TransferDelayedEventResponse event) {
+    return forged.stream()
+        .anyMatch(held ->
+            held.delivery().transaction().equals(event.log.getTransactionHash())
+                && held.entry().subject() == event.index.longValue());
+  }
+}
