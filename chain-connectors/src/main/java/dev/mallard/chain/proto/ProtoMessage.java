@@ -1,8 +1,10 @@
 package dev.mallard.chain.proto;
 
-import java.nio.charset.StandardCharsets;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.WireFormat;
+import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -15,25 +17,23 @@ import org.apache.tuweni.bytes.Bytes;
  */
 @Deprecated
 public final class ProtoMessage {
-  private final byte[] bytes;
-  private final int from;
-  private final int to;
+  private static final String MALFORMED = "malformed protocol buffer";
+
+  private final ByteString bytes;
 
   /** Reads nothing yet. */
   public ProtoMessage(Bytes message) {
-    this(message.toArrayUnsafe(), 0, message.size());
+    this(ByteString.copyFrom(message.toArrayUnsafe()));
   }
 
-  private ProtoMessage(byte[] bytes, int from, int to) {
+  private ProtoMessage(ByteString bytes) {
     this.bytes = bytes;
-    this.from = from;
-    this.to = to;
   }
 
   /** A varint. */
   public long number(int field) {
-    Scan scan = new Scan();
-    return scan.find(field, ProtoWriter.VARINT) ? scan.value : 0;
+    List<Long> found = first(1, field, WireFormat.WIRETYPE_VARINT, CodedInputStream::readInt64);
+    return found.isEmpty() ? 0 : found.getFirst();
   }
 
   /** A bool. */
@@ -60,79 +60,59 @@ public final class ProtoMessage {
 
   /** A message within this one. */
   public ProtoMessage message(int field) {
-    Scan scan = new Scan();
-    return scan.find(field, ProtoWriter.DELIMITED) ? scan.content() : new ProtoMessage(bytes, 0, 0);
+    return firstMessages(1, field).stream().findFirst().orElse(new ProtoMessage(ByteString.EMPTY));
   }
 
   /** A repeated field; more than {@code countMax} of it are malformed. */
   public List<ProtoMessage> messages(int field, int countMax) {
-    List<ProtoMessage> found = new ArrayList<>();
-    for (Scan scan = new Scan(); scan.find(field, ProtoWriter.DELIMITED); ) {
-      require(found.size() < countMax);
-      found.add(scan.content());
-    }
+    List<ProtoMessage> found = firstMessages(countMax + 1L, field);
+    require(found.size() <= countMax);
     return found;
   }
 
   /** All of it, copied. */
   public Bytes toBytes() {
-    return Bytes.wrap(Arrays.copyOfRange(bytes, from, to));
+    return Bytes.wrap(bytes.toByteArray());
   }
 
   /** All of it, where it is a string. */
   public String toText() {
-    return new String(bytes, from, to - from, StandardCharsets.UTF_8);
+    return bytes.toStringUtf8();
   }
 
   private static void require(boolean isSound) {
     if (!isSound) {
-      throw new IllegalArgumentException("malformed protocol buffer");
+      throw new IllegalArgumentException(MALFORMED);
     }
   }
 
-  private final class Scan {
-    private int at = from;
+  private List<ProtoMessage> firstMessages(long count, int field) {
+    return first(
+        count, field, WireFormat.WIRETYPE_LENGTH_DELIMITED, in -> new ProtoMessage(in.readBytes()));
+  }
 
-    /** Of the field that was found: the number, or the length of its content. */
-    private long value;
+  private interface Value<T> {
+    T read(CodedInputStream in) throws IOException;
+  }
 
-    boolean find(int field, int type) {
-      while (at < to) {
-        long tag = varint();
-        switch ((int) (tag & 7)) {
-          case ProtoWriter.VARINT -> value = varint();
-          case ProtoWriter.DELIMITED -> pass(varint());
-          case ProtoWriter.FIXED_64 -> pass(Long.BYTES);
-          case ProtoWriter.FIXED_32 -> pass(Integer.BYTES);
-          default -> require(false);
-        }
-        if (tag == (((long) field << 3) | type)) {
-          return true;
-        }
-      }
-      return false;
-    }
-
-    ProtoMessage content() {
-      return new ProtoMessage(bytes, at - (int) value, at);
-    }
-
-    private void pass(long length) {
-      require(length >= 0 && length <= to - at);
-      value = length;
-      at += (int) length;
-    }
-
-    private long varint() {
-      long number = 0;
-      for (int shift = 0; ; shift += 7) {
-        require(at < to && shift < Long.SIZE);
-        byte next = bytes[at++];
-        number |= (next & 0x7FL) << shift;
-        if (next >= 0) {
-          return number;
+  /** The first {@code count} values of a field, or all if it has fewer. */
+  private <T> List<T> first(long count, int field, int type, Value<T> value) {
+    CodedInputStream in = bytes.newCodedInput();
+    in.enableAliasing(true);
+    List<T> found = new ArrayList<>();
+    try {
+      while (found.size() < count && !in.isAtEnd()) {
+        int tag = in.readTag();
+        if (tag == ((field << 3) | type)) {
+          found.add(value.read(in));
+        } else {
+          require(WireFormat.getTagWireType(tag) != WireFormat.WIRETYPE_START_GROUP);
+          require(in.skipField(tag)); // false at the end of a group
         }
       }
+      return found;
+    } catch (IOException malformed) {
+      throw new IllegalArgumentException(MALFORMED, malformed);
     }
   }
 }

@@ -1,6 +1,9 @@
 package dev.mallard.chain.proto;
 
+import com.google.protobuf.CodedOutputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -12,20 +15,11 @@ import org.apache.tuweni.bytes.Bytes;
  */
 @Deprecated
 public final class ProtoWriter {
-  static final int VARINT = 0;
-  static final int FIXED_64 = 1;
-  static final int DELIMITED = 2;
-  static final int FIXED_32 = 5;
-
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
 
   /** A varint. */
   public ProtoWriter number(int field, long value) {
-    if (value != 0) {
-      tag(field, VARINT);
-      varint(value);
-    }
-    return this;
+    return value == 0 ? this : write(out -> out.writeInt64(field, value));
   }
 
   /** A bool. */
@@ -35,13 +29,7 @@ public final class ProtoWriter {
 
   /** A number of 64 bits. */
   public ProtoWriter fixed(int field, long value) {
-    if (value != 0) {
-      tag(field, FIXED_64);
-      for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
-        written.write((int) (value >>> shift));
-      }
-    }
-    return this;
+    return value == 0 ? this : write(out -> out.writeFixed64(field, value));
   }
 
   /** Bytes. */
@@ -66,28 +54,25 @@ public final class ProtoWriter {
 
   /** With its length in front, as CometBFT signs it. */
   public Bytes toDelimitedBytes() {
-    ProtoWriter length = new ProtoWriter();
-    length.varint(written.size());
-    return Bytes.concatenate(length.toBytes(), toBytes());
+    return new ProtoWriter().write(out -> out.writeByteArrayNoTag(written.toByteArray())).toBytes();
   }
 
   private ProtoWriter delimited(int field, Bytes value) {
-    tag(field, DELIMITED);
-    varint(value.size());
-    written.writeBytes(value.toArrayUnsafe());
-    return this;
+    return write(out -> out.writeByteArray(field, value.toArrayUnsafe()));
   }
 
-  private void tag(int field, int type) {
-    varint(((long) field << 3) | type);
+  private interface Field {
+    void writeTo(CodedOutputStream out) throws IOException;
   }
 
-  private void varint(long value) {
-    long rest = value;
-    while ((rest & ~0x7FL) != 0) {
-      written.write((int) ((rest & 0x7F) | 0x80));
-      rest >>>= 7;
+  private ProtoWriter write(Field field) {
+    try {
+      CodedOutputStream out = CodedOutputStream.newInstance(written);
+      field.writeTo(out);
+      out.flush();
+      return this;
+    } catch (IOException notInMemory) {
+      throw new UncheckedIOException(notInMemory);
     }
-    written.write((int) rest);
   }
 }

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mallard.chain.proto;
+
+import org.jspecify.annotations.NullMarked;
