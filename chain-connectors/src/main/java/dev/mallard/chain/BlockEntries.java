@@ -29,11 +29,7 @@ public record BlockEntries(
     transactions = List.copyOf(transactions);
     if (entries.isEmpty() || entries.size() != transactions.size()) {
       throw new IllegalArgumentException(
-          String.format(
-              java.util.Locale.ROOT,
-              "%d entries with %d transactions",
-              entries.size(),
-              transactions.size()));
+          entries.size() + " entries with " + transactions.size() + " transactions");
     }
   }
 

@@ -5,6 +5,8 @@ import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 import org.apache.tuweni.bytes.Bytes;
 import org.bouncycastle.crypto.digests.KeccakDigest;
+import org.bouncycastle.util.BigIntegers;
+import org.bouncycastle.util.Pack;
 
 /**
  * [OUT-1] as the EVM contracts compute it: {@code entryHash = keccak256(abi.encode(source,
@@ -62,10 +64,7 @@ public final class KeccakAccumulator implements Accumulator {
   }
 
   private static void putLong(byte[] words, int word, long value) {
-    int end = (word + 1) * WORD_BYTES;
-    for (int i = 1; i <= Long.BYTES; i++) {
-      words[end - i] = (byte) (value >>> (8 * (i - 1)));
-    }
+    Pack.longToBigEndian(value, words, (word + 1) * WORD_BYTES - Long.BYTES);
   }
 
   private static void putBytes(byte[] words, int word, Bytes value) {
@@ -80,8 +79,6 @@ public final class KeccakAccumulator implements Accumulator {
     if (value.signum() < 0 || value.bitLength() > 8 * WORD_BYTES) {
       throw new IllegalArgumentException(value + " is no 256-bit number");
     }
-    byte[] bytes = value.toByteArray();
-    int length = Math.min(bytes.length, WORD_BYTES);
-    System.arraycopy(bytes, bytes.length - length, words, (word + 1) * WORD_BYTES - length, length);
+    BigIntegers.asUnsignedByteArray(value, words, word * WORD_BYTES, WORD_BYTES);
   }
 }

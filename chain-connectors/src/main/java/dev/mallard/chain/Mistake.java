@@ -8,7 +8,6 @@ package dev.mallard.chain;
  * @param remedy what to write instead
  */
 public record Mistake(String key, String value, String remedy) {
-
   /** Shown where a key is missing. */
   public static final String NOTHING = "(nothing)";
 
@@ -23,9 +22,7 @@ public record Mistake(String key, String value, String remedy) {
    * Cuts a long value and hides control characters: it comes from outside and goes to a terminal.
    */
   private static String printable(String value) {
-    String cut =
-        value.length() <= VALUE_CHARS_MAX ? value : value.substring(0, VALUE_CHARS_MAX) + "…";
-    return Printable.of(cut);
+    return Printable.of(Printable.cut(value, VALUE_CHARS_MAX));
   }
 
   @Override

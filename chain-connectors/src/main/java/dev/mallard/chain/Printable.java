@@ -13,4 +13,9 @@ public final class Printable {
   public static String of(String text) {
     return UNSAFE.matcher(text).replaceAll("?");
   }
+
+  /** The first {@code charsMax} characters, and an ellipsis if there are more. */
+  public static String cut(String text, int charsMax) {
+    return text.length() <= charsMax ? text : text.substring(0, charsMax) + "…";
+  }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
+import org.bouncycastle.util.BigIntegers;
 
 /**
  * The entry by which a chain tells all others who validates it from there on ([EPOCH-1]): {@code
@@ -77,11 +78,7 @@ public final class TableUpdate {
       throw new IllegalArgumentException(
           "a stake on chain has " + STAKE_BITS_MAX + " bits at most, got " + units);
     }
-    byte[] bytes = new byte[STAKE_BYTES];
-    byte[] digits = units.toByteArray(); // perhaps with a zero in front
-    int length = Math.min(digits.length, STAKE_BYTES);
-    System.arraycopy(digits, digits.length - length, bytes, STAKE_BYTES - length, length);
-    out.put(bytes);
+    out.put(BigIntegers.asUnsignedByteArray(STAKE_BYTES, units));
   }
 
   /**

@@ -21,8 +21,6 @@ public final class TextFile {
 
   /** The file is there, but its content is of no use. */
   public static final class UnusableException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     private final String reason;
 
     private UnusableException(Path file, String reason) {

@@ -18,15 +18,9 @@ import org.apache.tuweni.bytes.Bytes;
  * holds only while the bond is there, hence the trusting period: it must be shorter than the time
  * that a validator waits for its bond.
  */
-final class BlockVerifier {
+record BlockVerifier(Duration trustingPeriod) {
   /** Clocks of validators and ours may differ by so much. */
   static final Duration CLOCK_DRIFT_MAX = Duration.ofSeconds(10);
-
-  private final Duration trustingPeriod;
-
-  BlockVerifier(Duration trustingPeriod) {
-    this.trustingPeriod = trustingPeriod;
-  }
 
   /** The first block of all, which an operator has named. */
   Verdict verifyNamed(BlockRef named, UntrustedBlock block) {

@@ -1,5 +1,6 @@
 package dev.mallard.chain.cometbft;
 
+import dev.mallard.chain.Printable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -72,11 +73,9 @@ final class CometAnswers {
     return read(
         answer,
         result -> {
-          List<Bytes> nodes = new ArrayList<>();
-          for (JsonNode step : result.required("response").path("proofOps").path("ops")) {
-            nodes.add(base64(step.required("data")));
-          }
-          return new StateProof(nodes);
+          JsonNode steps = result.required("response").path("proofOps").path("ops");
+          return new StateProof(
+              steps.valueStream().map(step -> base64(step.required("data"))).toList());
         });
   }
 
@@ -127,15 +126,11 @@ final class CometAnswers {
   }
 
   private static Commit commit(JsonNode commit) {
-    List<Commit.Vote> votes = new ArrayList<>();
-    for (JsonNode vote : commit.required("signatures")) {
-      votes.add(vote(vote));
-    }
     return new Commit(
         number(commit, "height"),
         commit.required("round").intValue(),
         blockId(commit.required("block_id")),
-        votes);
+        commit.required("signatures").valueStream().map(CometAnswers::vote).toList());
   }
 
   private static Commit.Vote vote(JsonNode vote) {
@@ -208,6 +203,6 @@ final class CometAnswers {
   }
 
   private static String cut(String text) {
-    return text.length() <= SHOWN_CHARS_MAX ? text : text.substring(0, SHOWN_CHARS_MAX) + "…";
+    return Printable.cut(text, SHOWN_CHARS_MAX);
   }
 }

@@ -34,15 +34,8 @@ final class CometRpc implements BlockSource {
   public List<CometValidator> validators(long height) throws IOException {
     List<CometValidator> validators = new ArrayList<>();
     for (int page = 1; ; page++) {
-      CometAnswers.Page next =
-          answers.validators(
-              http.get(
-                  "/validators?height="
-                      + height
-                      + "&page="
-                      + page
-                      + "&per_page="
-                      + PAGE_VALIDATORS));
+      String query = "height=" + height + "&page=" + page + "&per_page=" + PAGE_VALIDATORS;
+      CometAnswers.Page next = answers.validators(http.get("/validators?" + query));
       validators.addAll(next.validators());
       if (validators.size() >= next.total()) {
         return validators;

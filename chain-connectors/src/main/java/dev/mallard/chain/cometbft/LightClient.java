@@ -1,9 +1,11 @@
 package dev.mallard.chain.cometbft;
 
+import dev.mallard.chain.AtomicFile;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FinalityProof;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Proves blocks of a CometBFT chain by its validators' signatures. It goes from a proven block
  * straight to the one that is asked for; where the validators have changed too much, it proves one
- * half-way first. A source that is away, or whose proof is not good, hands over to the next.
+ * half-way first. A source that is unreachable, or whose proof is not good, hands over to the next.
  */
 public final class LightClient implements FinalityProof {
   /** Proven blocks that are remembered ([G-4]). */
@@ -44,7 +46,10 @@ public final class LightClient implements FinalityProof {
   private final List<BlockSource> sources;
 
   private final TrustedBlock configured;
-  private final TrustedBlockFile file;
+
+  /** Holds a block that was proven a while ago, so that a restart needs no older trust. */
+  private final Path file;
+
   private final BlockVerifier verifier;
   private final InstantSource clock;
   private final NavigableMap<Long, VerifiedBlock> proven = new TreeMap<>();
@@ -63,7 +68,7 @@ public final class LightClient implements FinalityProof {
       List<BlockSource> sources, LightClientOptions options, Path file, InstantSource clock) {
     this.sources = new ArrayList<>(sources);
     this.configured = options.trustedBlock();
-    this.file = new TrustedBlockFile(file);
+    this.file = file;
     this.verifier = new BlockVerifier(options.trustingPeriod());
     this.clock = clock;
     this.notedAt = clock.instant();
@@ -85,11 +90,6 @@ public final class LightClient implements FinalityProof {
                 + signed.ref());
   }
 
-  /** The block of a height, proven with what this source says. */
-  synchronized VerifiedBlock verified(BlockSource source, long height) throws IOException {
-    return prove(source, height);
-  }
-
   private BlockHead signed(long height) throws ChainUnavailableException {
     List<String> failures = new ArrayList<>();
     for (BlockSource source : List.copyOf(sources)) {
@@ -109,7 +109,8 @@ public final class LightClient implements FinalityProof {
             + String.join("; ", failures));
   }
 
-  private VerifiedBlock prove(BlockSource source, long height) throws IOException {
+  /** The block of a height, proven with what this source says. */
+  synchronized VerifiedBlock prove(BlockSource source, long height) throws IOException {
     if (proven.isEmpty()) {
       remember(start(source));
     }
@@ -142,7 +143,7 @@ public final class LightClient implements FinalityProof {
   /** The newest block that was vouched for, by this node's own earlier proof or its operator. */
   private VerifiedBlock start(BlockSource source) throws IOException {
     List<TrustedBlock> vouched =
-        Stream.concat(file.read().stream(), Stream.of(configured))
+        Stream.concat(noted().stream(), Stream.of(configured))
             .sorted(Comparator.comparingLong((TrustedBlock b) -> b.ref().number()).reversed())
             .toList();
     Optional<IOException> failure = Optional.empty();
@@ -196,9 +197,18 @@ public final class LightClient implements FinalityProof {
     }
   }
 
+  /** Empty if there is none, or none that can be read: the configured block serves as well. */
+  private Optional<TrustedBlock> noted() {
+    try {
+      return TrustedBlock.parse(Files.readString(file));
+    } catch (IOException none) {
+      return Optional.empty();
+    }
+  }
+
   private void note(TrustedBlock block) {
     try {
-      file.write(block);
+      AtomicFile.write(file, block + "\n");
     } catch (IOException e) {
       LOG.warn(
           "could not note the proven block {}: {}. After a restart proofs start at {} again",

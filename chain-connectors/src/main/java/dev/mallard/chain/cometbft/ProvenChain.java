@@ -66,12 +66,12 @@ final class ProvenChain {
   private VerifiedBlock newest(CometRpc rpc, long heightMin) throws IOException {
     long height = Math.max(heightMin, rpc.height());
     try {
-      return lightClient.verified(rpc, height);
+      return lightClient.prove(rpc, height);
     } catch (IOException unproven) {
       if (height == heightMin) {
         throw unproven;
       }
-      return lightClient.verified(rpc, height - 1);
+      return lightClient.prove(rpc, height - 1);
     }
   }
 

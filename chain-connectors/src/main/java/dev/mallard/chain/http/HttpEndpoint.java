@@ -185,8 +185,6 @@ public final class HttpEndpoint {
 
   /** An answer longer than the limit. */
   public static final class TooLongException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     private TooLongException(int bytesMax) {
       super("the answer is longer than " + bytesMax + " bytes");
     }
@@ -194,8 +192,6 @@ public final class HttpEndpoint {
 
   /** A connection ended. If it was a kept one, it may have died unnoticed long before. */
   private static final class DroppedException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     private DroppedException(String message, IOException cause) {
       super(message, cause);
     }

@@ -11,8 +11,6 @@ import java.util.Optional;
 
 /** A server responded with another status than 200. */
 public final class HttpStatusException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   private final int status;
   private final String retryAfter;
   private final String body;

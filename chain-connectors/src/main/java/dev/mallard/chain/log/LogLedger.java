@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -190,9 +191,6 @@ public final class LogLedger implements Ledger {
     do {
       read = file.read(buffer, from + buffer.position());
     } while (read > 0);
-    buffer.flip();
-    byte[] bytes = new byte[buffer.remaining()];
-    buffer.get(bytes);
-    return bytes;
+    return Arrays.copyOf(buffer.array(), buffer.position());
   }
 }
