@@ -6,6 +6,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * ABI-encoded bytes of a contract's answer or event, read word by word. A claimed length is checked
@@ -45,7 +46,8 @@ final class AbiReader {
   }
 
   BridgeAddress address(int word) throws EndpointFaultException {
-    return addressAt(at(word));
+    BigInteger _ = unsigned(word, BridgeAddress.ADDRESS_BYTES * Byte.SIZE); // or it throws
+    return BridgeAddress.of(bytes, at(word + 1) - BridgeAddress.ADDRESS_BYTES);
   }
 
   boolean bool(int word) throws EndpointFaultException {
@@ -63,26 +65,12 @@ final class AbiReader {
     return Arrays.copyOfRange(bytes, from, from + length);
   }
 
-  /** The dynamic array of addresses whose offset stands in the given word. */
-  List<BridgeAddress> addresses(int word) throws EndpointFaultException {
+  /** The dynamic array of words whose offset stands in the given word; each is its own word 0. */
+  List<AbiReader> array(int word) throws EndpointFaultException {
     int at = follow(word);
-    int length = elementsAt(at);
-    List<BridgeAddress> addresses = new ArrayList<>(length);
-    for (int i = 1; i <= length; i++) {
-      addresses.add(addressAt(at + i * WORD_BYTES));
-    }
-    return addresses;
-  }
-
-  /** The dynamic array of numbers of at most {@code bits} bits, as above. */
-  List<BigInteger> numbers(int word, int bits) throws EndpointFaultException {
-    int at = follow(word);
-    int length = elementsAt(at);
-    List<BigInteger> numbers = new ArrayList<>(length);
-    for (int i = 1; i <= length; i++) {
-      numbers.add(unsignedAt(at + i * WORD_BYTES, bits));
-    }
-    return numbers;
+    return IntStream.rangeClosed(1, elementsAt(at))
+        .mapToObj(i -> new AbiReader(bytes, at + i * WORD_BYTES))
+        .toList();
   }
 
   /** The dynamic array of dynamic tuples whose offset stands in the given word. */
@@ -128,12 +116,6 @@ final class AbiReader {
       throw garbage("a number of more than " + bits + " bits");
     }
     return value;
-  }
-
-  private BridgeAddress addressAt(int at) throws EndpointFaultException {
-    BigInteger value = unsignedAt(at, BridgeAddress.ADDRESS_BYTES * Byte.SIZE);
-    assert value.signum() >= 0;
-    return BridgeAddress.of(bytes, at + WORD_BYTES - BridgeAddress.ADDRESS_BYTES);
   }
 
   private void requireWord(int at) throws EndpointFaultException {

@@ -16,8 +16,8 @@ record AccountState(GasPrice price, long mined, long pending, BigInteger balance
   static AccountState read(RpcEndpoint endpoint, BridgeAddress account)
       throws EndpointFaultException {
     List<RpcCall> calls = new ArrayList<>(GasPrice.calls());
-    calls.add(new RpcCall("eth_getTransactionCount", List.of(account.toHex(), "latest")));
-    calls.add(new RpcCall("eth_getTransactionCount", List.of(account.toHex(), "pending")));
+    calls.add(RpcCall.nonce(account, "latest"));
+    calls.add(RpcCall.nonce(account, "pending"));
     calls.add(new RpcCall("eth_getBalance", List.of(account.toHex(), "latest")));
     List<RpcAnswer> answers = endpoint.ask(calls);
     return new AccountState(

@@ -19,9 +19,7 @@ import java.util.stream.LongStream;
  * signed: first the present one, then hashes of entries lead back from there, step by step.
  */
 final class AccumulatorNotes {
-  private final RpcPool pool;
-  private final BridgeAddress outbox;
-  private final OutboxPast past;
+  private final AccumulatorHistory past;
   private final BridgeAddress registry;
   private final RsmId destination;
   private final int stepEntries;
@@ -34,14 +32,7 @@ final class AccumulatorNotes {
    *
    * @param stepEntries entry hashes in a transaction
    */
-  AccumulatorNotes(
-      RpcPool pool,
-      BridgeAddress outbox,
-      OutboxPast past,
-      BridgeAddress registry,
-      int stepEntries) {
-    this.pool = pool;
-    this.outbox = outbox;
+  AccumulatorNotes(AccumulatorHistory past, BridgeAddress registry, int stepEntries) {
     this.past = past;
     this.registry = registry;
     this.stepEntries = stepEntries;
@@ -60,7 +51,7 @@ final class AccumulatorNotes {
     Optional<OutboxLogs.Tally> noted =
         hopes.isEmpty() && last.isEmpty()
             ? Optional.empty()
-            : pool.read("which accumulator is noted", endpoint -> lowest(endpoint, last));
+            : past.pool().read("which accumulator is noted", endpoint -> lowest(endpoint, last));
     if (noted.isEmpty()) {
       hopes = List.of();
       return Optional.of(REGISTRY.noteAcc(id(destination)).encodeFunctionCall());
@@ -70,7 +61,7 @@ final class AccumulatorNotes {
       return Optional.empty();
     }
     long next = Math.max(count, from.count() - stepEntries);
-    OutboxPast.Way way = past.back(from, next, block);
+    AccumulatorHistory.Way way = past.back(from, next, block);
     hopes = List.of(next, from.count());
     List<byte[]> hashes = way.entryHashes().stream().map(Hash32::toBytes).toList();
     return Optional.of(
@@ -90,7 +81,7 @@ final class AccumulatorNotes {
                     RpcCall.view(registry, REGISTRY.accAt(id(destination), unsigned(at)), "latest"))
                 .toList());
     for (int i = 0; i < counts.size(); i++) {
-      Hash32 acc = new AbiReader(answers.get(i).object("what is noted").asData()).hash(0);
+      Hash32 acc = answers.get(i).abi("what is noted").hash(0);
       if (!acc.equals(Hash32.ZERO)) {
         return Optional.of(new OutboxLogs.Tally(counts.get(i), acc));
       }
@@ -100,7 +91,8 @@ final class AccumulatorNotes {
 
   /** The counts that the stream had in a block: at one of them the present one was noted. */
   private List<Long> countsIn(RpcEndpoint endpoint, BlockRef block) throws EndpointFaultException {
-    String stream = BridgeAbi.stream(destination);
+    BridgeAddress outbox = past.outbox();
+    var stream = BridgeAbi.stream(destination);
     List<RpcAnswer> answers =
         endpoint.ask(
             List.of(

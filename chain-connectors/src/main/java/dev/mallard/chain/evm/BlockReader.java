@@ -30,6 +30,11 @@ final class BlockReader {
     return head;
   }
 
+  /** The newest finalized block. */
+  static BlockRef finalized(RpcEndpoint endpoint) throws EndpointFaultException {
+    return head(endpoint.ask(RpcCall.block("finalized")), "finalized").ref();
+  }
+
   /** The headers of blocks {@code from..to}, each the parent of the next. */
   static List<BlockHead> linked(RpcEndpoint endpoint, long from, long to)
       throws EndpointFaultException {

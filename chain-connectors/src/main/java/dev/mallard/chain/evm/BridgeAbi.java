@@ -1,6 +1,6 @@
 package dev.mallard.chain.evm;
 
-import dev.mallard.chain.Delivery;
+import dev.mallard.chain.TypedData;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -8,11 +8,9 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
-import java.util.List;
 import java.util.Locale;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
-import org.web3j.crypto.Hash;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.ReadonlyTransactionManager;
@@ -57,45 +55,22 @@ final class BridgeAbi {
   private BridgeAbi() {}
 
   /** {@code stream(uint64)} of Outbox and Inbox alike; the answers differ. */
-  static String stream(RsmId other) {
-    return OUTBOX.stream(id(other)).encodeFunctionCall();
-  }
-
-  static String deliver(Delivery delivery) {
-    CertificateCallData signed = CertificateCallData.of(delivery.signers(), delivery.signatures());
-    Inbox.Certificate certificate =
-        new Inbox.Certificate(
-            unsigned(delivery.epoch().number()),
-            unsigned(delivery.sequence()),
-            delivery.header().toBytes(),
-            signed.signers().toArrayUnsafe(),
-            signed.signatures().toArrayUnsafe());
-    List<Inbox.Entry> entries = delivery.entries().stream().map(InboxCalls::entry).toList();
-    return INBOX.deliver(id(delivery.stream().source()), entries, certificate).encodeFunctionCall();
-  }
-
-  /** A filter for one event of one stream: its first indexed argument names the other chain. */
-  static List<Object> topics(Hash32 event, RsmId other) {
-    return List.of(event.toHex(), word(other));
+  static RemoteFunctionCall<?> stream(RsmId other) {
+    return OUTBOX.stream(id(other));
   }
 
   /** The chain id as a topic. */
-  static String word(RsmId other) {
-    return word(other.value());
+  static Hash32 topic(RsmId other) {
+    return Hash32.of(TypedData.word(other.value()));
   }
 
   /** A number as a topic. */
   static String word(long number) {
-    return String.format(java.util.Locale.ROOT, "0x%064x", number);
+    return String.format(Locale.ROOT, "0x%064x", number);
   }
 
   static Hash32 topic(Event event) {
     return Hash32.fromHex(EventEncoder.encode(event));
-  }
-
-  /** The four bytes that name a function or an error, {@code 0x} and eight digits. */
-  static String selector(String signature) {
-    return Hash.sha3String(signature).substring(0, 10);
   }
 
   /** Reads an unsigned 64-bit value whose top bit may be set. */

@@ -15,7 +15,6 @@ import org.web3j.utils.Numeric;
 
 /** Reads the bundle limits that an Outbox has recorded for a stream ([OUT-3]). */
 public final class BundleLimitsReader {
-
   private BundleLimitsReader() {}
 
   /**
@@ -49,7 +48,7 @@ public final class BundleLimitsReader {
       return Optional.of(BundleLimits.V1);
     }
     RpcCall call = RpcCall.view(outbox, OUTBOX.limits(id(destination)), finalized);
-    AbiReader fields = new AbiReader(endpoint.ask(call).object("the bundle limits").asData());
+    AbiReader fields = endpoint.ask(call).abi("the bundle limits");
     long gas = limit(fields.number(0), BundleLimits.V1.gasMax());
     int entries = (int) limit(fields.number(1), BundleLimits.V1.entriesMax());
     int payloadBytes = (int) limit(fields.number(2), BundleLimits.V1.payloadBytesMax());

@@ -235,7 +235,9 @@ final class ChainProbe {
     if (head.ref().number() > 0) {
       require(
           "logs by block hash (EIP-234)", RpcCall.logs(BridgeAddress.ZERO, List.of(), head.ref()));
-      require("calls by block hash (EIP-1898)", RpcCall.view(BridgeAddress.ZERO, "0x", head.ref()));
+      require(
+          "calls by block hash (EIP-1898)",
+          RpcCall.call(BridgeAddress.ZERO, "0x", RpcCall.exactly(head.ref().hash())));
     }
   }
 
@@ -255,17 +257,13 @@ final class ChainProbe {
           ProfileKey.BATCH_CALLS_MAX,
           endpoint.batchCallsMax(),
           "the largest batch that was served");
-      LogReader.Page<RpcObject> page =
-          endpoint
-              .logs()
-              .newest(
-                  Math.min(1, latest),
-                  latest,
-                  (from, to) ->
-                      endpoint
-                          .ask(RpcCall.logs(BridgeAddress.ZERO, List.of(), from, to))
-                          .object("logs")
-                          .elements());
+      LogReader.Query<RpcObject> query =
+          (from, to) ->
+              endpoint
+                  .ask(RpcCall.logs(BridgeAddress.ZERO, List.of(), from, to))
+                  .object("logs")
+                  .elements();
+      LogReader.Page<RpcObject> page = endpoint.logs().newest(Math.min(1, latest), latest, query);
       boolean isWhole = page.from() <= 1;
       detect(
           ProfileKey.LOG_RANGE_BLOCKS_MAX,

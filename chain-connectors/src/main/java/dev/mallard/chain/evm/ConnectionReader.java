@@ -38,7 +38,7 @@ final class ConnectionReader {
     BundleLimits _ = BundleLimitsReader.read(pool, outbox, outgoing, finalized); // or it throws
     RpcCall call = RpcCall.view(outbox, OUTBOX.outboxAt(id(outgoing.destination())), finalized);
     BridgeAddress remote =
-        pool.read("the signing domain of stream " + outgoing, rpc -> words(rpc, call).address(0));
+        pool.view("the signing domain of stream " + outgoing, call, words -> words.address(0));
     return remote.equals(BridgeAddress.ZERO)
         ? Optional.empty()
         : Optional.of(new NamedOutboxes(outbox, remote));
@@ -50,10 +50,10 @@ final class ConnectionReader {
       return InboxRecovery.NONE;
     }
     RpcCall call = RpcCall.view(inbox, INBOX.recoveryOf(id(incoming.source())), at);
-    return pool.read(
+    return pool.view(
         "the validator set replacements of stream " + incoming,
-        endpoint -> {
-          AbiReader fields = words(endpoint, call);
+        call,
+        fields -> {
           long unfinished = fields.bool(0) ? 1 : 0;
           return new InboxRecovery(
               fields.number(4) - unfinished, fields.number(1), fields.number(3));
@@ -80,9 +80,5 @@ final class ConnectionReader {
           return answer;
         },
         outbox);
-  }
-
-  private static AbiReader words(RpcEndpoint endpoint, RpcCall call) throws EndpointFaultException {
-    return new AbiReader(endpoint.ask(call).object("the contract's answer").asData());
   }
 }

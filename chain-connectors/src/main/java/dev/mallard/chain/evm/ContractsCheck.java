@@ -14,16 +14,8 @@ import java.util.Optional;
  * Asks the contracts whether they are those that the options name. Outbox and Inbox of a chain name
  * each other, so that one of them is enough to correct the other.
  */
-final class ContractsCheck {
+record ContractsCheck(RpcPool pool, EvmOptions options) {
   private static final int WORD_BYTES = 32;
-
-  private final RpcPool pool;
-  private final EvmOptions options;
-
-  ContractsCheck(RpcPool pool, EvmOptions options) {
-    this.pool = pool;
-    this.options = options;
-  }
 
   /** As ChainConnector.mistakes. */
   List<Mistake> mistakes(StreamId outgoing) throws ChainUnavailableException {
@@ -109,7 +101,7 @@ final class ContractsCheck {
     return new Mistake(key, value.toString(), remedy);
   }
 
-  /** The contract that another one names; empty if there is none, or it names nobody. */
+  /** The contract that another one names; empty if there is none, or it names address zero. */
   private static Optional<BridgeAddress> named(RpcAnswer answer) throws EndpointFaultException {
     byte[] data = data(answer);
     if (data.length != WORD_BYTES) {
@@ -120,9 +112,7 @@ final class ContractsCheck {
 
   /** Empty where nothing answers: another contract reverts, and an account has no code. */
   private static byte[] data(RpcAnswer answer) throws EndpointFaultException {
-    boolean isReverted =
-        answer instanceof RpcAnswer.Failure failure
-            && (!failure.data().isEmpty() || failure.message().contains("revert"));
+    boolean isReverted = answer instanceof RpcAnswer.Failure failure && failure.isRevert();
     return isReverted ? new byte[0] : answer.object("a contract's answer").asData();
   }
 }

@@ -38,7 +38,7 @@ public record ContractsVersion(long major, long minor) {
       return UNVERSIONED;
     }
     RpcCall call = RpcCall.view(outbox, OUTBOX.VERSION(), "latest");
-    AbiReader fields = new AbiReader(rpc.ask(call).object("the contracts' version").asData());
+    AbiReader fields = rpc.ask(call).abi("the contracts' version");
     return new ContractsVersion(fields.number(0), fields.number(1));
   }
 

@@ -2,6 +2,7 @@ package dev.mallard.chain.evm;
 
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.Submission;
+import dev.mallard.contracts.Inbox;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.util.ArrayList;
@@ -10,28 +11,25 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Asks the chain's own simulation how much gas a delivery needs, or why the Inbox would refuse it
  * ([DLV-2]). The answer is sound: the Inbox reverts unless every recipient gets all that its sender
- * allowed, so the least gas with which it does not revert is enough for everybody.
+ * allowed, so the least gas with which it does not revert is enough for all recipients.
  */
-final class DeliverySimulation {
+record DeliverySimulation(BridgeAddress from, BridgeAddress inbox) {
   private static final long INVALID_PARAMS = -32602;
+
+  /** Errors that only more gas fixes. */
+  private static final Set<String> LACKS_GAS =
+      Set.of(Inbox.INSUFFICIENTGAS_ERROR.getName(), Inbox.TABLENOTSTORED_ERROR.getName());
+
   private static final Submission BLIND =
       new Submission.NotYet("this RPC simulates nothing behind a pending delivery");
 
   private static final Submission NEXT_EPOCH =
       new Submission.NotYet("the validator set that certifies it is in a pending delivery");
-
-  private final BridgeAddress from;
-  private final BridgeAddress inbox;
-  private final ContractErrors errors = new ContractErrors();
-
-  DeliverySimulation(BridgeAddress from, BridgeAddress inbox) {
-    this.from = from;
-    this.inbox = inbox;
-  }
 
   /**
    * What it said.
@@ -55,7 +53,7 @@ final class DeliverySimulation {
    *
    * @param guess tried first; 0 for none
    * @param gasMax more is never needed
-   * @param behind nonce of the delivery that this one stands behind, if one is under way
+   * @param behind nonce of the delivery that this one stands behind, if one is in flight
    */
   Verdict ask(
       RpcEndpoint endpoint,
@@ -69,10 +67,7 @@ final class DeliverySimulation {
     if (behind.isPresent()) {
       RsmId source = delivery.stream().source();
       List<RpcAnswer> answers =
-          endpoint.ask(
-              List.of(
-                  new RpcCall("eth_getTransactionCount", List.of(from.toHex(), "latest")),
-                  InboxSlots.call(inbox, source)));
+          endpoint.ask(List.of(RpcCall.nonce(from, "latest"), InboxSlots.call(inbox, source)));
       boolean isMined = answers.getFirst().object("the nonce").asNumber() > behind.getAsLong();
       InboxSlots now = InboxSlots.read(source, answers.getLast());
       if (now.count() >= delivery.lastIndex()) {
@@ -111,25 +106,25 @@ final class DeliverySimulation {
       return new Verdict(Optional.empty(), said.object("the gas").asNumber());
     }
     String text = failure.message().toLowerCase(Locale.ROOT);
-    String name = errors.nameOf(failure.data());
+    String name = failure.errorName();
     boolean hasReason = failure.data().length() > 2;
     boolean isReverted = hasReason || text.contains("revert");
-    if (isAhead && (name.equals(ContractErrors.GAP) || failure.code() == INVALID_PARAMS)) {
+    if (isAhead && (name.equals(Inbox.GAP_ERROR.getName()) || failure.code() == INVALID_PARAMS)) {
       return Verdict.refused(BLIND);
     }
-    if (isAhead && name.equals(ContractErrors.WRONG_EPOCH)) {
+    if (isAhead && name.equals(Inbox.WRONGEPOCH_ERROR.getName())) {
       return Verdict.refused(NEXT_EPOCH);
     }
     // The bridge's contracts give a reason for whatever they refuse: who has none has run out of
     // gas within another's call.
-    if (hasReason ? ContractErrors.LACKS_GAS.contains(name) : isReverted || text.contains("gas")) {
+    if (hasReason ? LACKS_GAS.contains(name) : isReverted || text.contains("gas")) {
       return new Verdict(Optional.empty(), gasMax + 1);
     }
     if (!isReverted) {
       throw failure.fault();
     }
     return Verdict.refused(
-        name.equals(ContractErrors.ALREADY_DELIVERED)
+        name.equals(Inbox.ALREADYDELIVERED_ERROR.getName())
             ? new Submission.AlreadyDelivered()
             : new Submission.Refused(name + " (" + failure.message() + ")"));
   }

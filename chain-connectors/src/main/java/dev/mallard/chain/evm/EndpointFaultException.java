@@ -1,6 +1,7 @@
 package dev.mallard.chain.evm;
 
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.OutboxRead;
 import java.io.IOException;
 
 /**
@@ -8,8 +9,6 @@ import java.io.IOException;
  * ChainUnavailableException that names all endpoints.
  */
 sealed class EndpointFaultException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   EndpointFaultException(String message) {
     super(message);
   }
@@ -20,8 +19,6 @@ sealed class EndpointFaultException extends IOException {
 
   /** Well-formed answers that do not fit together: dropped logs, a stale or foreign head. */
   static final class Suspect extends EndpointFaultException {
-    private static final long serialVersionUID = 1L;
-
     Suspect(String message) {
       super(message);
     }
@@ -29,8 +26,6 @@ sealed class EndpointFaultException extends IOException {
 
   /** The endpoint does not know a block (yet): others may, or itself in a moment. */
   static final class BlockUnknown extends EndpointFaultException {
-    private static final long serialVersionUID = 1L;
-
     BlockUnknown(String message) {
       super(message);
     }
@@ -38,8 +33,6 @@ sealed class EndpointFaultException extends IOException {
 
   /** The endpoint has dropped the logs or blocks that were requested. */
   static final class Pruned extends EndpointFaultException {
-    private static final long serialVersionUID = 1L;
-
     Pruned(String message) {
       super(message);
     }
@@ -47,8 +40,6 @@ sealed class EndpointFaultException extends IOException {
 
   /** The endpoint responded, but refused the request as a whole. */
   static final class Refused extends EndpointFaultException {
-    private static final long serialVersionUID = 1L;
-
     Refused(String message) {
       super(message);
     }
@@ -56,8 +47,6 @@ sealed class EndpointFaultException extends IOException {
 
   /** An old head on a chain without empty blocks: no failure, but others may have a newer one. */
   static final class Idle extends EndpointFaultException {
-    private static final long serialVersionUID = 1L;
-
     Idle() {
       super("it has no recent block");
     }
@@ -65,8 +54,6 @@ sealed class EndpointFaultException extends IOException {
 
   /** A log query that covered too much for the endpoint or for our limit. */
   static final class TooMuch extends EndpointFaultException {
-    private static final long serialVersionUID = 1L;
-
     TooMuch(String message) {
       super(message);
     }
@@ -74,23 +61,15 @@ sealed class EndpointFaultException extends IOException {
 
   /** Asked again, the endpoint insists that a finalized block was replaced. */
   static final class Forked extends EndpointFaultException {
-    private static final long serialVersionUID = 1L;
-
-    private final transient BlockRef expected;
-    private final transient BlockRef found;
+    private final transient OutboxRead.FinalityBroken fork;
 
     Forked(BlockRef expected, BlockRef found) {
       super("finalized block " + expected + " was replaced by " + found);
-      this.expected = expected;
-      this.found = found;
+      this.fork = new OutboxRead.FinalityBroken(expected, found);
     }
 
-    BlockRef expected() {
-      return expected;
-    }
-
-    BlockRef found() {
-      return found;
+    OutboxRead.FinalityBroken fork() {
+      return fork;
     }
   }
 }

@@ -11,8 +11,6 @@ import java.time.Instant;
  * lately. Whatever follows a failure may be another node: its chain id is asked again.
  */
 final class EndpointState {
-  private static final int DOUBLINGS_MAX = 16;
-
   /** Two endpoints that fail in turn would fill the log. */
   private static final Duration LOG_PAUSE = Duration.ofMinutes(10);
 
@@ -20,7 +18,7 @@ final class EndpointState {
   private final RsmId chain;
   private final RpcLimits limits;
 
-  private boolean chainChecked;
+  private volatile boolean chainChecked;
   private int failuresInARow;
   private long failures;
   private String lastError = "";
@@ -38,7 +36,7 @@ final class EndpointState {
   }
 
   <T> T read(RpcPool.Reading<T> reading) throws EndpointFaultException {
-    if (!isChainChecked()) {
+    if (!chainChecked) {
       checkChain();
     }
     return reading.from(endpoint);
@@ -50,14 +48,6 @@ final class EndpointState {
       throw new EndpointFaultException(
           "serves chain " + served + ", not " + chain + ": correct this RPC URL");
     }
-    onChainChecked();
-  }
-
-  private synchronized boolean isChainChecked() {
-    return chainChecked;
-  }
-
-  private synchronized void onChainChecked() {
     chainChecked = true;
   }
 
@@ -72,9 +62,7 @@ final class EndpointState {
   }
 
   synchronized void onFailure(EndpointFaultException fault, Instant now) {
-    Duration rest = limits.backoffMin().multipliedBy(1L << Math.min(failuresInARow, DOUBLINGS_MAX));
-    Duration bounded = rest.compareTo(limits.backoffMax()) < 0 ? rest : limits.backoffMax();
-    restsUntil = now.plus(bounded);
+    restsUntil = now.plus(limits.backoff(failuresInARow));
     chainChecked = false;
     failuresInARow++;
     failures++;

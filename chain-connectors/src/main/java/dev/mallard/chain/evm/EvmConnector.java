@@ -47,7 +47,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * An EVM chain as its bridge nodes see it. Asks nothing by itself: it works when called, but for
- * the WebSocket of the head hints. Opening it never fails because a chain is away.
+ * the WebSocket of the head hints. Opening it never fails because a chain is unreachable.
  */
 public final class EvmConnector implements ChainConnector {
   /** Callers wait for their answers, which keeps the number of tasks far below this ([G-4]). */
@@ -75,7 +75,6 @@ public final class EvmConnector implements ChainConnector {
   private final HeadStates states;
   private final HeadReader heads;
   private final OutboxReader outboxReader;
-  private final OutboxStart outboxStart;
   private final InboxReader inboxReader;
   private final ConnectionReader connections;
   private final UnfinalReader unfinalReader;
@@ -123,19 +122,7 @@ public final class EvmConnector implements ChainConnector {
     this.pool = new RpcPool(options.chain(), endpoints, options.limits(), clock);
     this.states = new HeadStates(options.outbox(), options.inbox());
     this.heads = new HeadReader(pool, states, finality, options.headAgeMax(), profile, clock);
-    this.outboxReader =
-        new OutboxReader(
-            pool,
-            options.outbox(),
-            accumulator,
-            profile.logRangeBlocksMax(options.limits()),
-            states);
-    this.outboxStart =
-        new OutboxStart(
-            pool,
-            options.outbox(),
-            options.deploymentBlock(),
-            options.limits().logRangeBlocksMax());
+    this.outboxReader = new OutboxReader(pool, options.outbox(), accumulator, states);
     this.inboxReader = new InboxReader(pool, options.inbox(), options.tokenBridge(), states);
     this.connections = new ConnectionReader(pool, options.outbox(), options.inbox());
     this.unfinalReader =
@@ -166,7 +153,7 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public OutboxCursor start(StreamId stream) throws ChainUnavailableException {
     requireSource(stream);
-    return outboxStart.find(stream);
+    return new OutboxStart(pool, options.outbox(), options.deploymentBlock()).find(stream);
   }
 
   @Override
@@ -216,12 +203,10 @@ public final class EvmConnector implements ChainConnector {
   public Optional<Instant> believesUntil(RsmId source, BlockRef at)
       throws ChainUnavailableException {
     RpcCall call = RpcCall.view(options.inbox(), INBOX.tableEnd(id(source)), at);
-    return pool.read(
+    return pool.view(
         "the end of the Inbox's trusting period for the validators of chain " + source,
-        endpoint ->
-            Optional.of(
-                Instant.ofEpochSecond(
-                    new AbiReader(endpoint.ask(call).object("it").asData()).number(0))));
+        call,
+        words -> Optional.of(Instant.ofEpochSecond(words.number(0))));
   }
 
   @Override
@@ -229,11 +214,10 @@ public final class EvmConnector implements ChainConnector {
     requireSource(outgoing);
     RpcCall call =
         RpcCall.view(options.outbox(), OUTBOX.firstEpoch(id(outgoing.destination())), "finalized");
-    return pool.read(
+    return pool.view(
         "in which epoch stream " + outgoing + " began",
-        endpoint ->
-            new Epoch(
-                Math.max(1, new AbiReader(endpoint.ask(call).object("it").asData()).number(0))));
+        call,
+        words -> new Epoch(Math.max(1, words.number(0))));
   }
 
   @Override
@@ -268,10 +252,8 @@ public final class EvmConnector implements ChainConnector {
     StreamId stream = signed.getFirst().stream();
     requireSource(stream);
     return new RegistryReport(
-        pool,
         heads,
-        options.outbox(),
-        new OutboxPast(pool, options.outbox(), stream, options.limits().logRangeBlocksMax()),
+        new AccumulatorHistory(pool, options.outbox(), stream),
         calls(),
         clock,
         new ChainClock(clock, this::hasEmptyBlocks),
@@ -305,11 +287,8 @@ public final class EvmConnector implements ChainConnector {
     requireSource(outgoing);
     RpcCall call =
         RpcCall.view(options.outbox(), OUTBOX.feesHeld(id(outgoing.destination())), "latest");
-    return pool.read(
-        "the fees of messages that wait",
-        endpoint ->
-            new AbiReader(endpoint.ask(call).object("the fees").asData()).unsigned(0, 256).signum()
-                == 0);
+    return pool.view(
+        "the fees of messages that wait", call, words -> words.unsigned(0, 256).signum() == 0);
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.web3j.protocol.Web3j;
@@ -70,12 +71,14 @@ public final class EvmNode {
 
   /** Finds a contract's logs with these leading topics, in hex. */
   public LogSearch logs(BridgeAddress contract, List<String> topics) {
-    return new LogSearch(endpoint, contract, topics);
+    List<Object> wanted = List.copyOf(topics);
+    return new LogSearch(endpoint, (from, to) -> RpcCall.logs(contract, wanted, from, to));
   }
 
   /** Finds any contract's logs of these kinds whose second indexed argument is a word, in hex. */
   public LogSearch logsAnywhere(List<String> kinds, String secondArgument) {
-    return new LogSearch(endpoint, kinds, secondArgument);
+    List<Object> wanted = Arrays.asList(List.copyOf(kinds), null, secondArgument);
+    return new LogSearch(endpoint, (from, to) -> RpcCall.logs(wanted, from, to));
   }
 
   /** Its address without credentials; what its methods throw doesn't repeat it. */
@@ -111,11 +114,8 @@ public final class EvmNode {
 
   /** Whether there is a contract at an address. */
   public boolean hasCode(BridgeAddress contract) throws IOException {
-    return RpcRetry.ask(endpoint, RpcCall.code(contract, "latest"))
-            .object("the code")
-            .asData()
-            .length
-        > 0;
+    RpcAnswer code = RpcRetry.ask(endpoint, RpcCall.code(contract, "latest"));
+    return code.object("the code").asData().length > 0;
   }
 
   /** The version of the deployment that an Outbox belongs to. */

@@ -58,7 +58,7 @@ final class EvmSubmitter implements DeliverySubmitter {
   @Override
   public synchronized Submission submit(Delivery delivery) throws ChainUnavailableException {
     queue.giveUp(delivery.stream(), delivery.firstIndex());
-    String data = BridgeAbi.deliver(delivery);
+    String data = InboxCalls.deliver(delivery);
     long allowed = DeliveryCost.gas(delivery);
     long gasMax = queue.gasMax();
     // What can't be made smaller may take what a transaction may have, even if chains have new

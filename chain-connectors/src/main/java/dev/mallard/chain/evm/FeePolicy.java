@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /** Which fees to offer, and how to raise them. Pure. */
-final class FeePolicy {
+record FeePolicy(FeeOptions options) {
   /** Stands for a fee bound that is not configured. */
   static final BigInteger UNBOUNDED = BigInteger.TWO.pow(128);
 
@@ -20,14 +20,8 @@ final class FeePolicy {
   private static final BigInteger EIGHT = BigInteger.valueOf(8);
   private static final BigInteger NINE = BigInteger.valueOf(9);
 
-  private final FeeOptions options;
-
-  FeePolicy(FeeOptions options) {
-    this.options = options;
-  }
-
   /**
-   * Room for the base fee to double, and a tip within the configured bounds.
+   * Headroom for the base fee to double, and a tip within the configured bounds.
    *
    * @param tipSuggested by the RPC, which may say anything
    */

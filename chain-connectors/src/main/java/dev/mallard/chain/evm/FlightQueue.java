@@ -55,7 +55,7 @@ final class FlightQueue {
   private final TransactionSender sender;
   private final InstantSource clock;
   private final SendingHealth health;
-  private final FlightCheck flightCheck;
+  private final TransactionLookup lookup;
   private final AccountShares shares = new AccountShares();
 
   /** By nonce. Some may be mined and not asked for yet. */
@@ -109,7 +109,7 @@ final class FlightQueue {
     this.health = new SendingHealth(clock);
     this.stillSince = clock.instant();
     this.sentAt = stillSince;
-    this.flightCheck = new FlightCheck(pool);
+    this.lookup = new TransactionLookup(pool);
   }
 
   /** This stream's deliveries are paid from the account, too. */
@@ -378,7 +378,7 @@ final class FlightQueue {
 
   /** A transaction that was given up, or is of an earlier run. */
   private SubmissionStatus lookFor(Submission.Sent sent) throws ChainUnavailableException {
-    FlightCheck.Sight sight = flightCheck.look(List.of(sent.transaction()));
+    TransactionLookup.Sight sight = lookup.look(List.of(sent.transaction()));
     if (sight.mined().isPresent()) {
       return sight.mined().get();
     }
@@ -386,7 +386,7 @@ final class FlightQueue {
   }
 
   private SubmissionStatus landed(Flight flight, long block) throws ChainUnavailableException {
-    Optional<SubmissionStatus.Mined> receipt = flightCheck.look(flight.hashes()).mined();
+    Optional<SubmissionStatus.Mined> receipt = lookup.look(flight.hashes()).mined();
     if (receipt.isEmpty()
         && flight.onMissed(block) < MISSED_BLOCKS_MAX
         && flight.onMissed(clock.instant()).compareTo(BLOCKS_TIMEOUT) < 0) {

@@ -19,10 +19,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Listens for new heads over a WebSocket and says only that something happened, and what to look
- * for: what is true, is read by polling. A lost connection is made anew for ever, with back-off;
+ * for: what is true, is read by polling. A lost connection is reopened indefinitely, with back-off;
  * one that fell silent is pinged and, without an answer, given up. Runs on one virtual thread.
  */
 final class HeadHints implements AutoCloseable {
@@ -37,7 +39,6 @@ final class HeadHints implements AutoCloseable {
   private final URI url;
   private final HttpClient http;
   private final RpcLimits limits;
-  private final HeadNotice notice = new HeadNotice();
   private final Consumer<Optional<Hash32>> onHint;
   private final Thread thread;
   private volatile boolean closed;
@@ -61,7 +62,7 @@ final class HeadHints implements AutoCloseable {
   }
 
   private void run() {
-    Duration pause = limits.backoffMin();
+    int failuresInARow = 0;
     while (!closed) {
       Session session = new Session();
       try {
@@ -71,7 +72,8 @@ final class HeadHints implements AutoCloseable {
       } catch (ExecutionException | TimeoutException e) {
         LOG.debug("no head hints from {}: {}", HttpEndpoint.name(url), String.valueOf(e));
       }
-      pause = session.subscribed ? limits.backoffMin() : longer(pause);
+      failuresInARow = session.subscribed ? 0 : failuresInARow + 1;
+      Duration pause = limits.backoff(failuresInARow);
       LOG.debug(
           "head hints from {} ended; connecting again in {} ms, polling goes on",
           HttpEndpoint.name(url),
@@ -82,11 +84,6 @@ final class HeadHints implements AutoCloseable {
         return;
       }
     }
-  }
-
-  private Duration longer(Duration pause) {
-    Duration twice = pause.multipliedBy(2);
-    return twice.compareTo(limits.backoffMax()) < 0 ? twice : limits.backoffMax();
   }
 
   private void listen(Session session)
@@ -110,6 +107,16 @@ final class HeadHints implements AutoCloseable {
   private <T> T await(CompletableFuture<T> sending)
       throws InterruptedException, ExecutionException, TimeoutException {
     return sending.get(limits.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** The block's hash, if the message is a new-head notification and names one. Untrusted. */
+  static Optional<Hash32> blockIn(String message) {
+    try {
+      RpcObject notification = new RpcObject(JsonMapper.shared().readTree(message));
+      return Optional.of(notification.field("params").field("result").hash("hash"));
+    } catch (JacksonException | EndpointFaultException noHead) {
+      return Optional.empty();
+    }
   }
 
   /** One connection. Its callbacks only count. */
@@ -156,7 +163,7 @@ final class HeadHints implements AutoCloseable {
         boolean tick = subscribed;
         subscribed = true;
         if (tick) {
-          onHint.accept(notice.block(text));
+          onHint.accept(blockIn(text));
         }
       }
       socket.request(1);

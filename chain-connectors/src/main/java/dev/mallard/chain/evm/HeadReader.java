@@ -51,8 +51,8 @@ final class HeadReader {
     try {
       return remember(pool.read("the newest blocks", endpoint -> fresh(endpoint, old)));
     } catch (ChainUnavailableException e) {
-      if (e.getCause() instanceof EndpointFaultException.Forked fork) {
-        onFork(fork);
+      if (e.getCause() instanceof EndpointFaultException.Forked forked) {
+        onFork(forked.fork());
       }
       Optional<ChainHeads> newest =
           old.stream()
@@ -66,7 +66,7 @@ final class HeadReader {
     return profile.hasEmptyBlocks().orElse(!isAvalanche);
   }
 
-  /** Set once the chain took back a finalized block. */
+  /** Set once a reorg has replaced a finalized block. */
   synchronized Optional<OutboxRead.FinalityBroken> broken() {
     return Optional.ofNullable(broken);
   }
@@ -174,9 +174,9 @@ final class HeadReader {
   }
 
   /** From now on heads of the other fork are shown, so that an operator sees what goes on. */
-  private synchronized void onFork(EndpointFaultException.Forked fork) {
+  private synchronized void onFork(OutboxRead.FinalityBroken fork) {
     if (broken == null) {
-      broken = new OutboxRead.FinalityBroken(fork.expected(), fork.found());
+      broken = fork;
     }
     seen = null;
   }

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -19,32 +20,24 @@ import org.jspecify.annotations.Nullable;
  * newest block lets its states be asked for in the same request as the heads; and a block that
  * becomes final was the newest one a little earlier, nearly always, so that its states are known
  * then. A hint only chooses what is asked: a wrong one costs two calls, and where hints name blocks
- * that nobody knows (cosmos/evm 0.7 does), they are soon no longer believed. Thread-safe.
+ * that nobody knows (cosmos/evm 0.7 does), they are soon no longer used. Thread-safe.
  */
 final class HeadStates {
   /** Blocks whose states are kept ([G-4]). */
   private static final int BLOCKS_MAX = 64;
 
-  /** Unknown blocks in a row after which hints are not believed any more. */
+  /** Unknown blocks in a row after which hints are no longer used. */
   private static final int UNKNOWN_MAX = 3;
 
   private final BridgeAddress outbox;
   private final BridgeAddress inbox;
-  private final Map<BlockRef, States> kept =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<BlockRef, States> eldest) {
-          return size() > BLOCKS_MAX;
-        }
-      };
+  /** Answers by block and other chain, not looked at yet: the Inbox's, then the Outbox's. */
+  private final SequencedMap<BlockRef, Map<RsmId, List<RpcAnswer>>> kept = new LinkedHashMap<>();
+
   private final Set<RsmId> watched = new TreeSet<>();
   private @Nullable Hash32 hinted;
   private int unknown;
-
-  /** Answers about streams with other chains, not looked at yet: the Inbox's, then the Outbox's. */
-  private record States(Map<RsmId, List<RpcAnswer>> byOther) {}
 
   /** Calls that may go along with others: two for each chain that is asked about. */
   record Question(List<RsmId> others, Hash32 block, List<RpcCall> calls) {}
@@ -75,9 +68,9 @@ final class HeadStates {
   private Question question(List<RsmId> others, Hash32 block) {
     List<RpcCall> calls = new ArrayList<>();
     for (RsmId other : others) {
-      String data = BridgeAbi.stream(other);
-      calls.add(RpcCall.view(inbox, data, block));
-      calls.add(RpcCall.view(outbox, data, block));
+      String data = BridgeAbi.stream(other).encodeFunctionCall();
+      calls.add(RpcCall.call(inbox, data, RpcCall.exactly(block)));
+      calls.add(RpcCall.call(outbox, data, RpcCall.exactly(block)));
     }
     return new Question(others, block, calls);
   }
@@ -87,9 +80,12 @@ final class HeadStates {
     boolean known = answers.stream().allMatch(RpcAnswer.Result.class::isInstance);
     unknown = known ? 0 : unknown + 1;
     if (known && asked.block().equals(block.hash())) {
-      States states = kept.computeIfAbsent(block, ignored -> new States(new HashMap<>()));
+      Map<RsmId, List<RpcAnswer>> byOther = kept.computeIfAbsent(block, _ -> new HashMap<>());
       for (int i = 0; i < asked.others().size(); i++) {
-        states.byOther().put(asked.others().get(i), answers.subList(2 * i, 2 * i + 2));
+        byOther.put(asked.others().get(i), answers.subList(2 * i, 2 * i + 2));
+      }
+      if (kept.size() > BLOCKS_MAX) {
+        kept.pollFirstEntry();
       }
     }
   }
@@ -105,7 +101,6 @@ final class HeadStates {
   }
 
   private Optional<List<RpcAnswer>> answers(RsmId other, BlockRef at) {
-    return Optional.ofNullable(kept.get(at))
-        .flatMap(states -> Optional.ofNullable(states.byOther().get(other)));
+    return Optional.ofNullable(kept.getOrDefault(at, Map.of()).get(other));
   }
 }

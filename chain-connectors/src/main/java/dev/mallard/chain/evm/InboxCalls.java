@@ -1,10 +1,15 @@
 package dev.mallard.chain.evm;
 
+import static dev.mallard.chain.evm.BridgeAbi.INBOX;
+import static dev.mallard.chain.evm.BridgeAbi.id;
+import static dev.mallard.chain.evm.BridgeAbi.unsigned;
+
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
+import java.util.List;
 
 /** Call data for the Inbox, for programs that send their own transactions. */
 public final class InboxCalls {
@@ -12,7 +17,16 @@ public final class InboxCalls {
 
   /** The call of {@code Inbox.deliver}, in hex ([DLV-1]). */
   public static String deliver(Delivery delivery) {
-    return BridgeAbi.deliver(delivery);
+    CertificateCallData signed = CertificateCallData.of(delivery.signers(), delivery.signatures());
+    Inbox.Certificate certificate =
+        new Inbox.Certificate(
+            unsigned(delivery.epoch().number()),
+            unsigned(delivery.sequence()),
+            delivery.header().toBytes(),
+            signed.signers().toArrayUnsafe(),
+            signed.signatures().toArrayUnsafe());
+    List<Inbox.Entry> entries = delivery.entries().stream().map(InboxCalls::entry).toList();
+    return INBOX.deliver(id(delivery.stream().source()), entries, certificate).encodeFunctionCall();
   }
 
   /** An entry as the Inbox's functions take it. */
@@ -23,7 +37,7 @@ public final class InboxCalls {
         BridgeAddress.of(entry.recipient().toArrayUnsafe()).toHex(),
         BigInteger.valueOf(entry.gasLimit()),
         BigInteger.valueOf(entry.flags()),
-        BridgeAbi.unsigned(entry.deadlineSeconds()),
+        unsigned(entry.deadlineSeconds()),
         entry.fee(),
         entry.payload().toArrayUnsafe());
   }

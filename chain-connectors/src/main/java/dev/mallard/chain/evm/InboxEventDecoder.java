@@ -20,13 +20,13 @@ final class InboxEventDecoder {
           BridgeAbi.RECEIPT_RECEIVED,
           BridgeAbi.ANSWER_RECEIVED);
 
-  /** No transaction delivers as many entries; a receipt that names more is a lie. */
+  /** No transaction delivers as many entries; only a Byzantine chain names more. */
   static final int OUTCOMES_MAX = 16_384;
 
   private InboxEventDecoder() {}
 
   /**
-   * Reads one. A chain that lies chooses what its outcomes and answers say, and the Inbox repeats
+   * Reads one. A Byzantine chain chooses what its outcomes and answers say, and the Inbox repeats
    * it: what makes no sense there is passed over, for events are only shown to people.
    */
   static Optional<InboxEvent> decode(LogRecord log, BlockHead head) throws EndpointFaultException {
@@ -55,16 +55,16 @@ final class InboxEventDecoder {
     }
     if (event.equals(BridgeAbi.ENTRY_FAILED)) {
       return new InboxEvent.EntryFailed(
-          head, log.transaction(), index(log), Bytes.wrap(data.dynamicBytes(0)));
+          head, log.transaction(), log.entryIndex(), Bytes.wrap(data.dynamicBytes(0)));
     }
     if (event.equals(BridgeAbi.RETRIED)) {
-      return new InboxEvent.Retried(head, log.transaction(), index(log));
+      return new InboxEvent.Retried(head, log.transaction(), log.entryIndex());
     }
     if (event.equals(BridgeAbi.ANSWER_RECEIVED)) {
       return new InboxEvent.AnswerReceived(
           head,
           log.transaction(),
-          index(log),
+          log.entryIndex(),
           outcome(data.unsigned(0, Byte.SIZE).intValue()),
           Bytes.wrap(data.dynamicBytes(1)),
           data.bool(2),
@@ -84,14 +84,6 @@ final class InboxEventDecoder {
       outcomes.add(outcome(code));
     }
     return outcomes;
-  }
-
-  static long index(LogRecord log) throws EndpointFaultException {
-    if (log.topics().size() < 3) {
-      throw new EndpointFaultException(
-          "malformed answer: an event about an entry without its topics");
-    }
-    return new AbiReader(log.topics().get(2).toBytes()).number(0);
   }
 
   private static Outcome outcome(int code) throws EndpointFaultException {

@@ -18,11 +18,11 @@ import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.Validator;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -37,7 +37,6 @@ final class InboxReader {
   private final BridgeAddress inbox;
   private final HeadStates states;
   private final Optional<PayoutEvents> payouts;
-  private final ContractErrors errors = new ContractErrors();
 
   /**
    * One that has read nothing yet.
@@ -100,18 +99,19 @@ final class InboxReader {
   private StakeTable stakeTable(RsmId source, Epoch epoch, RpcAnswer answer)
       throws EndpointFaultException {
     if (answer instanceof RpcAnswer.Failure failure && !failure.data().isEmpty()) {
-      throw noTable(source, epoch, errors.nameOf(failure.data()));
+      throw noTable(source, epoch, failure.errorName());
     }
     AbiReader words = words(answer);
-    List<BridgeAddress> keys = words.addresses(0);
-    List<BigInteger> stakes = words.numbers(1, STAKE_BITS);
+    List<AbiReader> keys = words.array(0);
+    List<AbiReader> stakes = words.array(1);
     if (keys.isEmpty() || keys.size() != stakes.size()) {
       throw noTable(source, epoch, keys.size() + " keys, " + stakes.size() + " stakes");
     }
     try {
       List<Validator> validators = new ArrayList<>(keys.size());
       for (int i = 0; i < keys.size(); i++) {
-        validators.add(new Validator(i, keys.get(i), new Stake(stakes.get(i))));
+        Stake stake = new Stake(stakes.get(i).unsigned(0, STAKE_BITS));
+        validators.add(new Validator(i, keys.get(i).address(0), stake));
       }
       FaultModel faults =
           new FaultModel(new Stake(words.unsigned(2, 256)), new Stake(words.unsigned(3, 256)));
@@ -136,24 +136,19 @@ final class InboxReader {
 
   /** As ChainConnector.inboxEvents. */
   List<InboxEvent> events(StreamId incoming, long from, long to) throws ChainUnavailableException {
-    Hash32 other = Hash32.fromHex(BridgeAbi.word(incoming.source()));
-    List<Object> topics =
-        List.of(InboxEventDecoder.EVENTS.stream().map(Hash32::toHex).toList(), other.toHex());
+    Hash32 other = BridgeAbi.topic(incoming.source());
     return pool.read(
         "events of the Inbox in blocks " + from + ".." + to,
-        endpoint ->
-            events(
-                endpoint,
-                endpoint
-                    .logs()
-                    .all(from, to, (first, last) -> logs(endpoint, topics, other, first, last)),
-                from,
-                to));
+        endpoint -> {
+          LogReader.Query<LogRecord> query = (first, last) -> logs(endpoint, other, first, last);
+          return events(endpoint, endpoint.logs().all(from, to, query), from, to);
+        });
   }
 
-  private List<LogRecord> logs(
-      RpcEndpoint endpoint, List<Object> topics, Hash32 other, long from, long to)
+  private List<LogRecord> logs(RpcEndpoint endpoint, Hash32 other, long from, long to)
       throws EndpointFaultException {
+    List<Object> topics =
+        List.of(InboxEventDecoder.EVENTS.stream().map(Hash32::toHex).toList(), other.toHex());
     List<RpcCall> calls = new ArrayList<>(List.of(RpcCall.logs(inbox, topics, from, to)));
     payouts.ifPresent(events -> calls.add(events.call(from, to)));
     List<RpcAnswer> answers = endpoint.ask(calls);
@@ -176,15 +171,11 @@ final class InboxReader {
       }
       blocks.add(log.block());
     }
-    Map<BlockRef, BlockHead> heads =
-        blocks.isEmpty() ? Map.of() : BlockReader.byHash(endpoint, blocks);
+    Map<BlockRef, BlockHead> heads = BlockReader.byHash(endpoint, blocks);
     List<InboxEvent> events = new ArrayList<>(logs.size());
     for (int i = 0; i < logs.size(); i++) {
       LogRecord log = logs.get(i);
-      BlockHead head = heads.get(log.block());
-      if (head == null) {
-        throw new EndpointFaultException("no header of block " + log.block());
-      }
+      BlockHead head = Objects.requireNonNull(heads.get(log.block()));
       if (PayoutEvents.isOne(log)) {
         events.add(PayoutEvents.decode(log, head, logs.subList(i + 1, logs.size())));
       } else {
@@ -195,11 +186,7 @@ final class InboxReader {
   }
 
   private AbiReader words(RpcAnswer answer) throws EndpointFaultException {
-    byte[] data = answer.object("the Inbox' state").asData();
-    if (data.length == 0) {
-      throw new EndpointFaultException(
-          "no contract at " + inbox + ": check the Inbox' address, or wait for its deployment");
-    }
-    return new AbiReader(data);
+    return answer.abi(
+        "the Inbox' state", inbox + ": check the Inbox' address, or wait for its deployment");
   }
 }

@@ -64,7 +64,7 @@ record InboxSlots(BigInteger at, BigInteger head) {
   }
 
   private static BigInteger slot(RsmId source) {
-    String key = BridgeAbi.word(source) + BridgeAbi.word(MAPPING).substring(2);
+    String key = BridgeAbi.word(source.value()) + BridgeAbi.word(MAPPING).substring(2);
     return new BigInteger(Hash.sha3(key).substring(2), 16);
   }
 

@@ -1,13 +1,14 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.chain.Printable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -73,15 +74,12 @@ final class JsonRpcWire {
     }
   }
 
+  private record Request(String jsonrpc, int id, String method, List<Object> params) {}
+
   byte[] encode(List<RpcCall> calls) {
-    List<Map<String, Object>> batch = new ArrayList<>(calls.size());
-    for (int id = 0; id < calls.size(); id++) {
-      Map<String, Object> call = new LinkedHashMap<>();
-      call.put("jsonrpc", "2.0");
-      call.put("id", id);
-      call.put("method", calls.get(id).method());
-      call.put("params", calls.get(id).params());
-      batch.add(call);
+    List<Request> batch = new ArrayList<>(calls.size());
+    for (RpcCall call : calls) {
+      batch.add(new Request("2.0", batch.size(), call.method(), call.params()));
     }
     return json.writeValueAsBytes(batch.size() == 1 ? batch.getFirst() : batch);
   }
@@ -102,22 +100,18 @@ final class JsonRpcWire {
       }
       throw new EndpointFaultException("malformed answer: no JSON-RPC batch");
     }
-    @Nullable RpcAnswer[] answers = new @Nullable RpcAnswer[calls];
+    Map<Integer, RpcAnswer> byId = new TreeMap<>();
     for (JsonNode element : root) {
       JsonNode id = element.get("id");
       if (id == null || !id.isInt() || id.intValue() < 0 || id.intValue() >= calls) {
         throw new EndpointFaultException("malformed answer: an id that was not asked");
       }
-      answers[id.intValue()] = answer(element);
+      byId.put(id.intValue(), answer(element));
     }
-    List<RpcAnswer> ordered = new ArrayList<>(calls);
-    for (RpcAnswer answer : answers) {
-      if (answer == null) {
-        throw new EndpointFaultException("answered only a part of " + calls + " calls");
-      }
-      ordered.add(answer);
+    if (byId.size() < calls) {
+      throw new EndpointFaultException("answered only a part of " + calls + " calls");
     }
-    return ordered;
+    return List.copyOf(byId.values());
   }
 
   private JsonNode parse(byte[] body) throws EndpointFaultException {
@@ -161,8 +155,10 @@ final class JsonRpcWire {
 
   private static RpcAnswer.Failure failure(JsonNode error) {
     JsonNode code = error.get("code");
-    String message = string(error.isString() ? error : error.get("message"));
-    String data = revertData(error.get("data"));
+    String message = (error.isString() ? error : error.path("message")).stringValue("");
+    // Nodes put revert data into "data" itself or one level deeper.
+    JsonNode outer = error.path("data");
+    String data = (outer.isObject() ? outer.path("data") : outer).stringValue("");
     // Nethermind writes "Reverted 0x…" there, and some nodes the cause in words.
     Matcher hex = REVERT_DATA.matcher(data);
     boolean isHex = hex.matches();
@@ -172,22 +168,9 @@ final class JsonRpcWire {
         isHex ? hex.group(1) : "");
   }
 
-  /** Nodes put revert data into {@code data} itself or one level deeper. */
-  private static String revertData(@Nullable JsonNode data) {
-    if (data != null && data.isObject()) {
-      return string(data.get("data"));
-    }
-    return string(data);
-  }
-
-  private static String string(@Nullable JsonNode node) {
-    return node != null && node.isString() ? node.stringValue() : "";
-  }
-
   /** An endpoint's text, short and without control characters, for logs and terminals. */
   static String quotable(String text) {
-    String cut = text.length() <= ERROR_CHARS_MAX ? text : text.substring(0, ERROR_CHARS_MAX) + "…";
-    return cut.replaceAll("[\\p{Cc}\\p{Cf}]", " ").strip();
+    return Printable.cut(text, ERROR_CHARS_MAX).replaceAll("[\\p{Cc}\\p{Cf}]", " ").strip();
   }
 
   /** Everything but what is passed over. */

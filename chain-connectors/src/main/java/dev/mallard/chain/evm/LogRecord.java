@@ -10,7 +10,6 @@ import java.util.List;
 /** An event as an endpoint tells it: well-formed, from the contract that was asked about. */
 record LogRecord(
     BlockRef block, Hash32 transaction, long logIndex, List<Hash32> topics, AbiReader data) {
-
   /** Most topics that the EVM writes. */
   private static final int TOPICS_MAX = 4;
 
@@ -55,6 +54,19 @@ record LogRecord(
     }
     logs.sort(ORDER);
     return logs;
+  }
+
+  /** An indexed argument, counted from 1, as word 0 of a reader. */
+  AbiReader topic(int place) throws EndpointFaultException {
+    if (place >= topics.size()) {
+      throw new EndpointFaultException("malformed answer: an event without its topics");
+    }
+    return new AbiReader(topics.get(place).toBytes());
+  }
+
+  /** Of the entry that an event is about: Outbox, Inbox and TokenBridge all index it second. */
+  long entryIndex() throws EndpointFaultException {
+    return topic(2).number(0);
   }
 
   private static EndpointFaultException notAskedFor() {

@@ -1,9 +1,7 @@
 package dev.mallard.chain.evm;
 
 import dev.mallard.chain.TimedWait;
-import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -18,17 +16,9 @@ public final class LogSearch {
   private final RpcEndpoint endpoint;
   private final BiFunction<Long, Long, RpcCall> ofBlocks;
 
-  LogSearch(RpcEndpoint endpoint, BridgeAddress contract, List<String> topics) {
+  LogSearch(RpcEndpoint endpoint, BiFunction<Long, Long, RpcCall> ofBlocks) {
     this.endpoint = endpoint;
-    List<Object> wanted = List.copyOf(topics);
-    this.ofBlocks = (from, to) -> RpcCall.logs(contract, wanted, from, to);
-  }
-
-  /** In all contracts: logs of some kinds whose second indexed argument is {@code word}. */
-  LogSearch(RpcEndpoint endpoint, List<String> kinds, String word) {
-    this.endpoint = endpoint;
-    List<Object> wanted = Arrays.asList(List.copyOf(kinds), null, word);
-    this.ofBlocks = (from, to) -> RpcCall.logs(wanted, from, to);
+    this.ofBlocks = ofBlocks;
   }
 
   /** Those of blocks {@code from..to}, in order. */

@@ -10,15 +10,9 @@ import java.util.Set;
  * Finds out whose transaction used a nonce. A missing receipt does not tell: an index may lag, and
  * a gateway may ask another backend each time. The block in which the nonce rose does.
  */
-final class NonceCheck {
+record NonceCheck(RpcPool pool) {
   /** Chain nodes keep the state of at least so many blocks. */
   private static final int DEPTH_MAX = 64;
-
-  private final RpcPool pool;
-
-  NonceCheck(RpcPool pool) {
-    this.pool = pool;
-  }
 
   /**
    * True if a recent finalized block used the nonce, and holds none of {@code own}. A reorg may
@@ -32,7 +26,7 @@ final class NonceCheck {
   private static boolean isTaken(
       RpcEndpoint endpoint, BridgeAddress account, long nonce, Set<Hash32> own)
       throws EndpointFaultException {
-    long used = ask(endpoint, "eth_getBlockByNumber", "finalized", false).number("number");
+    long used = endpoint.ask(RpcCall.block("finalized")).object("block finalized").number("number");
     long unused = Math.max(0, used - DEPTH_MAX);
     if (count(endpoint, account, used) <= nonce || count(endpoint, account, unused) > nonce) {
       return false;
@@ -46,9 +40,7 @@ final class NonceCheck {
       }
     }
     List<RpcObject> transactions =
-        ask(endpoint, "eth_getBlockByNumber", quantity(used), false)
-            .field("transactions")
-            .elements();
+        endpoint.ask(RpcCall.block(used)).object("block " + used).field("transactions").elements();
     for (RpcObject transaction : transactions) {
       if (own.contains(transaction.asHash())) {
         return false;
@@ -59,18 +51,9 @@ final class NonceCheck {
 
   private static long count(RpcEndpoint endpoint, BridgeAddress account, long block)
       throws EndpointFaultException {
-    return ask(endpoint, "eth_getTransactionCount", account.toHex(), quantity(block)).asNumber();
-  }
-
-  private static RpcObject ask(RpcEndpoint endpoint, String method, Object... parameters)
-      throws EndpointFaultException {
     return endpoint
-        .ask(List.of(new RpcCall(method, List.of(parameters))))
-        .getFirst()
-        .object(method);
-  }
-
-  private static String quantity(long number) {
-    return "0x" + Long.toHexString(number);
+        .ask(RpcCall.nonce(account, RpcCall.quantity(block)))
+        .object("the nonce")
+        .asNumber();
   }
 }

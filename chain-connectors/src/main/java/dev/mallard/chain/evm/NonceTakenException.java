@@ -7,8 +7,6 @@ import java.io.IOException;
  * send it again with the next nonce.
  */
 public final class NonceTakenException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   NonceTakenException(String message) {
     super(message);
   }

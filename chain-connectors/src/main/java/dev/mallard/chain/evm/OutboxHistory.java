@@ -9,13 +9,7 @@ import java.util.List;
  * Finds entries on an endpoint that has pruned old blocks or logs ([CATCH-2]). Skipping a block
  * range hides nothing: entries are numbered, and the reader checks them against the accumulator.
  */
-final class OutboxHistory {
-  private final OutboxLogs logs;
-
-  OutboxHistory(OutboxLogs logs) {
-    this.logs = logs;
-  }
-
+record OutboxHistory(OutboxLogs logs) {
   /** Like {@link OutboxLogs#locate}, but {@code from} may be older than the retained logs. */
   List<OutboxLogs.Located> locate(long from, long to, OutboxLogs.Wanted wanted, int blocksMax)
       throws EndpointFaultException {

@@ -12,28 +12,12 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** What one endpoint says of one stream of the Outbox: its state and its events. */
-final class OutboxLogs {
+record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
   /** Log queries of one search backwards: half a million blocks with the usual range. */
   private static final int RANGES_BACK_MAX = 256;
 
-  private final RpcEndpoint endpoint;
-  private final BridgeAddress outbox;
-  private final StreamId stream;
-  private final int rangeBlocksMax;
-
-  OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream, int rangeBlocksMax) {
-    this.endpoint = endpoint;
-    this.outbox = outbox;
-    this.stream = stream;
-    this.rangeBlocksMax = rangeBlocksMax;
-  }
-
   /** The contract's count and accumulator at one block. */
   record Tally(long count, Hash32 acc) {}
-
-  RpcEndpoint endpoint() {
-    return endpoint;
-  }
 
   RpcCall tallyCall(BlockRef at) {
     return RpcCall.view(outbox, BridgeAbi.stream(stream.destination()), at);
@@ -45,12 +29,10 @@ final class OutboxLogs {
 
   /** The tally in an answer of the Outbox at that address. */
   static Tally tally(RpcAnswer answer, BridgeAddress outbox) throws EndpointFaultException {
-    byte[] data = answer.object("the Outbox' state").asData();
-    if (data.length == 0) {
-      throw new EndpointFaultException(
-          "no contract at " + outbox + ": check the Outbox' address, or wait for its deployment");
-    }
-    AbiReader words = new AbiReader(data);
+    AbiReader words =
+        answer.abi(
+            "the Outbox' state",
+            outbox + ": check the Outbox' address, or wait for its deployment");
     return new Tally(words.number(0), words.hash(1));
   }
 
@@ -92,7 +74,7 @@ final class OutboxLogs {
 
   /**
    * Where the wanted entries are, from block {@code from} to at most {@code to}: an index to find
-   * blocks by, not yet to be believed. Stops at the first range that completes it.
+   * blocks by, not yet verified. Stops at the first range that completes it.
    *
    * @param blocksMax enough
    */
@@ -101,8 +83,7 @@ final class OutboxLogs {
     List<Located> found = new ArrayList<>();
     long next = from;
     while (next <= to && found.size() < blocksMax && !isComplete(found, wanted)) {
-      LogReader.Page<LogRecord> page =
-          endpoint.logs().oldest(next, Math.min(to, next + rangeBlocksMax - 1), query(wanted));
+      LogReader.Page<LogRecord> page = endpoint.logs().oldest(next, to, query(wanted));
       locateInto(found, page);
       next = page.to() + 1;
     }
@@ -136,7 +117,7 @@ final class OutboxLogs {
       if (!found.isEmpty() && found.getLast().block() == block) {
         found.removeLast();
       }
-      found.add(new Located(block, SentLog.index(log)));
+      found.add(new Located(block, log.entryIndex()));
     }
   }
 
@@ -157,16 +138,16 @@ final class OutboxLogs {
             "logs are missing: entry " + last + " of stream " + stream + " is in no block");
       }
       LogReader.Page<LogRecord> page =
-          endpoint
-              .logs()
-              .newest(
-                  Math.max(0, to - rangeBlocksMax + 1),
-                  to,
-                  query(new Wanted(wanted.first(), last)));
+          endpoint.logs().newest(0, to, query(new Wanted(wanted.first(), last)));
       for (LogRecord log : page.logs().reversed()) {
         SentLog one = SentLog.read(log);
         if (one.entry().index() != last) {
-          throw missing(last, one.entry().index());
+          throw new EndpointFaultException.Suspect(
+              "logs are missing: found entry "
+                  + one.entry().index()
+                  + " where "
+                  + last
+                  + " must be");
         }
         sent.addFirst(one);
         last--;
@@ -176,23 +157,15 @@ final class OutboxLogs {
     return List.copyOf(sent);
   }
 
-  private static EndpointFaultException missing(long wanted, long found) {
-    return new EndpointFaultException.Suspect(
-        "logs are missing: found entry " + found + " where " + wanted + " must be");
-  }
-
   private List<LogRecord> read(RpcAnswer answer) throws EndpointFaultException {
     return LogRecord.read(
-        answer,
-        outbox,
-        List.of(BridgeAbi.SENT),
-        Hash32.fromHex(BridgeAbi.word(stream.destination())));
+        answer, outbox, List.of(BridgeAbi.SENT), BridgeAbi.topic(stream.destination()));
   }
 
   private List<Object> topics(Wanted wanted) {
-    List<Object> topics = new ArrayList<>(BridgeAbi.topics(BridgeAbi.SENT, stream.destination()));
-    topics.add(
+    return List.of(
+        BridgeAbi.SENT.toHex(),
+        BridgeAbi.topic(stream.destination()).toHex(),
         LongStream.rangeClosed(wanted.first(), wanted.last()).mapToObj(BridgeAbi::word).toList());
-    return topics;
   }
 }

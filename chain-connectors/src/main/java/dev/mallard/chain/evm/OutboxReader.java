@@ -29,7 +29,6 @@ final class OutboxReader {
   private final RpcPool pool;
   private final BridgeAddress outbox;
   private final Accumulator accumulator;
-  private final int logRangeBlocksMax;
   private final HeadStates states;
 
   /** Where the last sound reading of each stream ended: at a finalized head of this chain. */
@@ -38,16 +37,10 @@ final class OutboxReader {
   /** Where each stream is read from again if what lies before its cursor is in doubt. */
   private final Map<StreamId, StillCursors> still = new ConcurrentHashMap<>();
 
-  OutboxReader(
-      RpcPool pool,
-      BridgeAddress outbox,
-      Accumulator accumulator,
-      int logRangeBlocksMax,
-      HeadStates states) {
+  OutboxReader(RpcPool pool, BridgeAddress outbox, Accumulator accumulator, HeadStates states) {
     this.pool = pool;
     this.outbox = outbox;
     this.accumulator = accumulator;
-    this.logRangeBlocksMax = logRangeBlocksMax;
     this.states = states;
   }
 
@@ -88,7 +81,7 @@ final class OutboxReader {
               && !BlockReader.head(header, block.number()).ref().equals(block)) {
             throw new EndpointFaultException.Suspect("block " + block + " is not on its chain");
           }
-          return new OutboxHistory(logs(endpoint, stream))
+          return new OutboxHistory(new OutboxLogs(endpoint, outbox, stream))
               .cursorAfter(new OutboxLogs.Tally(count, acc), block.number(), finalized.ref());
         });
   }
@@ -112,39 +105,26 @@ final class OutboxReader {
       Optional<OutboxLogs.Tally> told)
       throws ChainUnavailableException {
     try {
-      OutboxRead.Progress progress = scan(stream, cursor, finalized, blocksMax, told);
+      OutboxRead.Progress progress =
+          pool.read(
+              "the Outbox of stream " + stream,
+              endpoint -> {
+                OutboxLogs logs = new OutboxLogs(endpoint, outbox, stream);
+                return new OutboxScan(logs, accumulator, cursor, finalized, blocksMax, told).run();
+              });
       if (progress.next().block().equals(finalized.ref())) {
         readTo.put(stream, progress.next());
       }
       return progress;
     } catch (ChainUnavailableException e) {
-      if (e.getCause() instanceof EndpointFaultException.Forked fork) {
-        return new OutboxRead.FinalityBroken(fork.expected(), fork.found());
+      if (e.getCause() instanceof EndpointFaultException.Forked forked) {
+        return forked.fork();
       }
       if (e.getCause() instanceof EndpointFaultException.Suspect) {
         return new OutboxRead.Suspect(String.valueOf(e.getMessage()));
       }
       throw e;
     }
-  }
-
-  private OutboxRead.Progress scan(
-      StreamId stream,
-      OutboxCursor cursor,
-      BlockHead finalized,
-      int blocksMax,
-      Optional<OutboxLogs.Tally> told)
-      throws ChainUnavailableException {
-    return pool.read(
-        "the Outbox of stream " + stream,
-        endpoint ->
-            new OutboxScan(
-                    logs(endpoint, stream), accumulator, stream, cursor, finalized, blocksMax, told)
-                .run());
-  }
-
-  private OutboxLogs logs(RpcEndpoint endpoint, StreamId stream) {
-    return new OutboxLogs(endpoint, outbox, stream, logRangeBlocksMax);
   }
 
   /**

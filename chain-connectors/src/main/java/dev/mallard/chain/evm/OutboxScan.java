@@ -7,7 +7,6 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.stake.Hash32;
-import dev.mallard.stake.StreamId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +35,6 @@ final class OutboxScan {
 
   private final OutboxLogs logs;
   private final Accumulator accumulator;
-  private final StreamId stream;
   private final OutboxCursor cursor;
   private final BlockHead finalized;
   private final int blocksMax;
@@ -54,14 +52,12 @@ final class OutboxScan {
   OutboxScan(
       OutboxLogs logs,
       Accumulator accumulator,
-      StreamId stream,
       OutboxCursor cursor,
       BlockHead finalized,
       int blocksMax,
       Optional<OutboxLogs.Tally> told) {
     this.logs = logs;
     this.accumulator = accumulator;
-    this.stream = stream;
     this.cursor = cursor;
     this.finalized = finalized;
     this.told = told;
@@ -74,13 +70,6 @@ final class OutboxScan {
    * @param last index of the entry at which they, or what is wanted of them, must end
    */
   private record Candidates(List<BlockHead> heads, long last) {}
-
-  /**
-   * What was read.
-   *
-   * @param accAfter the accumulator after each block
-   */
-  private record Entries(List<BlockEntries> blocks, List<Hash32> accAfter) {}
 
   OutboxRead.Progress run() throws EndpointFaultException {
     OutboxLogs.Tally target = told.isPresent() ? told.get() : anchor();
@@ -109,7 +98,7 @@ final class OutboxScan {
       throws EndpointFaultException {
     long last = Math.min(target.count(), cursor.count() + entriesMax);
     OutboxLogs.Wanted wanted = new OutboxLogs.Wanted(cursor.count() + 1, last);
-    Entries read;
+    List<BlockEntries> read;
     try {
       read = verified(candidates(wanted), wanted);
     } catch (EndpointFaultException.Pruned e) {
@@ -193,12 +182,11 @@ final class OutboxScan {
   }
 
   /** The entries of the candidates, which must extend the cursor without a gap. */
-  private Entries verified(Candidates candidates, OutboxLogs.Wanted wanted)
+  private List<BlockEntries> verified(Candidates candidates, OutboxLogs.Wanted wanted)
       throws EndpointFaultException {
     List<List<SentLog>> sent =
         logs.sentIn(candidates.heads().stream().map(BlockHead::ref).toList(), wanted);
     List<BlockEntries> blocks = new ArrayList<>();
-    List<Hash32> accAfter = new ArrayList<>();
     long count = cursor.count();
     Hash32 acc = cursor.acc();
     for (int i = 0; i < sent.size(); i++) {
@@ -208,7 +196,6 @@ final class OutboxScan {
         List<Hash32> accs = extended(acc, head, inBlock, count);
         acc = accs.getLast();
         count += inBlock.size();
-        accAfter.add(acc);
         blocks.add(
             new BlockEntries(
                 head,
@@ -220,7 +207,7 @@ final class OutboxScan {
     if (count != candidates.last()) {
       throw missing(count, candidates.last());
     }
-    return new Entries(blocks, accAfter);
+    return blocks;
   }
 
   /**
@@ -242,7 +229,7 @@ final class OutboxScan {
                 + index
                 + " must be");
       }
-      accs.add(accumulator.extend(stream, accs.getLast(), log.entry()));
+      accs.add(accumulator.extend(logs.stream(), accs.getLast(), log.entry()));
       requireAcc(accs.getLast(), log.acc(), head.ref());
     }
     return accs;
@@ -252,39 +239,38 @@ final class OutboxScan {
    * The contract's own word on each block before the head, where its state is still kept. The last
    * block of a reading that ends early may have more entries than were read.
    */
-  private void requireContractAgrees(Entries read, OutboxLogs.Tally target)
+  private void requireContractAgrees(List<BlockEntries> read, OutboxLogs.Tally target)
       throws EndpointFaultException {
     List<BlockRef> refs =
-        read.blocks().stream()
+        read.stream()
             .map(block -> block.block().ref())
             .filter(ref -> !ref.equals(finalized.ref()))
             .toList();
     List<Optional<OutboxLogs.Tally>> tallies = logs.talliesWhereKept(refs);
     for (int i = 0; i < refs.size(); i++) {
-      long count = lastIndex(read.blocks().get(i));
-      boolean isOpen = i == read.blocks().size() - 1 && count < target.count();
+      long count = lastIndex(read.get(i));
+      boolean isOpen = i == read.size() - 1 && count < target.count();
       if (tallies.get(i).isPresent()) {
         OutboxLogs.Tally tally = tallies.get(i).get();
         if (tally.count() < count || (tally.count() > count && !isOpen)) {
           throw missing(count, tally.count());
         }
         if (tally.count() == count) {
-          requireAcc(read.accAfter().get(i), tally.acc(), refs.get(i));
+          requireAcc(read.get(i).accs().getLast(), tally.acc(), refs.get(i));
         }
       }
     }
   }
 
   /**
-   * Whoever reads less than there is leaves the last block open: the next reading begins in it, so
-   * that nothing of it can be passed over.
+   * A reading that ends early leaves the last block open: the next reading begins in it, so that
+   * nothing of it can be passed over.
    */
-  private OutboxRead.Progress progress(Entries read, OutboxLogs.Tally target)
+  private OutboxRead.Progress progress(List<BlockEntries> read, OutboxLogs.Tally target)
       throws EndpointFaultException {
-    int returned = Math.min(blocksMax, read.blocks().size());
-    List<BlockEntries> blocks = read.blocks().subList(0, returned);
+    List<BlockEntries> blocks = read.subList(0, Math.min(blocksMax, read.size()));
     long count = lastIndex(blocks.getLast());
-    Hash32 acc = read.accAfter().get(returned - 1);
+    Hash32 acc = blocks.getLast().accs().getLast();
     if (count < target.count()) {
       BlockHead open = blocks.getLast().block();
       BlockRef before = new BlockRef(open.ref().number() - 1, open.parentHash());

@@ -10,28 +10,16 @@ import dev.mallard.stake.StreamId;
 /**
  * Where reading begins: the block before the Outbox's deployment or, where that is pruned, before
  * the stream's first entry ([CATCH-2]).
+ *
+ * @param deploymentBlock 0 to search for it, which asks for old state
  */
-final class OutboxStart {
-  private final RpcPool pool;
-  private final BridgeAddress outbox;
-  private final long deploymentBlock;
-  private final int logRangeBlocksMax;
-
-  /** {@code deploymentBlock}: 0 to search for it, which asks for old state. */
-  OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock, int logRangeBlocksMax) {
-    this.pool = pool;
-    this.outbox = outbox;
-    this.deploymentBlock = deploymentBlock;
-    this.logRangeBlocksMax = logRangeBlocksMax;
-  }
-
+record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock) {
   OutboxCursor find(StreamId stream) throws ChainUnavailableException {
     return pool.read("the Outbox's deployment block", endpoint -> find(endpoint, stream));
   }
 
   private OutboxCursor find(RpcEndpoint endpoint, StreamId stream) throws EndpointFaultException {
-    BlockRef finalized =
-        BlockReader.head(endpoint.ask(RpcCall.block("finalized")), "finalized").ref();
+    BlockRef finalized = BlockReader.finalized(endpoint);
     long deployed = deploymentBlock == 0 ? search(endpoint, finalized.number()) : deploymentBlock;
     if (deployed > finalized.number()) {
       throw new EndpointFaultException(
@@ -42,7 +30,7 @@ final class OutboxStart {
     if (deployed > 0 && OutboxHistory.isRetained(header)) {
       return new OutboxCursor(BlockReader.head(header, number).ref(), 0, Hash32.ZERO);
     }
-    return new OutboxHistory(new OutboxLogs(endpoint, outbox, stream, logRangeBlocksMax))
+    return new OutboxHistory(new OutboxLogs(endpoint, outbox, stream))
         .cursorAfter(new OutboxLogs.Tally(0, Hash32.ZERO), number + 1, finalized);
   }
 

@@ -58,15 +58,14 @@ record PayoutEvents(BridgeAddress bridge) {
           log.topics().getFirst().equals(RELEASED)
               ? TransferDelay.State.RELEASED
               : TransferDelay.State.CANCELLED;
-      return new InboxEvent.DelayEnded(
-          head, log.transaction(), new AbiReader(log.topics().get(1).toBytes()).number(0), end);
+      return new InboxEvent.DelayEnded(head, log.transaction(), log.topic(1).number(0), end);
     }
-    long index = InboxEventDecoder.index(log);
+    long index = log.entryIndex();
     boolean isRefund =
         !next.isEmpty()
             && next.getFirst().topics().getFirst().equals(BridgeAbi.ANSWER_RECEIVED)
             && next.getFirst().logIndex() == log.logIndex() + 1
-            && InboxEventDecoder.index(next.getFirst()) == index;
+            && next.getFirst().entryIndex() == index;
     long readyAt = log.data().number(1);
     boolean isLimit = readyAt > head.timestampSeconds();
     return new InboxEvent.TransferDelayed(

@@ -68,7 +68,7 @@ final class PendingTransaction {
   }
 
   /** As {@link TransactionClient#transact}. */
-  SubmissionStatus.Mined await(FlightCheck check, NonceCheck nonces, TimedWait wait)
+  SubmissionStatus.Mined await(TransactionLookup check, NonceCheck nonces, TimedWait wait)
       throws IOException {
     Duration sentAt = Duration.ZERO;
     do {
@@ -79,7 +79,7 @@ final class PendingTransaction {
         sentAt = wait.elapsed();
       }
       try {
-        FlightCheck.Sight sight = check.look(List.copyOf(hashes));
+        TransactionLookup.Sight sight = check.look(List.copyOf(hashes));
         if (sight.mined().isPresent()) {
           return sight.mined().get();
         }

@@ -22,7 +22,6 @@ final class RegistryCalls {
   private final BridgeAddress key;
   private final FlightQueue queue;
 
-  private final ContractErrors errors = new ContractErrors();
   private Optional<Submission.Sent> underWay = Optional.empty();
   private Optional<SubmissionStatus.Mined> mined = Optional.empty();
 
@@ -91,7 +90,7 @@ final class RegistryCalls {
           if (!isReverted) {
             throw failure.fault();
           }
-          return Optional.of(errors.nameOf(failure.data()));
+          return Optional.of(failure.errorName());
         });
   }
 

@@ -186,15 +186,11 @@ final class RegistryDuties implements ValidatorDuties {
         answers.getFirst().object("block latest").number("timestamp"),
         words(answers.get(1)).number(0),
         words(answers.get(1)).number(1),
-        !address(answers.get(2)).equals(BridgeAddress.ZERO),
-        address(answers.getLast()).equals(RegistryReader.NOBODY));
-  }
-
-  private static BridgeAddress address(RpcAnswer answer) throws EndpointFaultException {
-    return words(answer).address(0);
+        !words(answers.get(2)).address(0).equals(BridgeAddress.ZERO),
+        words(answers.getLast()).address(0).equals(RegistryReader.NOBODY));
   }
 
   private static AbiReader words(RpcAnswer answer) throws EndpointFaultException {
-    return new AbiReader(answer.object("the StakeRegistry's answer").asData());
+    return answer.abi("the StakeRegistry's answer");
   }
 }

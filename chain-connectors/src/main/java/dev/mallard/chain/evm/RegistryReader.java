@@ -76,7 +76,7 @@ public final class RegistryReader implements ValidatorList {
   public StakeTable table(Epoch epoch) throws IOException {
     return pool.read(
         "the validators of epoch " + epoch,
-        endpoint -> registry(endpoint, finalized(endpoint), epoch.number()).table());
+        endpoint -> registry(endpoint, BlockReader.finalized(endpoint), epoch.number()).table());
   }
 
   @Override
@@ -85,7 +85,7 @@ public final class RegistryReader implements ValidatorList {
     return pool.read(
         "the trusting period of epoch " + epoch,
         endpoint -> {
-          byte[] payload = call(endpoint, update, finalized(endpoint)).dynamicBytes(0);
+          byte[] payload = call(endpoint, update, BlockReader.finalized(endpoint)).dynamicBytes(0);
           long end =
               payload.length < END_AT + Long.BYTES ? -1 : ByteBuffer.wrap(payload).getLong(END_AT);
           if (end < 0 || end > Instant.MAX.getEpochSecond()) {
@@ -101,14 +101,11 @@ public final class RegistryReader implements ValidatorList {
    */
   @Override
   public boolean isBonded(BridgeAddress key) throws IOException {
+    RpcCall call = RpcCall.view(contract, REGISTRY.links(key.toHex()), "latest");
     return pool.read(
         "the bond of " + key,
         endpoint -> {
-          AbiReader link =
-              answer(
-                  endpoint,
-                  RpcCall.view(contract, REGISTRY.links(key.toHex()), "latest"),
-                  "the newest block");
+          AbiReader link = answer(endpoint, call, "the newest block");
           return !link.address(0).equals(BridgeAddress.ZERO)
               || link.unsigned(1, STAKE_BITS).signum() > 0;
         });
@@ -120,17 +117,13 @@ public final class RegistryReader implements ValidatorList {
 
   /** A node that is behind may not know of an epoch that others do: they are asked too. */
   private Registry read(RpcEndpoint endpoint, AtomicBoolean isEmpty) throws EndpointFaultException {
-    BlockRef finalized = finalized(endpoint);
+    BlockRef finalized = BlockReader.finalized(endpoint);
     long epoch = call(endpoint, REGISTRY.epoch(), finalized).number(0);
     if (epoch == 0) {
       isEmpty.set(true);
       throw new EndpointFaultException(noEpoch());
     }
     return registry(endpoint, finalized, epoch);
-  }
-
-  private static BlockRef finalized(RpcEndpoint endpoint) throws EndpointFaultException {
-    return BlockReader.head(endpoint.ask(RpcCall.block("finalized")), "finalized").ref();
   }
 
   private Registry registry(RpcEndpoint endpoint, BlockRef finalized, long epoch)
@@ -152,15 +145,9 @@ public final class RegistryReader implements ValidatorList {
 
   private AbiReader answer(RpcEndpoint endpoint, RpcCall call, String block)
       throws EndpointFaultException {
-    byte[] data = endpoint.ask(call).object("the StakeRegistry's answer").asData();
-    if (data.length == 0) {
-      throw new EndpointFaultException(
-          "no contract at "
-              + contract
-              + " in "
-              + block
-              + ": check the StakeRegistry's address, or wait until its deployment is finalized");
-    }
-    return new AbiReader(data);
+    String remedy = "check the StakeRegistry's address, or wait until its deployment is finalized";
+    return endpoint
+        .ask(call)
+        .abi("the StakeRegistry's answer", contract + " in " + block + ": " + remedy);
   }
 }

@@ -43,10 +43,10 @@ final class RegistryReport implements LieReport {
   /** Clocks of chains and nodes differ by less. */
   private static final long SKEW_SECONDS = 60;
 
-  private final RpcPool pool;
+  private static final String ANSWER = "the contract's answer";
+
   private final HeadReader heads;
-  private final BridgeAddress outbox;
-  private final OutboxPast past;
+  private final AccumulatorHistory past;
   private final RegistryCalls calls;
   private final AccumulatorNotes notes;
   private final InstantSource clock;
@@ -68,21 +68,17 @@ final class RegistryReport implements LieReport {
    * @param signed by one validator, of one stream; at least one
    */
   RegistryReport(
-      RpcPool pool,
       HeadReader heads,
-      BridgeAddress outbox,
-      OutboxPast past,
+      AccumulatorHistory past,
       RegistryCalls calls,
       InstantSource clock,
       ChainClock chainClock,
       BridgeAddress signer,
       List<SignedStatement> signed) {
-    this.pool = pool;
     this.heads = heads;
-    this.outbox = outbox;
     this.past = past;
     this.calls = calls;
-    this.notes = new AccumulatorNotes(pool, outbox, past, calls.registry(), STEP_ENTRIES);
+    this.notes = new AccumulatorNotes(past, calls.registry(), STEP_ENTRIES);
     this.clock = clock;
     this.chainClock = chainClock;
     this.signer = signer;
@@ -112,7 +108,8 @@ final class RegistryReport implements LieReport {
       return Stage.OPEN; // honest validators may have signed what is no more there
     }
     BlockHead finalized = now.finalized();
-    Sight sight = pool.read("the bond of " + signer, endpoint -> look(endpoint, finalized.ref()));
+    Sight sight =
+        past.pool().read("the bond of " + signer, endpoint -> look(endpoint, finalized.ref()));
     if (sight.owner().equals(RegistryReader.NOBODY)) {
       return Stage.BOND_LOST;
     }
@@ -148,6 +145,7 @@ final class RegistryReport implements LieReport {
   }
 
   private Sight look(RpcEndpoint endpoint, BlockRef at) throws EndpointFaultException {
+    BridgeAddress outbox = past.outbox();
     BridgeAddress registry = calls.registry();
     List<RpcAnswer> answers =
         endpoint.ask(
@@ -158,13 +156,9 @@ final class RegistryReport implements LieReport {
                 RpcCall.view(registry, REGISTRY.bondFreeAt(signer.toHex()), at)));
     return new Sight(
         OutboxLogs.tally(answers.getFirst(), outbox).count(),
-        words(answers.get(1)).address(0),
-        words(answers.get(2)).address(0),
-        words(answers.get(3)).unsigned(0, 256));
-  }
-
-  private static AbiReader words(RpcAnswer answer) throws EndpointFaultException {
-    return new AbiReader(answer.object("the contract's answer").asData());
+        answers.get(1).abi(ANSWER).address(0),
+        answers.get(2).abi(ANSWER).address(0),
+        answers.get(3).abi(ANSWER).unsigned(0, 256));
   }
 
   private Judgement judge(SignedStatement said, long sent, BlockHead finalized)
@@ -203,16 +197,15 @@ final class RegistryReport implements LieReport {
     if (refusal.isEmpty()) {
       return tell(report, "that " + signer + " has signed what was never sent");
     }
-    return switch (refusal.get()) {
-      case ContractErrors.NO_LIE -> prove(lie, now.latest().ref().number());
-      case ContractErrors.NOTHING_TO_SLASH ->
-          refusal.equals(calls.refusal(report, RpcCall.exactly(now.finalized().ref().hash())))
-              ? Stage.NO_BOND
-              : Stage.OPEN;
-      default ->
-          throw new ChainUnavailableException(
-              "the StakeRegistry refuses the misbehaviour report: " + refusal.get());
-    };
+    if (refusal.get().equals(StakeRegistry.NOLIE_ERROR.getName())) {
+      return prove(lie, now.latest().ref().number());
+    }
+    if (refusal.get().equals(StakeRegistry.NOTHINGTOSLASH_ERROR.getName())) {
+      Object finalized = RpcCall.exactly(now.finalized().ref().hash());
+      return refusal.equals(calls.refusal(report, finalized)) ? Stage.NO_BOND : Stage.OPEN;
+    }
+    throw new ChainUnavailableException(
+        "the StakeRegistry refuses the misbehaviour report: " + refusal.get());
   }
 
   /** The registry lacks the accumulator that contradicts the lie. */

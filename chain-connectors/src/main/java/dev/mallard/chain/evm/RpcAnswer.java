@@ -59,6 +59,11 @@ sealed interface RpcAnswer {
       return data.startsWith("0x") || message.toLowerCase(Locale.ROOT).contains("revert");
     }
 
+    /** The name of the contract's error. */
+    String errorName() {
+      return new ContractErrors().nameOf(data);
+    }
+
     boolean isRateLimit() {
       return !isRevert()
           && (code == RpcThrottle.TOO_MANY_REQUESTS || RATE_LIMITED.matcher(message).find());
@@ -92,5 +97,19 @@ sealed interface RpcAnswer {
       throw new EndpointFaultException.BlockUnknown(what + " is not known there");
     }
     return new RpcObject(value);
+  }
+
+  /** The result of a contract call. */
+  default AbiReader abi(String what) throws EndpointFaultException {
+    return new AbiReader(object(what).asData());
+  }
+
+  /** As above; an empty result is a fault, and {@code where} completes "no contract at …". */
+  default AbiReader abi(String what, String where) throws EndpointFaultException {
+    byte[] data = object(what).asData();
+    if (data.length == 0) {
+      throw new EndpointFaultException("no contract at " + where);
+    }
+    return new AbiReader(data);
   }
 }

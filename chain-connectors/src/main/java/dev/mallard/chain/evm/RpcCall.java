@@ -3,6 +3,7 @@ package dev.mallard.chain.evm;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.web3j.protocol.core.RemoteFunctionCall;
@@ -35,25 +36,29 @@ record RpcCall(String method, List<Object> params) {
     return new RpcCall("eth_getCode", List.of(contract.toHex(), block));
   }
 
-  /** A view call at exactly this block (EIP-1898). */
-  static RpcCall view(BridgeAddress contract, String data, BlockRef at) {
-    return view(contract, data, at.hash());
+  /** The number of an account's transactions at a block, named as above. */
+  static RpcCall nonce(BridgeAddress account, String block) {
+    return new RpcCall("eth_getTransactionCount", List.of(account.toHex(), block));
   }
 
-  /** As above. */
-  static RpcCall view(BridgeAddress contract, String data, Hash32 block) {
-    return new RpcCall(
-        "eth_call", List.of(Map.of("to", contract.toHex(), "data", data), exactly(block)));
+  /** A view call at a block, named as above. */
+  static RpcCall view(BridgeAddress contract, RemoteFunctionCall<?> call, String block) {
+    return call(contract, call.encodeFunctionCall(), block);
+  }
+
+  /** A view call at exactly this block. */
+  static RpcCall view(BridgeAddress contract, RemoteFunctionCall<?> call, BlockRef block) {
+    return call(contract, call.encodeFunctionCall(), exactly(block.hash()));
+  }
+
+  /** A call with any data, at a tag, a quantity or {@link #exactly} one block. */
+  static RpcCall call(BridgeAddress contract, String data, Object block) {
+    return new RpcCall("eth_call", List.of(Map.of("to", contract.toHex(), "data", data), block));
   }
 
   /** Names a block of the chain for a call (EIP-1898). */
   static Object exactly(Hash32 block) {
     return Map.of("blockHash", block.toHex(), "requireCanonical", true);
-  }
-
-  /** A view call at a tag. */
-  static RpcCall view(BridgeAddress contract, String data, String tag) {
-    return new RpcCall("eth_call", List.of(Map.of("to", contract.toHex(), "data", data), tag));
   }
 
   /**
@@ -62,34 +67,29 @@ record RpcCall(String method, List<Object> params) {
    * @param topics as the filter of eth_getLogs: hex strings or lists of alternatives
    */
   static RpcCall logs(BridgeAddress contract, List<Object> topics, BlockRef block) {
-    return new RpcCall(
-        "eth_getLogs",
-        List.of(
-            Map.of(
-                "address", contract.toHex(), "topics", topics, "blockHash", block.hash().toHex())));
+    return logs(
+        Map.of("address", contract.toHex(), "topics", topics, "blockHash", block.hash().toHex()));
   }
 
   /** Logs of blocks {@code from..to}, both included. */
   static RpcCall logs(BridgeAddress contract, List<Object> topics, long from, long to) {
-    return new RpcCall(
-        "eth_getLogs",
-        List.of(
-            Map.of(
-                "address",
-                contract.toHex(),
-                "topics",
-                topics,
-                "fromBlock",
-                quantity(from),
-                "toBlock",
-                quantity(to))));
+    Map<String, Object> filter = filter(topics, from, to);
+    filter.put("address", contract.toHex());
+    return logs(filter);
   }
 
   /** The same of all contracts. */
   static RpcCall logs(List<Object> topics, long from, long to) {
-    return new RpcCall(
-        "eth_getLogs",
-        List.of(Map.of("topics", topics, "fromBlock", quantity(from), "toBlock", quantity(to))));
+    return logs(filter(topics, from, to));
+  }
+
+  private static RpcCall logs(Map<String, Object> filter) {
+    return new RpcCall("eth_getLogs", List.of(filter));
+  }
+
+  private static Map<String, Object> filter(List<Object> topics, long from, long to) {
+    return new HashMap<>(
+        Map.of("topics", topics, "fromBlock", quantity(from), "toBlock", quantity(to)));
   }
 
   static String quantity(long number) {
@@ -101,15 +101,5 @@ record RpcCall(String method, List<Object> params) {
     return new RpcCall(
         method,
         params.stream().map(param -> "finalized".equals(param) ? "latest" : param).toList());
-  }
-
-  /** A view, with a call that a generated wrapper encodes. */
-  static RpcCall view(BridgeAddress contract, RemoteFunctionCall<?> call, String block) {
-    return view(contract, call.encodeFunctionCall(), block);
-  }
-
-  /** The same at one block. */
-  static RpcCall view(BridgeAddress contract, RemoteFunctionCall<?> call, BlockRef block) {
-    return view(contract, call.encodeFunctionCall(), block);
   }
 }

@@ -38,6 +38,15 @@ final class RpcEndpoint {
    * @param throttledMax how long one request waits for a rate limit to pass
    */
   RpcEndpoint(HttpEndpoint http, JsonRpcWire wire, Duration throttledMax, ChainProfile profile) {
+    this(http, wire, throttledMax, profile, RpcLimits.DEFAULT);
+  }
+
+  private RpcEndpoint(
+      HttpEndpoint http,
+      JsonRpcWire wire,
+      Duration throttledMax,
+      ChainProfile profile,
+      RpcLimits limits) {
     this.http = http;
     this.wire = wire;
     this.throttledMax = throttledMax;
@@ -46,7 +55,7 @@ final class RpcEndpoint {
     this.batchCalls =
         new AdaptiveLimit(
             profile.number(ProfileKey.BATCH_CALLS_MAX).map(Long::intValue).orElse(BATCH_CALLS_MAX));
-    this.logs = new LogReader(profile.logRangeBlocksMax(RpcLimits.DEFAULT));
+    this.logs = new LogReader(profile.logRangeBlocksMax(limits));
   }
 
   RpcEndpoint(URI url, HttpClient http, RpcLimits limits, ChainProfile profile) {
@@ -54,11 +63,8 @@ final class RpcEndpoint {
         new HttpEndpoint(url, http, limits.requestTimeout(), limits.responseBytesMax()),
         new JsonRpcWire(),
         limits.requestTimeout(),
-        profile);
-  }
-
-  RpcEndpoint(URI url, HttpClient http, RpcLimits limits) {
-    this(url, http, limits, ChainProfile.NONE);
+        profile,
+        limits);
   }
 
   /** Without credentials. */

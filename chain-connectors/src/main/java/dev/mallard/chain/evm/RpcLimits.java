@@ -19,6 +19,7 @@ public record RpcLimits(
     Duration backoffMin,
     Duration backoffMax,
     int logRangeBlocksMax) {
+  private static final int DOUBLINGS_MAX = 16;
 
   /** Fits a node on the same machine and most hosted ones. */
   public static final RpcLimits DEFAULT =
@@ -46,5 +47,11 @@ public record RpcLimits(
       throw new IllegalArgumentException(
           "answers of at least 64 KiB and ranges of at least one block are needed");
     }
+  }
+
+  /** The pause after so many earlier failures in a row. */
+  Duration backoff(int failures) {
+    Duration pause = backoffMin.multipliedBy(1L << Math.min(failures, DOUBLINGS_MAX));
+    return pause.compareTo(backoffMax) < 0 ? pause : backoffMax;
   }
 }

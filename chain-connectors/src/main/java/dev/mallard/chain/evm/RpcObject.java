@@ -1,9 +1,9 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.chain.Printable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -12,39 +12,28 @@ import tools.jackson.databind.JsonNode;
  * A JSON value that an RPC returned, read strictly: whatever is missing, of another type or out of
  * range is a fault of that endpoint, never a crash.
  */
-final class RpcObject {
+record RpcObject(JsonNode node) {
   private static final int QUANTITY_DIGITS_MAX = 64;
+  private static final int NUMBER_CHARS_MAX = "0x".length() + 2 * Long.BYTES;
   private static final int SHOWN_CHARS_MAX = 40;
-
-  private final JsonNode node;
-
-  RpcObject(JsonNode node) {
-    this.node = node;
-  }
 
   /** The elements of an array. */
   List<RpcObject> elements() throws EndpointFaultException {
     if (!node.isArray()) {
-      throw malformed("a list", node);
+      throw malformed("a list");
     }
-    List<RpcObject> elements = new ArrayList<>(node.size());
-    for (JsonNode element : node) {
-      elements.add(new RpcObject(element));
-    }
-    return elements;
+    return node.valueStream().map(RpcObject::new).toList();
   }
 
   boolean has(String field) {
-    JsonNode value = node.get(field);
-    return value != null && !value.isNull();
+    return node.hasNonNull(field);
   }
 
   RpcObject field(String field) throws EndpointFaultException {
-    JsonNode value = node.get(field);
-    if (value == null || value.isNull()) {
+    if (!has(field)) {
       throw new EndpointFaultException("malformed answer: no field " + field);
     }
-    return new RpcObject(value);
+    return new RpcObject(node.get(field));
   }
 
   Hash32 hash(String field) throws EndpointFaultException {
@@ -59,7 +48,7 @@ final class RpcObject {
     try {
       return Hash32.fromHex(text());
     } catch (IllegalArgumentException e) {
-      throw malformed("a hash", node);
+      throw malformed("a hash");
     }
   }
 
@@ -67,25 +56,17 @@ final class RpcObject {
     try {
       return BridgeAddress.fromHex(text());
     } catch (IllegalArgumentException e) {
-      throw malformed("an address", node);
+      throw malformed("an address");
     }
   }
 
   /** A quantity below 2^63. */
   long asNumber() throws EndpointFaultException {
-    String text = text();
-    int digits = text.length() - 2;
-    if (text.startsWith("0x") && digits > 0 && digits <= Long.SIZE / 4) {
-      try {
-        long value = HexFormat.fromHexDigitsToLong(text, 2, text.length());
-        if (value >= 0) {
-          return value;
-        }
-      } catch (IllegalArgumentException notHex) {
-        // said below
-      }
+    BigInteger value = asQuantity();
+    if (value.bitLength() >= Long.SIZE || text().length() > NUMBER_CHARS_MAX) {
+      throw malformed("a number below 2^63");
     }
-    throw malformed("a number below 2^63", node);
+    return value.longValue();
   }
 
   /** An unsigned number of at most 256 bits. */
@@ -94,7 +75,7 @@ final class RpcObject {
     int digits = text.length() - 2;
     boolean hex = text.startsWith("0x") && digits > 0 && digits <= QUANTITY_DIGITS_MAX;
     if (!hex || !text.chars().skip(2).allMatch(HexFormat::isHexDigit)) {
-      throw malformed("a quantity", node);
+      throw malformed("a quantity");
     }
     return new BigInteger(text.substring(2), 16);
   }
@@ -102,12 +83,12 @@ final class RpcObject {
   byte[] asData() throws EndpointFaultException {
     String text = text();
     if (!text.startsWith("0x")) {
-      throw malformed("hex data", node);
+      throw malformed("hex data");
     }
     try {
       return HexFormat.of().parseHex(text, 2, text.length());
     } catch (IllegalArgumentException e) {
-      throw malformed("hex data", node);
+      throw malformed("hex data");
     }
   }
 
@@ -117,15 +98,14 @@ final class RpcObject {
 
   private String text() throws EndpointFaultException {
     if (!node.isString()) {
-      throw malformed("a string", node);
+      throw malformed("a string");
     }
     return node.stringValue();
   }
 
-  private static EndpointFaultException malformed(String wanted, JsonNode found) {
-    String shown = found.isString() ? found.stringValue() : found.getNodeType().name();
-    String cut =
-        shown.length() <= SHOWN_CHARS_MAX ? shown : shown.substring(0, SHOWN_CHARS_MAX) + "…";
+  private EndpointFaultException malformed(String wanted) {
+    String shown = node.isString() ? node.stringValue() : node.getNodeType().name();
+    String cut = Printable.cut(shown, SHOWN_CHARS_MAX);
     return new EndpointFaultException("malformed answer: wanted " + wanted + ", got " + cut);
   }
 }

@@ -42,11 +42,7 @@ final class RpcPool {
     this.active = this.endpoints.getFirst();
   }
 
-  /** For whoever has no connector. */
-  static RpcPool of(RsmId chain, List<URI> rpcUrls) {
-    return of(chain, rpcUrls, ChainProfile.NONE);
-  }
-
+  /** For a reader without a connector. */
   static RpcPool of(RsmId chain, List<URI> rpcUrls, ChainProfile profile) {
     RpcLimits limits = RpcLimits.DEFAULT;
     List<RpcEndpoint> endpoints =
@@ -101,6 +97,17 @@ final class RpcPool {
       }
     }
     throw unavailable(what, faults);
+  }
+
+  /** Takes values out of a contract's response. */
+  @FunctionalInterface
+  interface Decoder<T> {
+    T from(AbiReader words) throws EndpointFaultException;
+  }
+
+  /** As {@link #read}, of one view call. */
+  <T> T view(String what, RpcCall call, Decoder<T> decoder) throws ChainUnavailableException {
+    return read(what, endpoint -> decoder.from(endpoint.ask(call).abi("the contract's answer")));
   }
 
   /** Endpoints to try, in order: the active one, the rested ones; never none. */

@@ -12,17 +12,9 @@ import org.web3j.crypto.TransactionEncoder;
 import org.web3j.utils.Numeric;
 
 /** The account that pays, shared by all streams into one chain. */
-final class SenderAccount {
+record SenderAccount(long chainId, TransactionSigner signer) {
   private static final int HALF = 32;
   private static final int V_EVEN = 27;
-
-  private final long chainId;
-  private final TransactionSigner signer;
-
-  SenderAccount(long chainId, TransactionSigner signer) {
-    this.chainId = chainId;
-    this.signer = signer;
-  }
 
   /**
    * A transaction ready to go.

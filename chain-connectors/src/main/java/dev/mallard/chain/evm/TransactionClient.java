@@ -76,7 +76,7 @@ public final class TransactionClient {
       throw new IOException(bound.get().detail() + ": " + bound.get().remedy());
     }
     return new PendingTransaction(sender, account(signer), nonce, template, now, beforeSending)
-        .await(new FlightCheck(pool), new NonceCheck(pool), wait);
+        .await(new TransactionLookup(pool), new NonceCheck(pool), wait);
   }
 
   private SenderAccount account(TransactionSigner signer) {

@@ -20,14 +20,12 @@ final class TransactionSender {
   private static final int GAS_LIMIT_DRIFT_PART = 128;
 
   private final RpcPool pool;
-  private final FeeOptions options;
   private final FeePolicy policy;
   private final Optional<Boolean> isLegacyConfigured;
   private volatile boolean isTypedRefused;
 
   TransactionSender(RpcPool pool, FeeOptions options, ChainProfile profile) {
     this.pool = pool;
-    this.options = options;
     this.policy = new FeePolicy(options);
     this.isLegacyConfigured = profile.isLegacy();
   }
@@ -63,7 +61,8 @@ final class TransactionSender {
   /** The highest gas limit of a transaction. */
   long gasMax(GasPrice price) {
     return Math.min(
-        options.gasMax(), price.blockGasMax() - price.blockGasMax() / GAS_LIMIT_DRIFT_PART);
+        policy.options().gasMax(),
+        price.blockGasMax() - price.blockGasMax() / GAS_LIMIT_DRIFT_PART);
   }
 
   /** For a new transaction. */
@@ -86,14 +85,12 @@ final class TransactionSender {
 
   /** Present if no block can take a transaction within the configured bound. */
   Optional<SendingProblem> boundProblem(GasPrice price) {
-    return price.baseFee().compareTo(options.feePerGasMax()) <= 0
+    BigInteger max = policy.options().feePerGasMax();
+    return price.baseFee().compareTo(max) <= 0
         ? Optional.empty()
         : Optional.of(
             new SendingProblem(
-                "the base fee of "
-                    + price.baseFee()
-                    + " wei per gas exceeds fee-wei-max = "
-                    + options.feePerGasMax(),
+                "the base fee of " + price.baseFee() + " wei per gas exceeds fee-wei-max = " + max,
                 "raise fee-wei-max, or wait until the price falls"));
   }
 

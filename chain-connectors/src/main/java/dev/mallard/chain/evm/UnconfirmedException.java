@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** A transaction has left this program and may be mined, so that a second one could pay twice. */
 public final class UnconfirmedException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   /**
    * @param transaction its hash, or the hashes of its versions
    * @param why no receipt is known

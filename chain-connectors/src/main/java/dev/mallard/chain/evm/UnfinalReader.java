@@ -4,8 +4,8 @@ import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.UnfinalEntries;
+import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.net.URI;
@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Reads what was sent in the newest blocks, for display. Asks the first endpoint only, with limits
- * of its own, and tells nobody of its faults: what reads final blocks must not suffer.
+ * of its own, and does not report its faults: what reads final blocks must not suffer.
  */
 final class UnfinalReader {
   /** Some thousand usual messages. */
@@ -38,18 +38,8 @@ final class UnfinalReader {
   UnfinalReader(RsmId chain, BridgeAddress outbox, URI url, HttpClient http) {
     this.chain = chain;
     this.outbox = outbox;
-    RpcLimits usual = RpcLimits.DEFAULT;
-    this.endpoint =
-        new RpcEndpoint(
-            url,
-            http,
-            new RpcLimits(
-                TIMEOUT,
-                TIMEOUT,
-                RESPONSE_BYTES_MAX,
-                usual.backoffMin(),
-                usual.backoffMax(),
-                usual.logRangeBlocksMax()));
+    HttpEndpoint first = new HttpEndpoint(url, http, TIMEOUT, RESPONSE_BYTES_MAX);
+    this.endpoint = new RpcEndpoint(first, new JsonRpcWire(), TIMEOUT, ChainProfile.NONE);
   }
 
   /** As ChainConnector.unfinal: one request, and another if several blocks are read or too many. */
@@ -77,32 +67,26 @@ final class UnfinalReader {
     Map<Place, List<SentLog>> sent = new LinkedHashMap<>();
     LinkedHashSet<BlockRef> others = new LinkedHashSet<>();
     for (LogRecord log : logs) {
-      RsmId other = new RsmId(new AbiReader(log.topics().get(1).toBytes()).number(0));
-      sent.computeIfAbsent(
-              new Place(log.block(), new StreamId(chain, other)), place -> new ArrayList<>())
-          .add(SentLog.read(log));
+      long other = log.topic(1).number(0);
+      if (other == 0 || other == chain.value()) {
+        throw new EndpointFaultException("malformed answer: a message to chain " + other);
+      }
+      Place place = new Place(log.block(), new StreamId(chain, new RsmId(other)));
+      sent.computeIfAbsent(place, _ -> new ArrayList<>()).add(SentLog.read(log));
       others.add(log.block());
     }
     others.remove(latest.ref());
-    Map<BlockRef, BlockHead> heads =
-        new LinkedHashMap<>(others.isEmpty() ? Map.of() : BlockReader.byHash(endpoint, others));
-    heads.put(latest.ref(), latest);
+    Map<BlockRef, BlockHead> heads = BlockReader.byHash(endpoint, others);
     List<UnfinalEntries> entries = new ArrayList<>();
-    for (Map.Entry<Place, List<SentLog>> each : sent.entrySet()) {
-      BlockHead head = heads.get(each.getKey().block());
-      if (head == null) {
-        throw new EndpointFaultException("no header of block " + each.getKey().block());
-      }
-      List<Hash32> transactions =
-          each.getValue().stream().map(log -> log.log().transaction()).toList();
-      entries.add(
-          new UnfinalEntries(
-              each.getKey().stream(),
-              head.ref(),
-              TimeUnit.SECONDS.toMillis(head.timestampSeconds()),
-              each.getValue().stream().map(SentLog::entry).toList(),
-              transactions));
-    }
+    sent.forEach((place, inBlock) ->
+        entries.add(
+            new UnfinalEntries(
+                place.stream(),
+                place.block(),
+                TimeUnit.SECONDS.toMillis(
+                    heads.getOrDefault(place.block(), latest).timestampSeconds()),
+                inBlock.stream().map(SentLog::entry).toList(),
+                inBlock.stream().map(log -> log.log().transaction()).toList())));
     return entries;
   }
 

@@ -32,8 +32,8 @@ public final class AbiFuzzer {
     all.add(data -> SentLog.read(log(BridgeAbi.SENT, data)));
     all.add(data -> PayoutEvents.decode(log(DELAYED, data), HEAD, List.of()));
     all.add(data -> RegistryAnswer.decode(new AbiReader(data)));
-    all.add(data -> new AbiReader(data).addresses(0));
-    all.add(data -> new AbiReader(data).numbers(1, 96));
+    all.add(data -> readArray(new AbiReader(data), 0, word -> word.address(0)));
+    all.add(data -> readArray(new AbiReader(data), 1, word -> word.unsigned(0, 96)));
     for (Hash32 event : InboxEventDecoder.EVENTS) {
       all.add(data -> InboxEventDecoder.decode(log(event, data), HEAD));
     }
@@ -63,13 +63,22 @@ public final class AbiFuzzer {
     assertTrue(ERRORS.explain(input).chars().noneMatch(Character::isISOControl));
   }
 
+  static List<Object> readArray(AbiReader reader, int word, RpcPool.Decoder<Object> element)
+      throws EndpointFaultException {
+    List<Object> values = new ArrayList<>();
+    for (AbiReader each : reader.array(word)) {
+      values.add(element.from(each));
+    }
+    return values;
+  }
+
   private static LogRecord log(Hash32 event, byte[] data) {
     return new LogRecord(
         HEAD.ref(), Hash32.ZERO, 0, List.of(event, ONE, ONE, ONE), new AbiReader(data));
   }
 
   private static byte[] revert(String error, byte[] arguments) {
-    return Bytes.concatenate(Bytes.fromHexString(BridgeAbi.selector(error)), Bytes.wrap(arguments))
+    return Bytes.concatenate(Bytes.fromHexString(Selectors.of(error)), Bytes.wrap(arguments))
         .toArray();
   }
 

@@ -52,7 +52,7 @@ final class AccountSharesTest {
     anvil.rpc("anvil_setCode", BURNER.toHex(), "0x5b600056");
     queue =
         new FlightQueue(
-            RpcPool.of(HERE, List.of(anvil.url())),
+            RpcPool.of(HERE, List.of(anvil.url()), ChainProfile.NONE),
             new SenderAccount(HERE.value(), new CredentialsSigner(TestBridge.KEY)),
             FEES,
             ChainProfile.NONE,

@@ -90,7 +90,6 @@ final class BridgeAbiTest {
   }
 
   private static void assertSelector(String signature, RemoteFunctionCall<?> call) {
-    assertEquals(
-        BridgeAbi.selector(signature), call.encodeFunctionCall().substring(0, 10), signature);
+    assertEquals(Selectors.of(signature), call.encodeFunctionCall().substring(0, 10), signature);
   }
 }

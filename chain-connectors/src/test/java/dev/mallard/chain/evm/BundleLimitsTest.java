@@ -118,7 +118,7 @@ final class BundleLimitsTest {
                   "to",
                   contracts.inbox().toHex(),
                   "data",
-                  BridgeAbi.deliver(delivery),
+                  InboxCalls.deliver(delivery),
                   "gas",
                   RpcCall.quantity(DeliveryCost.gas(delivery)));
           assertDoesNotThrow(
@@ -164,7 +164,8 @@ final class BundleLimitsTest {
               filled(Math.ceilDiv(signers, 8)),
               filled(64 * signers));
       assertTrue(
-          BridgeAbi.deliver(delivery).length() / 2 + envelopeBytes < 128 * 1024, "payload " + size);
+          InboxCalls.deliver(delivery).length() / 2 + envelopeBytes < 128 * 1024,
+          "payload " + size);
     }
   }
 

@@ -162,7 +162,7 @@ final class DeliveriesUnderWayTest {
         "{\"code\":3,\"message\":\"execution reverted\",\"data\":\"GAP\"}"
       })
   void withoutOverridesOneIsUnderWayAtATime(String refusal) throws Exception {
-    String gap = BridgeAbi.selector("Gap(uint64,uint64)") + "0".repeat(128);
+    String gap = Selectors.of("Gap(uint64,uint64)") + "0".repeat(128);
     proxy.with((method, params, answer) -> {
       if (params.size() == 3 && params.get(0).isObject()) {
         answer.remove("result");

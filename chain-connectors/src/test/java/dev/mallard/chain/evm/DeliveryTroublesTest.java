@@ -105,7 +105,10 @@ final class DeliveryTroublesTest {
             .rpc(
                 "eth_call",
                 java.util.Map.of(
-                    "to", bridge.inbox().toHex(), "data", BridgeAbi.stream(stream.source())),
+                    "to",
+                    bridge.inbox().toHex(),
+                    "data",
+                    BridgeAbi.stream(stream.source()).encodeFunctionCall()),
                 "latest")
             .stringValue();
     return Long.parseLong(answer.substring(2, 66), 16);

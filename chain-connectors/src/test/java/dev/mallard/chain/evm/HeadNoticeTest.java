@@ -18,7 +18,7 @@ final class HeadNoticeTest {
             + "\"result\":{\"number\":\"0x7\",\"hash\":\""
             + HASH
             + "\"}}}";
-    assertEquals(Optional.of(Hash32.fromHex(HASH)), new HeadNotice().block(message));
+    assertEquals(Optional.of(Hash32.fromHex(HASH)), HeadHints.blockIn(message));
   }
 
   @ParameterizedTest
@@ -33,6 +33,6 @@ final class HeadNoticeTest {
         "{\"params\":{\"result\":{\"hash\":\"0x77\"}}}"
       })
   void whateverElseComesNamesNone(String message) {
-    assertEquals(Optional.empty(), new HeadNotice().block(message));
+    assertEquals(Optional.empty(), HeadHints.blockIn(message));
   }
 }

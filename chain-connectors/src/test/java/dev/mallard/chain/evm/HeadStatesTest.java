@@ -147,7 +147,8 @@ final class HeadStatesTest {
         new RpcEndpoint(
                 URI.create(proxy.url().toString()),
                 java.net.http.HttpClient.newHttpClient(),
-                TestBridge.LIMITS)
+                TestBridge.LIMITS,
+                ChainProfile.NONE)
             .ask(asked.calls());
     states.keep(asked, heads.latest().ref(), answers);
     assertTrue(states.outbox(TestBridge.OTHER, heads.latest().ref()).isEmpty());

@@ -74,7 +74,7 @@ final class IdleChainDutiesTest {
         anvil
             .rpc(
                 "eth_call",
-                Map.of("to", contracts.registry().toHex(), "data", BridgeAbi.selector("epoch()")),
+                Map.of("to", contracts.registry().toHex(), "data", Selectors.of("epoch()")),
                 "latest")
             .stringValue());
   }

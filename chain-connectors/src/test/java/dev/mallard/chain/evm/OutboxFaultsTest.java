@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.OutboxCursor;
@@ -203,6 +204,20 @@ final class OutboxFaultsTest {
   }
 
   @Test
+  void anUnfinalLogToNoOtherChainIsNoCrash() throws Exception {
+    bridge.send(1);
+    BlockHead latest = chain.heads().latest();
+    assertEquals(1, chain.unfinal(latest.ref().number(), latest).size());
+    for (long destination : new long[] {0, chain.rsm().value()}) {
+      proxy.with(
+          MisbehavingRpc.Lie.aboutFirstLog(
+              log -> ((ArrayNode) log.get("topics")).set(1, BridgeAbi.word(destination))));
+      assertThrows(
+          ChainUnavailableException.class, () -> chain.unfinal(latest.ref().number(), latest));
+    }
+  }
+
+  @Test
   void malformedLogsAreNoCrash() throws Exception {
     bridge.send(1);
     anvil.mine(2);
@@ -215,6 +230,20 @@ final class OutboxFaultsTest {
         answer.put("result", 17);
       }
     });
+    assertThrows(ChainUnavailableException.class, () -> read(chain, start));
+  }
+
+  @Test
+  @Tag("CATCH-1")
+  void aLogWithoutItsIndexIsNoCrashAfterALongAbsence() throws Exception {
+    anvil.mine(60);
+    bridge.send(1);
+    anvil.mine(2);
+    proxy.with(
+        MisbehavingRpc.Lie.aboutFirstLog(log -> {
+          JsonNode topics = log.get("topics");
+          log.putArray("topics").add(topics.get(0)).add(topics.get(1));
+        }));
     assertThrows(ChainUnavailableException.class, () -> read(chain, start));
   }
 
@@ -279,7 +308,10 @@ final class OutboxFaultsTest {
 
   private Object stateCall() {
     return java.util.Map.of(
-        "to", bridge.outbox().toHex(), "data", BridgeAbi.stream(TestBridge.OTHER));
+        "to",
+        bridge.outbox().toHex(),
+        "data",
+        BridgeAbi.stream(TestBridge.OTHER).encodeFunctionCall());
   }
 
   @Test

@@ -152,7 +152,7 @@ final class RealContractsTest {
   @Test
   @Tag("DLV-4")
   void answersReturn() throws Exception {
-    byte[] question = Bytes.fromHexString(BridgeAbi.selector("epoch()")).toArray();
+    byte[] question = Bytes.fromHexString(Selectors.of("epoch()")).toArray();
     onA.send(B, onB.registry(), OutboxEntry.ASK, 0, question);
     onA.send(B, onB.registry(), OutboxEntry.ASK, 0, new byte[8192]);
     Delivery there = onB.certified(read(chainA, anvilA, A_TO_B), 1);

@@ -146,7 +146,7 @@ final class RegistryDutiesTest {
             "to",
             contracts.registry().toHex(),
             "data",
-            BridgeAbi.selector("endEpoch()"),
+            Selectors.of("endEpoch()"),
             "gasPrice",
             "0xe8d4a51000"));
     Eventually.is("the second epoch", Duration.ofSeconds(20), () -> epoch() == 2);

@@ -18,8 +18,8 @@ import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.generated.Uint64;
 
 final class RegistryReaderTest {
-  private static final String EPOCH = "eth_call:" + BridgeAbi.selector("epoch()");
-  private static final String TABLE = "eth_call:" + BridgeAbi.selector("table(uint64)");
+  private static final String EPOCH = "eth_call:" + Selectors.of("epoch()");
+  private static final String TABLE = "eth_call:" + Selectors.of("table(uint64)");
   private static final String BLOCK = "2a".repeat(32);
 
   @AutoClose private final FakeChainRpc rpc = new FakeChainRpc();

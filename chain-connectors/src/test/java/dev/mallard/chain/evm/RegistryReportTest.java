@@ -201,10 +201,10 @@ final class RegistryReportTest {
   /** As when thousands were sent since. */
   @Test
   void itGoesBackInAsManyStepsAsItTakes() throws Exception {
-    RpcPool pool = RpcPool.of(chain.rsm(), List.of(anvil.url()));
-    OutboxPast past = new OutboxPast(pool, contracts.outbox(), stream, 3);
-    AccumulatorNotes notes =
-        new AccumulatorNotes(pool, contracts.outbox(), past, contracts.registry(), 2);
+    ChainProfile narrow = ChainProfile.NONE.with(ProfileKey.LOG_RANGE_BLOCKS_MAX, 3);
+    RpcPool pool = RpcPool.of(chain.rsm(), List.of(anvil.url()), narrow);
+    AccumulatorHistory past = new AccumulatorHistory(pool, contracts.outbox(), stream);
+    AccumulatorNotes notes = new AccumulatorNotes(past, contracts.registry(), 2);
     Optional<SubmissionStatus.Mined> last = Optional.empty();
     int steps = 0;
     for (Optional<String> call = notes.next(2, anvil.blockNumber(), last);

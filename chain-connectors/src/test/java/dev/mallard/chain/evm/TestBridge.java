@@ -207,7 +207,7 @@ final class TestBridge {
             "to",
             inbox.toHex(),
             "data",
-            BridgeAbi.deliver(delivery),
+            InboxCalls.deliver(delivery),
             "gas",
             "0x989680"));
   }

@@ -129,8 +129,8 @@ final class UntrustedAnswerPropertyTest {
       @ForAll @Size(max = 320) byte[] data, @ForAll @IntRange(max = 12) int word) {
     AbiReader reader = new AbiReader(data);
     onlyFaults(() -> reader.dynamicBytes(word));
-    onlyFaults(() -> reader.addresses(word));
-    onlyFaults(() -> reader.numbers(word, 96));
+    onlyFaults(() -> AbiFuzzer.readArray(reader, word, each -> each.address(0)));
+    onlyFaults(() -> AbiFuzzer.readArray(reader, word, each -> each.unsigned(0, 96)));
     onlyFaults(() -> reader.hash(word));
     onlyFaults(() -> reader.bool(word));
   }
@@ -163,8 +163,8 @@ final class UntrustedAnswerPropertyTest {
     for (int word = 0; word < words.size(); word++) {
       int at = word;
       onlyFaults(() -> reader.dynamicBytes(at));
-      onlyFaults(() -> reader.addresses(at));
-      onlyFaults(() -> reader.numbers(at, 96));
+      onlyFaults(() -> AbiFuzzer.readArray(reader, at, each -> each.address(0)));
+      onlyFaults(() -> AbiFuzzer.readArray(reader, at, each -> each.unsigned(0, 96)));
     }
   }
 

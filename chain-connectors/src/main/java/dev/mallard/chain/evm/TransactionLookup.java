@@ -9,13 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Looks for a delivery's transactions: in blocks, in the pool, or nowhere. */
-final class FlightCheck {
-  private final RpcPool pool;
-
-  FlightCheck(RpcPool pool) {
-    this.pool = pool;
-  }
-
+record TransactionLookup(RpcPool pool) {
   /**
    * What one endpoint saw.
    *

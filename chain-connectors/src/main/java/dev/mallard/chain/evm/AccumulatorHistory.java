@@ -13,26 +13,11 @@ import java.util.Optional;
  * What a stream was at former counts, by the Outbox's logs: what a signed accumulator is compared
  * with, and how the StakeRegistry is shown the right one ([EPOCH-7]).
  */
-final class OutboxPast {
+record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId stream) {
   /** Entries of one log query, as {@link OutboxScan#ENTRIES_MAX}. */
   private static final int QUERY_ENTRIES = OutboxScan.ENTRIES_MAX;
 
-  private final RpcPool pool;
-  private final BridgeAddress outbox;
-  private final StreamId stream;
-  private final int logRangeBlocksMax;
-  private final KeccakAccumulator accumulator = new KeccakAccumulator();
-
-  OutboxPast(RpcPool pool, BridgeAddress outbox, StreamId stream, int logRangeBlocksMax) {
-    this.pool = pool;
-    this.outbox = outbox;
-    this.stream = stream;
-    this.logRangeBlocksMax = logRangeBlocksMax;
-  }
-
-  StreamId stream() {
-    return stream;
-  }
+  private static final KeccakAccumulator ACCUMULATOR = new KeccakAccumulator();
 
   /**
    * Leads back from an accumulator to a former one.
@@ -77,7 +62,7 @@ final class OutboxPast {
         if (log.entry().index() == count) {
           acc = log.acc();
         } else {
-          hashes.addFirst(accumulator.entryHash(stream, log.entry()));
+          hashes.addFirst(ACCUMULATOR.entryHash(stream, log.entry()));
         }
       }
       before = sent.getFirst().log().block().number();
@@ -100,6 +85,6 @@ final class OutboxPast {
   }
 
   private OutboxLogs logs(RpcEndpoint endpoint) {
-    return new OutboxLogs(endpoint, outbox, stream, logRangeBlocksMax);
+    return new OutboxLogs(endpoint, outbox, stream);
   }
 }
