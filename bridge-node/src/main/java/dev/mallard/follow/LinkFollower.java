@@ -55,17 +55,8 @@ public final class LinkFollower {
    *
    * @param cursor where the Outbox was durably read to; empty to start at its deployment
    * @param eventsFrom the first block whose Inbox events are wanted; 0 for the newest only
+   * @param recovery for a chain whose nodes may have pruned the Outbox's history
    */
-  public LinkFollower(
-      ChainConnector chain,
-      StreamId outgoing,
-      Optional<OutboxCursor> cursor,
-      long eventsFrom,
-      LinkListener listener) {
-    this(chain, outgoing, cursor, eventsFrom, listener, OutboxRecovery.NONE);
-  }
-
-  /** As above, for a chain whose nodes may have pruned the Outbox's history. */
   public LinkFollower(
       ChainConnector chain,
       StreamId outgoing,

@@ -2,7 +2,7 @@ package dev.mallard.net;
 
 import java.util.function.Consumer;
 
-/** What all connections of a node share. */
+/** What all links and connections of a node share. */
 record ConnectionContext(
     Greeting greeting,
     PeerTable peers,
@@ -11,6 +11,10 @@ record ConnectionContext(
     Consumer<Runnable> blocking,
     Consumer<PeerLink> onVisit,
     NetLimits limits,
+    PeerListener listener,
     TrafficCounter traffic,
+    GlobalRateLimit presentRate,
+    GlobalRateLimit formerRate,
+    SendBudget unsent,
     ReceiveBudget unprocessed,
     UnfinishedFrames unfinished) {}

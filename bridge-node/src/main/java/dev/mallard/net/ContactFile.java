@@ -13,9 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -31,17 +31,15 @@ final class ContactFile {
     this.file = file;
   }
 
-  /** What can be read of it; nothing of it is believed yet. */
+  /** What can be read of it; nothing of it is verified yet. */
   List<SignedContact> read() throws IOException {
-    List<SignedContact> contacts = new ArrayList<>();
     try {
-      for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
-        contact(line).ifPresent(contacts::add);
-      }
+      return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+          .flatMap(line -> contact(line).stream())
+          .toList();
     } catch (NoSuchFileException first) {
       return List.of();
     }
-    return contacts;
   }
 
   private static Optional<SignedContact> contact(String line) {
@@ -63,20 +61,13 @@ final class ContactFile {
   }
 
   void write(List<SignedContact> contacts) throws IOException {
-    StringBuilder text = new StringBuilder();
-    for (SignedContact signed : contacts) {
-      Contact contact = signed.contact();
-      text.append(contact.replica().rsm())
-          .append(' ')
-          .append(contact.replica().key())
-          .append(' ')
-          .append(contact.endpoint())
-          .append(' ')
-          .append(contact.writtenMillis())
-          .append(' ')
-          .append(signed.signature().compact().toHexString())
-          .append('\n');
-    }
-    AtomicFile.write(file, text.toString());
+    AtomicFile.write(file, contacts.stream().map(ContactFile::line).collect(Collectors.joining()));
+  }
+
+  private static String line(SignedContact signed) {
+    Contact contact = signed.contact();
+    String who = contact.replica().rsm() + " " + contact.replica().key();
+    String signature = signed.signature().compact().toHexString();
+    return who + " " + contact.endpoint() + " " + contact.writtenMillis() + " " + signature + "\n";
   }
 }

@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /**
- * Bounds what all peers say together to what a few of them may: somebody may have registered many
- * times. Beyond it each peer is heard at an equal part of the pace. Any thread.
+ * Bounds what all peers say together to what a few of them may: one operator may have registered
+ * many times. Beyond it each peer is heard at an equal part of the pace. Any thread.
  */
 final class GlobalRateLimit {
   /** So many validators are heard at their full pace at once. */

@@ -1,5 +1,8 @@
 package dev.mallard.net;
 
+import static dev.mallard.limit.Bounds.checkOrder;
+import static dev.mallard.limit.Bounds.checkPositive;
+
 import dev.mallard.wire.WireLimits;
 
 /** Every limit of the network, in groups. */
@@ -98,19 +101,6 @@ public record NetLimits(
 
   private int share(int peerMax, long totalMax, int peers) {
     return (int) Math.max(wire.frameBytesMax(), Math.min(peerMax, totalMax / Math.max(1, peers)));
-  }
-
-  private static void checkOrder(String name, long value, String aboveName, long above) {
-    if (value < 1 || value > above) {
-      throw new IllegalArgumentException(
-          name + " is " + value + ", must be from 1 to " + aboveName + ", which is " + above);
-    }
-  }
-
-  private static void checkPositive(String name, int value) {
-    if (value < 1) {
-      throw new IllegalArgumentException(name + " is " + value + ", must be positive");
-    }
   }
 
   /**

@@ -43,7 +43,7 @@ final class PeerAcceptor {
     }
     socket.exceptionHandler(visit::onError);
     socket.closeHandler(ignored -> visit.onClosed());
-    tls.secureAccepted(socket, visit::onSecured, visit::onError);
+    tls.secure(socket, /* isAccepted= */ true, visit::onSecured, visit::onError);
   }
 
   /** Connections turned away: strangers, and floods of connections. */

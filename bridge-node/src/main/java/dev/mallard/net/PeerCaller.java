@@ -72,7 +72,7 @@ final class PeerCaller {
     Attempt attempt = new Attempt(socket, call, ended);
     socket.exceptionHandler(attempt::onError);
     socket.closeHandler(ignored -> attempt.onClosed());
-    tls.secureDialed(socket, attempt::onSecured, attempt::onError);
+    tls.secure(socket, /* isAccepted= */ false, attempt::onSecured, attempt::onError);
   }
 
   /** One connected socket, from its TLS handshake to its end. */

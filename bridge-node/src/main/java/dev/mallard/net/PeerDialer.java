@@ -3,8 +3,8 @@ package dev.mallard.net;
 import dev.mallard.stake.registry.Endpoint;
 import io.vertx.core.Context;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /**
  * Connects to one peer, for ever: whenever there is no connection it tries again, with back-off,
@@ -17,15 +17,14 @@ final class PeerDialer {
   private static final long SOMEBODY_ELSE_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
   /**
-   * Between two calls of one who left and does not answer: its node may have been stopped for good.
-   * Whoever comes back visits this node, and is called at once.
+   * Between two calls of one who left and does not answer: its node may have been stopped
+   * permanently. A validator that returns visits this node, and is called at once.
    */
   private static final long FORMER_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
   private static final long NO_TIMER = -1;
 
   private final PeerLink link;
-  private final BooleanSupplier isPresent;
   private final PeerCaller caller;
   private final Context context;
   private final Backoff backoff;
@@ -34,22 +33,12 @@ final class PeerDialer {
   private boolean closed;
   private long timer = NO_TIMER;
 
-  /**
-   * @param isPresent whether the peer validates now
-   */
-  PeerDialer(
-      PeerLink link,
-      BooleanSupplier isPresent,
-      PeerCaller caller,
-      Context context,
-      Backoff backoff,
-      int stableMillis) {
+  PeerDialer(PeerLink link, PeerCaller caller, Context context, NetLimits.Retry retry) {
     this.link = link;
-    this.isPresent = isPresent;
     this.caller = caller;
     this.context = context;
-    this.backoff = backoff;
-    this.stableMillis = stableMillis;
+    this.backoff = new Backoff(retry.millisMin(), retry.millisMax(), new SplittableRandom());
+    this.stableMillis = retry.stableMillis();
   }
 
   /**
@@ -86,7 +75,7 @@ final class PeerDialer {
       backoff.reset();
     }
     if (!closed) {
-      boolean isGone = !error.isEmpty() && !isPresent.getAsBoolean();
+      boolean isGone = !error.isEmpty() && !link.isPresent();
       long millisMin =
           isSomebodyElse ? SOMEBODY_ELSE_MILLIS : isGone ? FORMER_MILLIS : link.penaltyMillis();
       timer =

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,22 +26,18 @@ import org.jspecify.annotations.Nullable;
  * serves. Any thread; the listener hears of connections in order because it is told under the lock.
  */
 final class PeerLink {
-  /** Connections of one peer in the long run, and at once: each makes this node tell much anew. */
+  /** Connections of one peer in the long run, and at once: each makes this node resend much. */
   private static final int CONNECTIONS_PER_SECOND = 1;
 
   private static final int CONNECTIONS_MAX = 20;
 
   private final ReplicaId id;
-  private final Supplier<String> place;
+  private final ConnectionContext shared;
   private final PeerMessage.Hello hello;
-  private final PeerListener listener;
   private final OutboundQueue queue;
-  private final int messageBytesMax;
   private final Penalty penalty;
   private final TokenBucket connections;
   private final TokenBucket pace;
-  private final Supplier<GlobalRateLimit> commonPace;
-  private final TrafficCounter traffic;
   private final PeerLog log;
   private final Map<PeerFault, Long> faults = new EnumMap<>(PeerFault.class);
   private volatile @Nullable PeerConnection connection;
@@ -60,35 +56,18 @@ final class PeerLink {
   private List<SigningDomain> signsFor = List.of();
   private String lastError = "its address is not known yet";
 
-  /**
-   * A peer that was not met yet.
-   *
-   * @param place how people name it, {@code 31338/2}; changes with the epochs
-   * @param hello what it is told first
-   * @param commonPace of all who validate, or of all who did; it may become one of the latter
-   */
-  PeerLink(
-      ReplicaId id,
-      Supplier<String> place,
-      PeerMessage.Hello hello,
-      PeerListener listener,
-      OutboundQueue queue,
-      int messageBytesMax,
-      Penalty penalty,
-      TokenBucket pace,
-      Supplier<GlobalRateLimit> commonPace,
-      TrafficCounter traffic) {
-    this.traffic = traffic;
+  /** A peer that was not met yet. Signs its Hello, which may take long. */
+  PeerLink(ReplicaId id, ConnectionContext shared) {
+    NetLimits limits = shared.limits();
+    long nowNanos = System.nanoTime();
     this.id = id;
-    this.place = place;
-    this.hello = hello;
-    this.listener = listener;
-    this.queue = queue;
-    this.messageBytesMax = messageBytesMax;
-    this.penalty = penalty;
-    this.pace = pace;
-    this.commonPace = commonPace;
-    this.connections = new TokenBucket(CONNECTIONS_PER_SECOND, CONNECTIONS_MAX, System.nanoTime());
+    this.shared = shared;
+    this.hello = shared.greeting().hello(id);
+    IntSupplier bytesMax = () -> limits.outboundBytes(shared.peers().size());
+    this.queue = new OutboundQueue(limits.outbound().peerMessagesMax(), bytesMax, shared.unsent());
+    this.penalty = new Penalty(limits.retry(), nowNanos);
+    this.pace = new TokenBucket(limits.inbound().perSecond(), limits.inbound().burst(), nowNanos);
+    this.connections = new TokenBucket(CONNECTIONS_PER_SECOND, CONNECTIONS_MAX, nowNanos);
     this.log = new PeerLog(this::name);
   }
 
@@ -102,10 +81,11 @@ final class PeerLink {
 
   /** How logs and messages name it: {@code 31338/2 (10.0.0.7:7001)}. */
   String name() {
-    return place.get() + " (" + endpoint.map(Endpoint::toString).orElse("no endpoint") + ")";
+    String address = endpoint.map(Endpoint::toString).orElse("no endpoint");
+    return shared.peers().nameOf(id) + " (" + address + ")";
   }
 
-  /** Where it is, as far as anybody has told. */
+  /** Where it is, if that is known. */
   Optional<Endpoint> endpoint() {
     return endpoint;
   }
@@ -116,6 +96,11 @@ final class PeerLink {
 
   OutboundQueue queue() {
     return queue;
+  }
+
+  /** Whether it validates its chain now. */
+  boolean isPresent() {
+    return shared.peers().isPresent(id);
   }
 
   boolean isConnected() {
@@ -138,11 +123,12 @@ final class PeerLink {
 
   /**
    * Queues a message; false when it was dropped. What is about a chain that the peer does not
-   * serve, or for which it signs for another Inbox, is not sent: it could only take that for a lie.
-   * Nor is a message of a later wire version than the one agreed.
+   * serve, or for which it signs for another Inbox, is not sent: it could only take that for
+   * misbehaviour. Nor is a message of a later wire version than the one agreed.
    */
   boolean send(PeerMessage message) {
     int sizeBytes = MessageSize.bytes(message);
+    int messageBytesMax = shared.limits().wire().frameBytesMax();
     if (sizeBytes > messageBytesMax) {
       throw new IllegalArgumentException(
           "a message of " + sizeBytes + " bytes, frames have " + messageBytesMax);
@@ -184,7 +170,7 @@ final class PeerLink {
     connection = up;
     lastError = "";
     log.onUp(nowMillis());
-    listener.onConnected(id());
+    shared.listener().onConnected(id());
   }
 
   /** Adopts the highest common wire version; if there is none, says so for an operator. */
@@ -214,20 +200,20 @@ final class PeerLink {
       goneNanos = System.nanoTime();
       log.onDown(nowMillis());
       dropped += queue.close();
-      listener.onDisconnected(id());
+      shared.listener().onDisconnected(id());
     }
   }
 
   void onMessages(List<PeerMessage> messages, Runnable processed) {
-    listener.onMessages(id(), messages, processed);
+    shared.listener().onMessages(id(), messages, processed);
   }
 
   /** Counts what the peer has said, over all connections; for how long it should say no more. */
   synchronized long takeNanos(int work, long nowNanos) {
-    long nanos =
-        Math.max(pace.takeNanos(work, nowNanos), commonPace.get().takeNanos(work, nowNanos));
+    GlobalRateLimit global = isPresent() ? shared.presentRate() : shared.formerRate();
+    long nanos = Math.max(pace.takeNanos(work, nowNanos), global.takeNanos(work, nowNanos));
     if (nanos > 0) {
-      traffic.onThrottled();
+      shared.traffic().onThrottled();
     }
     return nanos;
   }
@@ -241,13 +227,13 @@ final class PeerLink {
     lastSeenMillis = System.currentTimeMillis();
   }
 
-  /** The peer was caught at something. Who keeps at it is cut off, for longer each time. */
+  /** The peer was caught at something. Repeated faults cause a ban, for longer each time. */
   void onFault(PeerFault fault, String reason) {
     PeerConnection cutOff = null;
     synchronized (this) {
       faults.merge(fault, 1L, Long::sum);
       if (penalty.onFault(fault, System.nanoTime())) {
-        traffic.onBan();
+        shared.traffic().onBan();
         cutOff = connection;
       }
     }
@@ -263,7 +249,7 @@ final class PeerLink {
     return penalty.leftNanos(nowNanos) == 0 && connections.isWithin(1, nowNanos);
   }
 
-  /** Milliseconds that the peer still is to be left alone. */
+  /** Milliseconds until its ban ends. */
   synchronized long penaltyMillis() {
     return TimeUnit.NANOSECONDS.toMillis(penalty.leftNanos(System.nanoTime()));
   }
@@ -275,7 +261,7 @@ final class PeerLink {
     }
   }
 
-  /** It is no peer any more. */
+  /** It is no longer a peer. */
   void close() {
     PeerConnection current = connection;
     if (current != null) {

@@ -4,7 +4,6 @@ import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.certify.Introduction;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.limit.TokenBucket;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
@@ -49,19 +48,16 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
   private final Vertx vertx;
   private final PeerNetworkOptions options;
-  private final PeerListener listener;
   private final ReplicaId self;
   private final SignatureScheme scheme = SignatureSchemes.fastest();
   private final TlsEngine engine;
   private final Greeting greeting;
   private final PeerTable peers = new PeerTable();
   private final TrafficCounter traffic = new TrafficCounter();
-  private final GlobalRateLimit commonPace;
-  private final GlobalRateLimit formerPace;
   private final ContactFile contactFile;
   private final ContactBook contacts;
   private final ContactGossip gossip;
-  private final SendBudget sendBudget;
+  private final ConnectionContext shared;
   private final PeerConnections connections;
   private final Map<ReplicaId, PeerDialer> dialers = new ConcurrentHashMap<>();
   private final PeerCaller caller;
@@ -79,14 +75,6 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
    *
    * @param vertx whose event loops carry the connections; not closed by this
    * @param listener hears from peers
-   */
-  public PeerNetwork(Vertx vertx, PeerNetworkOptions options, PeerListener listener) {
-    this(vertx, options, listener, socket -> {});
-  }
-
-  /**
-   * As above.
-   *
    * @param onSocket hears of every connection, called or calling, before anything is said on it; a
    *     test network cuts them there
    */
@@ -103,7 +91,6 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
       TlsEngine engine) {
     this.vertx = vertx;
     this.options = options;
-    this.listener = listener;
     this.engine = engine;
     this.self = options.self();
     NetLimits limits = options.limits();
@@ -116,16 +103,9 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
             options.signsFor(),
             scheme);
     long nowNanos = System.nanoTime();
-    commonPace =
-        new GlobalRateLimit(
-            limits.inbound(), GlobalRateLimit.PEERS_AT_ONCE, peers::presentSize, nowNanos);
-    formerPace =
-        new GlobalRateLimit(
-            limits.inbound(), GlobalRateLimit.FORMER_AT_ONCE, peers::formerSize, nowNanos);
     contactFile = new ContactFile(options.contactsFile());
     contacts = new ContactBook(self, options.key(), scheme, id -> peers.find(id).isPresent());
     gossip = new ContactGossip(self, contacts, this::send, new SplittableRandom(), nowNanos);
-    sendBudget = new SendBudget(limits.outbound().totalBytesMax(), STALL_NANOS);
     TlsSockets tls =
         new TlsSockets(
             options.protection().isEncrypted()
@@ -133,19 +113,26 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
                     new TlsContext(engine, identity, limits.deadlines().handshakeMillis()))
                 : Optional.empty(),
             onSocket);
-    connections =
-        new PeerConnections(
-            new ConnectionContext(
-                greeting,
-                peers,
-                contacts,
-                gossip,
-                this::runBlocking,
-                this::callNow,
-                limits,
-                traffic,
-                new ReceiveBudget(limits.inbound().totalBytesMax(), peers::size),
-                new UnfinishedFrames(limits.inbound().totalBytesMax() / 2)));
+    NetLimits.Inbound inbound = limits.inbound();
+    shared =
+        new ConnectionContext(
+            greeting,
+            peers,
+            contacts,
+            gossip,
+            this::runBlocking,
+            this::callNow,
+            limits,
+            listener,
+            traffic,
+            new GlobalRateLimit(
+                inbound, GlobalRateLimit.PEERS_AT_ONCE, peers::presentSize, nowNanos),
+            new GlobalRateLimit(
+                inbound, GlobalRateLimit.FORMER_AT_ONCE, peers::formerSize, nowNanos),
+            new SendBudget(limits.outbound().totalBytesMax(), STALL_NANOS),
+            new ReceiveBudget(inbound.totalBytesMax(), peers::size),
+            new UnfinishedFrames(inbound.totalBytesMax() / 2));
+    connections = new PeerConnections(shared);
     gate = new AdmissionGate(limits.admission(), nowNanos);
     hosts =
         new HostFinder(
@@ -191,13 +178,13 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     peers.onTable(validators);
     for (ReplicaId id : validators.replicas()) {
       if (!id.equals(self) && peers.find(id).isEmpty()) {
-        add(link(id));
+        add(new PeerLink(id, shared));
       }
     }
     peers.removeForgotten().forEach(this::forget);
   }
 
-  /** Else whoever leaves and comes back with new keys would fill the memory. */
+  /** Else a validator that leaves and returns with new keys would fill the memory. */
   private void forget(PeerLink link) {
     PeerDialer dialer = dialers.remove(link.id());
     if (dialer != null) {
@@ -208,37 +195,10 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     gate.onPeerForgotten(link.id(), System.nanoTime());
   }
 
-  private PeerLink link(ReplicaId id) {
-    NetLimits limits = options.limits();
-    long nowNanos = System.nanoTime();
-    return new PeerLink(
-        id,
-        () -> peers.nameOf(id),
-        greeting.hello(id),
-        listener,
-        new OutboundQueue(
-            limits.outbound().peerMessagesMax(),
-            () -> limits.outboundBytes(peers.size()),
-            sendBudget),
-        limits.wire().frameBytesMax(),
-        new Penalty(limits.retry(), nowNanos),
-        new TokenBucket(limits.inbound().perSecond(), limits.inbound().burst(), nowNanos),
-        () -> peers.isPresent(id) ? commonPace : formerPace,
-        traffic);
-  }
-
   private void add(PeerLink link) {
-    NetLimits.Retry retry = options.limits().retry();
     if (self.compareTo(link.id()) < 0) {
-      dialers.put(
-          link.id(),
-          new PeerDialer(
-              link,
-              () -> peers.isPresent(link.id()),
-              caller,
-              VertxInternals.newEventLoopContext(vertx),
-              new Backoff(retry.millisMin(), retry.millisMax(), new SplittableRandom()),
-              retry.stableMillis()));
+      Context context = VertxInternals.newEventLoopContext(vertx);
+      dialers.put(link.id(), new PeerDialer(link, caller, context, options.limits().retry()));
     }
     peers.add(link);
     if (isListening) {
@@ -380,7 +340,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     return server.actualPort();
   }
 
-  /** Connections turned away since the start, most of them strangers'. */
+  /** Connections turned away since the start, most of them unauthenticated. */
   public long refusedConnections() {
     return acceptor.refused();
   }

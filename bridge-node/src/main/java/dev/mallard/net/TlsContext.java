@@ -51,15 +51,8 @@ final class TlsContext {
         .endpointIdentificationAlgorithm(null);
   }
 
-  SslHandler newServerHandler(ByteBufAllocator allocator) {
-    return withDeadline(server.newHandler(allocator));
-  }
-
-  SslHandler newClientHandler(ByteBufAllocator allocator) {
-    return withDeadline(client.newHandler(allocator));
-  }
-
-  private SslHandler withDeadline(SslHandler handler) {
+  SslHandler newHandler(ByteBufAllocator allocator, boolean isServer) {
+    SslHandler handler = (isServer ? server : client).newHandler(allocator);
     handler.setHandshakeTimeoutMillis(handshakeMillis);
     return handler;
   }

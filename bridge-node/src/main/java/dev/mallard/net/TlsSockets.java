@@ -29,29 +29,18 @@ final class TlsSockets {
     this.onSocket = onSocket;
   }
 
-  /** For a socket that was just accepted, before anything was read from it. */
-  void secureAccepted(NetSocket socket, Consumer<Hash32> onSecured, Consumer<Throwable> onFailed) {
-    var allocator = VertxInternals.netty(socket).alloc();
-    secure(socket, tls.map(t -> t.newServerHandler(allocator)), onSecured, onFailed);
-  }
-
-  /** For a socket that was just connected. */
-  void secureDialed(NetSocket socket, Consumer<Hash32> onSecured, Consumer<Throwable> onFailed) {
-    var allocator = VertxInternals.netty(socket).alloc();
-    secure(socket, tls.map(t -> t.newClientHandler(allocator)), onSecured, onFailed);
-  }
-
-  private void secure(
+  /** For a socket that was just accepted or connected, before anything was read from it. */
+  void secure(
       NetSocket socket,
-      Optional<SslHandler> encryption,
+      boolean isAccepted,
       Consumer<Hash32> onSecured,
       Consumer<Throwable> onFailed) {
-    if (encryption.isEmpty()) {
+    if (tls.isEmpty()) {
       onSocket.accept(VertxInternals.netty(socket).channel());
       onSecured.accept(NO_KEY);
       return;
     }
-    SslHandler handler = encryption.get();
+    SslHandler handler = tls.get().newHandler(VertxInternals.netty(socket).alloc(), isAccepted);
     VertxInternals.onMessage(socket, ReferenceCountUtil::release);
     handler
         .handshakeFuture()

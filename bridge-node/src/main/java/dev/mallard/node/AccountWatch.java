@@ -25,14 +25,14 @@ final class AccountWatch {
   private final ChainConnector chain;
   private final BridgeAddress account;
   private final List<SourceStream> sources = new CopyOnWriteArrayList<>();
-  private final ChainStatus board;
+  private final ChainStatus chainStatus;
   private long nextBlock;
   private long polledAtMillis;
 
-  AccountWatch(ChainConnector chain, BridgeAddress account, ChainStatus board) {
+  AccountWatch(ChainConnector chain, BridgeAddress account, ChainStatus chainStatus) {
     this.chain = chain;
     this.account = account;
-    this.board = board;
+    this.chainStatus = chainStatus;
   }
 
   /** From now on looks at the messages of this stream, too. Any thread. */
@@ -50,11 +50,11 @@ final class AccountWatch {
     nextBlock = block + BLOCKS;
     polledAtMillis = nowMillis;
     try {
-      chain.funds(account, Math.max(1, sources.size())).ifPresent(board::onFunds);
+      chain.funds(account, Math.max(1, sources.size())).ifPresent(chainStatus::onFunds);
       for (SourceStream source : sources) {
         long sent = source.status().count();
-        if (sent > board.reported(source.stream()) && chain.isAllReported(source.stream())) {
-          board.onReported(source.stream(), sent);
+        if (sent > chainStatus.reported(source.stream()) && chain.isAllReported(source.stream())) {
+          chainStatus.onReported(source.stream(), sent);
         }
       }
     } catch (ChainUnavailableException e) {

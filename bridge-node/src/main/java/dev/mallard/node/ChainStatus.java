@@ -8,6 +8,7 @@ import dev.mallard.chain.Funds;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeStatus.Health;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -40,21 +41,17 @@ final class ChainStatus {
   private volatile @Nullable Funds funds;
   private volatile boolean isShort;
   private final Map<StreamId, Long> reported = new ConcurrentHashMap<>();
-  private final Map<RsmId, Instant> believed = new ConcurrentHashMap<>();
+  private final Map<RsmId, Instant> trustedUntil = new ConcurrentHashMap<>();
 
   /**
-   * An empty board.
+   * Before the first poll.
    *
    * @param headAgeSecondsMax how long the newest block may stand still before the chain counts as
    *     unhealthy
    * @param waitSecondsMax the same for the newest finalized block, behind which messages wait
    * @param hasEmptyBlocks if not, the age of the newest block says nothing about the chain's health
+   * @param restores is told whenever the chain seems to have lost blocks
    */
-  ChainStatus(int headAgeSecondsMax, int waitSecondsMax, BooleanSupplier hasEmptyBlocks) {
-    this(headAgeSecondsMax, waitSecondsMax, hasEmptyBlocks, RestoreDiagnosis.NONE);
-  }
-
-  /** As above; {@code restores} hears whenever the chain seems to have lost blocks. */
   ChainStatus(
       int headAgeSecondsMax,
       int waitSecondsMax,
@@ -64,11 +61,6 @@ final class ChainStatus {
     this.hasEmptyBlocks = hasEmptyBlocks;
     this.headAgeSecondsMax = headAgeSecondsMax;
     this.waitSecondsMax = waitSecondsMax;
-  }
-
-  /** For a chain with empty blocks. */
-  ChainStatus(int headAgeSecondsMax, int waitSecondsMax) {
-    this(headAgeSecondsMax, waitSecondsMax, () -> true);
   }
 
   /** Whether no block awaits finality, and none is expected without a transaction. */
@@ -98,22 +90,21 @@ final class ChainStatus {
     reported.merge(outgoing, index, Math::max);
   }
 
-  /** The local Inbox believes the validators of another chain that it knows now until then. */
+  /** The end of the trusting period of another chain's validator set at the local Inbox. */
   void onBelieved(RsmId other, Instant end) {
-    believed.put(other, end);
+    trustedUntil.put(other, end);
   }
 
   /**
-   * Long before nobody is believed there any more, it must be known that no newer validators were
-   * named ([EPOCH-5]); empty as long as there is time.
+   * Fails well before the trusting period ends, if no newer validator set was named ([EPOCH-5]);
+   * empty as long as there is time.
    */
-  Optional<NodeStatus.Health> beliefHealth(RsmId other, Instant now) {
-    return Optional.ofNullable(believed.get(other))
+  Optional<Health> beliefHealth(RsmId other, Instant now) {
+    return Optional.ofNullable(trustedUntil.get(other))
         .filter(end -> end.isBefore(now.plus(BELIEF_LEFT_MIN)))
         .map(end ->
-            new NodeStatus.Health(
+            Health.failing(
                 "validators " + other,
-                false,
                 "the Inbox trusts the validators of chain "
                     + other
                     + " until "
@@ -132,11 +123,10 @@ final class ChainStatus {
   }
 
   /** Whether this node can pay for its turns; empty while that is not known, or costs nothing. */
-  Optional<NodeStatus.Health> fundsHealth() {
+  Optional<Health> fundsHealth() {
     boolean isBad = isShort;
     return Optional.ofNullable(funds)
-        .map(now ->
-            new NodeStatus.Health("coins", !isBad, now.describe(), isBad ? now.remedy() : ""));
+        .map(now -> new Health("coins", !isBad, now.describe(), isBad ? now.remedy() : ""));
   }
 
   /** A whole look went through; a chain that stands still answers too. */
@@ -194,7 +184,7 @@ final class ChainStatus {
   }
 
   /** Whether the chain answers, moves, and agrees with itself; with a remedy where it does not. */
-  NodeStatus.Health health(long wallMillis) {
+  Health health(long wallMillis) {
     if (!unavailable.isEmpty()) {
       return bad(
           unavailable,
@@ -242,11 +232,10 @@ final class ChainStatus {
           "the RPC drops logs or is behind; use another or a second one in chain.rpc-urls");
     }
     String note = isIdle(now) ? "; this chain produces blocks only for transactions" : "";
-    return new NodeStatus.Health(
-        "chain", true, "newest block seen " + ageSeconds + " s ago" + note, "");
+    return Health.passing("chain", "newest block seen " + ageSeconds + " s ago" + note);
   }
 
-  private static NodeStatus.Health bad(String detail, String remedy) {
-    return new NodeStatus.Health("chain", false, detail, remedy);
+  private static Health bad(String detail, String remedy) {
+    return Health.failing("chain", detail, remedy);
   }
 }

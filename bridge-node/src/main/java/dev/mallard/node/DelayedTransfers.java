@@ -24,7 +24,7 @@ final class DelayedTransfers {
 
   private record Waiting(MessageId message, TransferDelay delay) {}
 
-  /** Takes up what the index remembers of these streams; blocks. */
+  /** Loads what the index remembers of these streams; blocks. */
   DelayedTransfers(MessageIndex index, List<StreamId> streams, boolean isFinal)
       throws StoreException {
     this.index = index;

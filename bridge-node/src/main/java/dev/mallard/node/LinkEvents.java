@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands what the follower sees of the streams with one other chain to these, the status board and
+ * Hands what the follower sees of the streams with one other chain to these, the chain status and
  * the index. On the follower's thread.
  */
 final class LinkEvents implements LinkListener {
@@ -32,7 +32,7 @@ final class LinkEvents implements LinkListener {
   private final StreamId outgoing;
   private final StreamId incoming;
   private final MessageIndex index;
-  private final ChainStatus board;
+  private final ChainStatus chainStatus;
   private final FinalizedState stored;
   private final PruningHealth pruning;
   private final SourceStream source;
@@ -50,7 +50,7 @@ final class LinkEvents implements LinkListener {
       SourceStream source,
       DestinationStream destination,
       BridgeStore store,
-      ChainStatus board,
+      ChainStatus chainStatus,
       PruningHealth pruning)
       throws StoreException {
     this.outgoing = source.stream();
@@ -60,7 +60,7 @@ final class LinkEvents implements LinkListener {
     this.index = store.messages();
     this.stored = store.finalizedState();
     this.pruning = pruning;
-    this.board = board;
+    this.chainStatus = chainStatus;
     List<StreamId> both = List.of(outgoing, incoming);
     this.delays = new DelayedTransfers(index, both, /* isFinal= */ false);
     this.finalDelays = new DelayedTransfers(index, both, /* isFinal= */ true);
@@ -74,24 +74,24 @@ final class LinkEvents implements LinkListener {
 
   @Override
   public void onOutbox(OutboxRead.Progress progress) {
-    board.onProgress(outgoing);
+    chainStatus.onProgress(outgoing);
     source.onOutbox(progress);
   }
 
   @Override
   public void onSuspect(String reason) {
-    board.onSuspect(outgoing, reason);
+    chainStatus.onSuspect(outgoing, reason);
     LOG.debug("stream {}: the Outbox is read again: {}", outgoing, reason); // health warns
   }
 
   @Override
   public void onBehind(BlockRef readTo) {
-    board.onBehind(readTo);
+    chainStatus.onBehind(readTo);
   }
 
   @Override
   public void onFinalityBroken(BlockRef expected, BlockRef found) {
-    board.restores().onLocalSymptom("block " + expected + " was replaced by " + found);
+    chainStatus.restores().onLocalSymptom("block " + expected + " was replaced by " + found);
     source.onFinalityBroken(expected, found);
   }
 
@@ -111,7 +111,7 @@ final class LinkEvents implements LinkListener {
   public void onInboxEpoch(BelievedTable believed) {
     believed
         .untilMillis()
-        .ifPresent(end -> board.onBelieved(incoming.source(), Instant.ofEpochMilli(end)));
+        .ifPresent(end -> chainStatus.onBelieved(incoming.source(), Instant.ofEpochMilli(end)));
     destination.onInboxEpoch(believed);
     try {
       stored.saveTrusted(believed);
@@ -152,7 +152,7 @@ final class LinkEvents implements LinkListener {
         }
         case InboxEvent.Retried again -> onRetried(again, /* isFinal= */ false);
         case InboxEvent.ReceiptReceived receipt -> {
-          board.onReported(outgoing, receipt.firstIndex() + receipt.outcomes().size() - 1);
+          chainStatus.onReported(outgoing, receipt.firstIndex() + receipt.outcomes().size() - 1);
           index.onOutcomes(
               outgoing,
               receipt.firstIndex(),

@@ -3,7 +3,7 @@ package dev.mallard.node;
 import dev.mallard.replica.DestinationStatus;
 import dev.mallard.replica.SourceStatus;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.NodeView;
 import java.time.Duration;
 import java.util.Locale;
@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The rows of health of the streams with one other chain. A stream is well as long as none of its
- * messages waits too long for its next stage; nobody is blamed for an idle one.
+ * The health checks of the streams with one other chain. A stream is healthy as long as none of its
+ * messages waits too long for its next stage; an idle one is healthy too.
  */
 final class LinkHealth {
   /** A current node builds a bundle within seconds of its peers. */
@@ -21,28 +21,27 @@ final class LinkHealth {
   private static final String FORGERY_REMEDY =
       "follow the recovery runbook in docs/SECURITY.md; keep the node running and keep its data folder";
 
-  private final ChainStatus board;
+  private final ChainStatus chainStatus;
   private final WaitClock acknowledged;
   private final WaitClock reported;
   private final WaitClock executed;
   private final WaitClock unsent;
   private final InactivityTimer deliveries = new InactivityTimer();
 
-  LinkHealth(ChainStatus board, int waitSecondsMax) {
+  LinkHealth(ChainStatus chainStatus, int waitSecondsMax) {
     long millis = waitSecondsMax * 1000L;
-    this.board = board;
+    this.chainStatus = chainStatus;
     this.acknowledged = new WaitClock(millis);
     this.reported = new WaitClock(millis);
     this.executed = new WaitClock(millis);
     this.unsent = new WaitClock(Math.min(millis, UNSENT_MILLIS_MAX));
   }
 
-  /**
-   * Whoever sent must learn that the other side is stuck: its own nodes are all that it can ask.
-   */
-  NodeStatus.Health source(SourceStatus stream, long nowMillis) {
+  /** A sender must learn that the other side is stuck: its own nodes are all that it can ask. */
+  Health source(SourceStatus stream, long nowMillis) {
     long unheld = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
-    long unreported = reported.waited(stream.count(), board.reported(stream.stream()), nowMillis);
+    long unreported =
+        reported.waited(stream.count(), chainStatus.reported(stream.stream()), nowMillis);
     if (stream.halted().isEmpty() && acknowledged.isTooLong(unheld)) {
       String remedy =
           stream.certified() < stream.built()
@@ -55,7 +54,7 @@ final class LinkHealth {
           stream.stream(),
           unreported,
           "message "
-              + (board.reported(stream.stream()) + 1)
+              + (chainStatus.reported(stream.stream()) + 1)
               + " or a later one is held by the other chain's validators, and no receipt says that it"
               + " was executed",
           "ask an operator of chain "
@@ -65,7 +64,7 @@ final class LinkHealth {
     return stream(stream.stream().toString(), stream.halted());
   }
 
-  NodeStatus.Health destination(DestinationStatus stream, long nowMillis) {
+  Health destination(DestinationStatus stream, long nowMillis) {
     var _ = deliveries.quiet(stream.executedCount(), nowMillis); // health is looked at all the time
     long waited = waited(stream, nowMillis);
     if (stream.halted().isEmpty() && executed.isTooLong(waited)) {
@@ -77,7 +76,7 @@ final class LinkHealth {
       return waiting(stream.stream(), waited, stream.waitsOn(), remedy);
     }
     if (stream.halted().isEmpty() && !stream.unable().isEmpty()) {
-      return bad(
+      return Health.failing(
           "stream " + stream.stream(),
           "this node can't deliver: " + stream.unable(),
           "name an RPC in chain.rpc-urls that takes transactions; others deliver in its place");
@@ -91,14 +90,13 @@ final class LinkHealth {
    * @param isCurrent whether this node has read its chain up to the head: one that is behind sees
    *     the same
    */
-  Optional<NodeStatus.Health> forgedOutgoing(
-      SourceStatus stream, boolean isCurrent, long nowMillis) {
+  Optional<Health> forgedOutgoing(SourceStatus stream, boolean isCurrent, long nowMillis) {
     long known = isCurrent ? stream.built() : Long.MAX_VALUE;
     if (!unsent.isTooLong(unsent.waited(stream.quacked(), known, nowMillis))) {
       return Optional.empty();
     }
     return Optional.of(
-        bad(
+        Health.failing(
             "forgery " + stream.stream(),
             "the other chain's Inbox has accepted entries that this chain did not send: its nodes acknowledge bundle "
                 + stream.quacked()
@@ -108,11 +106,11 @@ final class LinkHealth {
   }
 
   /** The local Inbox contradicts a certified bundle ([EPOCH-9]). */
-  static Optional<NodeStatus.Health> forgedIncoming(StreamId stream, String divergence) {
+  static Optional<Health> forgedIncoming(StreamId stream, String divergence) {
     return divergence.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            bad(
+            Health.failing(
                 "forgery " + stream,
                 "the Inbox has accepted entries that the source did not send, or the source's validators certify two streams: "
                     + divergence,
@@ -122,7 +120,8 @@ final class LinkHealth {
   /** How long messages that leave have waited. */
   NodeView.StreamWait wait(SourceStatus stream, long nowMillis) {
     long unheld = acknowledged.waited(stream.built(), stream.quacked(), nowMillis);
-    long unreported = reported.waited(stream.count(), board.reported(stream.stream()), nowMillis);
+    long unreported =
+        reported.waited(stream.count(), chainStatus.reported(stream.stream()), nowMillis);
     return new NodeView.StreamWait(
         stream.stream(), Math.max(unheld, unreported), OptionalLong.empty());
   }
@@ -140,27 +139,19 @@ final class LinkHealth {
     return executed.waited(known, stream.executed(), nowMillis);
   }
 
-  private static NodeStatus.Health waiting(
-      StreamId stream, long waitedMillis, String reason, String remedy) {
+  private static Health waiting(StreamId stream, long waitedMillis, String reason, String remedy) {
     String waited =
         Duration.ofSeconds(waitedMillis / 1000).toString().substring(2).toLowerCase(Locale.ROOT);
-    return bad("stream " + stream, "a message has waited for " + waited + ": " + reason, remedy);
+    return Health.failing(
+        "stream " + stream, "a message has waited for " + waited + ": " + reason, remedy);
   }
 
-  private static NodeStatus.Health stream(String stream, String halted) {
+  private static Health stream(String stream, String halted) {
     return halted.isEmpty()
-        ? ok("stream " + stream, "runs")
-        : bad(
+        ? Health.passing("stream " + stream, "runs")
+        : Health.failing(
             "stream " + stream,
             "halted: " + halted,
             "see the log for the cause and fix it, then restart; keep the data folder");
-  }
-
-  private static NodeStatus.Health ok(String component, String detail) {
-    return new NodeStatus.Health(component, true, detail, "");
-  }
-
-  private static NodeStatus.Health bad(String component, String detail, String remedy) {
-    return new NodeStatus.Health(component, false, detail, remedy);
   }
 }

@@ -12,6 +12,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.NodeView;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageIndex;
@@ -37,7 +38,7 @@ final class LiveView implements NodeView {
   private final RsmId rsm;
   private final BridgeAddress key;
   private final ChainConnector chain;
-  private final ChainStatus board;
+  private final ChainStatus chainStatus;
   private final NodeHealth runningHealth;
   private final GovernanceWatch governance;
   private final BridgeStore store;
@@ -53,7 +54,7 @@ final class LiveView implements NodeView {
       RsmId rsm,
       BridgeAddress key,
       ChainConnector chain,
-      ChainStatus board,
+      ChainStatus chainStatus,
       NodeHealth runningHealth,
       GovernanceWatch governance,
       BridgeStore store,
@@ -62,7 +63,7 @@ final class LiveView implements NodeView {
     this.rsm = rsm;
     this.key = key;
     this.chain = chain;
-    this.board = board;
+    this.chainStatus = chainStatus;
     this.runningHealth = runningHealth;
     this.governance = governance;
     this.store = store;
@@ -101,44 +102,36 @@ final class LiveView implements NodeView {
   @Override
   public NodeStatus status() {
     RunningNode node = running;
-    List<NodeStatus.Health> health = new ArrayList<>();
-    health.add(storeHealth());
-    NodeStatus.Chain chainStatus = board.status(chain.health());
-    if (node == null) {
-      health.add(
-          new NodeStatus.Health(
-              "start",
-              false,
-              waitsFor,
-              STARTING.equals(waitsFor)
-                  ? "wait a moment"
-                  : "fix the reported error; the node retries automatically"));
-      return new NodeStatus(
-          new NodeStatus.Identity(rsm, -1, key, Stake.ZERO, Stake.ZERO, Epoch.FIRST),
-          version,
-          startedMillis,
-          chainStatus,
-          List.of(),
-          List.of(),
-          health);
-    }
-    health.addAll(runningHealth.rows(node));
-    unconnected.forEach((other, reason) ->
-        health.add(
-            new NodeStatus.Health(
-                "chain " + other,
-                false,
-                "not served yet: " + reason,
-                "fix the reported error; the node retries automatically, and other chains are unaffected")));
-    governance().forEach(status -> health.add(GovernanceWatch.health(status)));
+    List<ChainLink> links = node == null ? List.of() : node.links();
     return new NodeStatus(
-        identity(node.validators()),
+        node == null
+            ? new NodeStatus.Identity(rsm, -1, key, Stake.ZERO, Stake.ZERO, Epoch.FIRST)
+            : identity(node.validators()),
         version,
         startedMillis,
-        chainStatus,
-        node.links().stream().map(link -> link.replica().source().status()).toList(),
-        node.links().stream().map(link -> link.replica().destination().status()).toList(),
-        health);
+        chainStatus.status(chain.health()),
+        links.stream().map(link -> link.replica().source().status()).toList(),
+        links.stream().map(link -> link.replica().destination().status()).toList(),
+        node == null ? List.of(storeHealth(), startHealth()) : health(node));
+  }
+
+  private Health startHealth() {
+    String remedy =
+        STARTING.equals(waitsFor)
+            ? "wait a moment"
+            : "fix the reported error; the node retries automatically";
+    return Health.failing("start", waitsFor, remedy);
+  }
+
+  private List<Health> health(RunningNode node) {
+    List<Health> health = new ArrayList<>(List.of(storeHealth()));
+    health.addAll(runningHealth.rows(node));
+    String remedy =
+        "fix the reported error; the node retries automatically, and other chains are unaffected";
+    unconnected.forEach((other, reason) ->
+        health.add(Health.failing("chain " + other, "not served yet: " + reason, remedy)));
+    governance().forEach(status -> health.add(GovernanceWatch.health(status)));
+    return health;
   }
 
   private NodeStatus.Identity identity(StakeTable table) {
@@ -147,25 +140,16 @@ final class LiveView implements NodeView {
     return new NodeStatus.Identity(rsm, index, key, stake, table.total(), table.epoch());
   }
 
-  private NodeStatus.Health storeHealth() {
-    return store
-        .failure()
-        .map(failure ->
-            new NodeStatus.Health(
-                "store",
-                false,
-                String.valueOf(failure.getMessage()),
-                "repair the disk, then restart the node; nothing was acknowledged that is not on it"))
-        .or(() ->
-            store
-                .indexFailure()
-                .map(failure ->
-                    new NodeStatus.Health(
-                        "store",
-                        false,
-                        String.valueOf(failure.getMessage()),
-                        "restart the node; no message is lost")))
-        .orElseGet(() -> new NodeStatus.Health("store", true, "writes are durable", ""));
+  private Health storeHealth() {
+    Optional<StoreException> diskFailure = store.failure();
+    String remedy =
+        diskFailure.isPresent()
+            ? "repair the disk, then restart the node; nothing was acknowledged that is not on it"
+            : "restart the node; no message is lost";
+    return diskFailure
+        .or(store::indexFailure)
+        .map(failure -> Health.failing("store", String.valueOf(failure.getMessage()), remedy))
+        .orElseGet(() -> Health.passing("store", "writes are durable"));
   }
 
   @Override

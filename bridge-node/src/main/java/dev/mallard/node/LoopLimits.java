@@ -1,5 +1,8 @@
 package dev.mallard.node;
 
+import static dev.mallard.limit.Bounds.checkOrder;
+import static dev.mallard.limit.Bounds.checkPositive;
+
 /**
  * Limits and pace of a stream's loop.
  *
@@ -9,15 +12,7 @@ package dev.mallard.node;
  */
 public record LoopLimits(int offeredMax, int tickMillis, int idleTickMillis) {
   public LoopLimits {
-    if (offeredMax < 1 || tickMillis < 1 || idleTickMillis < tickMillis) {
-      throw new IllegalArgumentException(
-          "loop limits: offered "
-              + offeredMax
-              + " and tick "
-              + tickMillis
-              + " must be positive, idle tick "
-              + idleTickMillis
-              + " no shorter than tick");
-    }
+    checkPositive("offeredMax", offeredMax);
+    checkOrder("tickMillis", tickMillis, "idleTickMillis", idleTickMillis);
   }
 }

@@ -12,16 +12,13 @@ import dev.mallard.metrics.EmptyBlocksMetric;
 import dev.mallard.metrics.NodeMetrics;
 import dev.mallard.metrics.StoreSamples;
 import dev.mallard.metrics.TrafficMetrics;
-import dev.mallard.net.PeerNetwork;
 import dev.mallard.net.PeerTraffic;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
 import dev.mallard.status.NodeView;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.journal.StoreIdentity;
-import dev.mallard.store.kv.RecordStore;
 import dev.mallard.wire.Release;
-import io.netty.channel.Channel;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
@@ -31,15 +28,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * One validator's bridge node. What is wrong on this machine (keys, store, ports) fails the start
- * with a message; a chain that is away does not: REST is up at once and tells what the node waits
+ * with a message; an unreachable chain does not: REST is up at once and tells what the node waits
  * for, and the rest follows when the chain answers.
  */
 public final class MallardNode implements AutoCloseable {
@@ -61,14 +56,14 @@ public final class MallardNode implements AutoCloseable {
   private final ChainConnector chain;
   private final List<NodeService> services;
   private final BridgeStore store;
-  private final ChainStatus board;
+  private final ChainStatus chainStatus;
   private final Vertx vertx;
   private final GovernanceWatch governance;
   private final LiveView view;
   private final ApiServer api;
-  private final ValidatorSetLoader upkeep;
+  private final ValidatorSetLoader loader;
   private final List<NodeConfig.Remote> unconnected;
-  private final Thread upkeepThread = new Thread(this::keepUp, "upkeep");
+  private final Thread loaderThread = new Thread(this::keepUp, "upkeep");
   private final Semaphore wake = new Semaphore(0);
   private volatile @Nullable RunningNode running;
   private volatile boolean closed;
@@ -106,8 +101,8 @@ public final class MallardNode implements AutoCloseable {
       store.startErasing();
     }
     ServicesView provided = new ServicesView(services);
-    this.upkeep = new ValidatorSetLoader(config, chain, key.address(), store);
-    this.board =
+    this.loader = new ValidatorSetLoader(config, chain, key.address(), store);
+    this.chainStatus =
         new ChainStatus(
             config.chain().headAgeSecondsMax(),
             config.delivery().waitSecondsMax(),
@@ -128,8 +123,8 @@ public final class MallardNode implements AutoCloseable {
             config.chain().id(),
             key.address(),
             chain,
-            board,
-            new NodeHealth(board, provided, chain::sendingProblem),
+            chainStatus,
+            new NodeHealth(chainStatus, provided, chain::sendingProblem),
             governance,
             store,
             Release.version(),
@@ -141,7 +136,7 @@ public final class MallardNode implements AutoCloseable {
                 provided,
                 new EmptyBlocksMetric(chain::hasEmptyBlocks),
                 new TrafficMetrics(this::traffic),
-                new StoreSamples(() -> store.metrics().snapshot()),
+                new StoreSamples(store.metrics()),
                 text ->
                     text.gauge(
                         "mallard_queue_length", "Work waiting in loops and workers", waiting())),
@@ -181,30 +176,6 @@ public final class MallardNode implements AutoCloseable {
     return start(config, new NodeEnvironment() {});
   }
 
-  /**
-   * As above, for test networks that break parts of a node.
-   *
-   * @param journalDisk puts another disk before the journal: see {@link BridgeStore#open}
-   * @param onPeerSocket hears of every connection with a peer: see {@link PeerNetwork}
-   */
-  public static MallardNode start(
-      NodeConfig config, UnaryOperator<RecordStore> journalDisk, Consumer<Channel> onPeerSocket)
-      throws IOException {
-    return start(
-        config,
-        new NodeEnvironment() {
-          @Override
-          public RecordStore journalDisk(RecordStore disk) {
-            return journalDisk.apply(disk);
-          }
-
-          @Override
-          public void onPeerSocket(Channel socket) {
-            onPeerSocket.accept(socket);
-          }
-        });
-  }
-
   /** As above, with any part of its environment replaced. */
   public static MallardNode start(NodeConfig config, NodeEnvironment environment)
       throws IOException {
@@ -216,7 +187,7 @@ public final class MallardNode implements AutoCloseable {
       throw e;
     }
     node.services.forEach(NodeService::start);
-    node.upkeepThread.start();
+    node.loaderThread.start();
     node.governance.start();
     long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.watch());
     return node;
@@ -269,11 +240,11 @@ public final class MallardNode implements AutoCloseable {
   /** Whether nothing is missing that would keep messages waiting. */
   private boolean keepUpOnce() {
     RunningNode node = running;
-    if (node != null && upkeep.isRewindDue(node)) {
+    if (node != null && loader.isRewindDue(node)) {
       // Everything in memory may stem from the forgery: peers, validator sets, frontiers.
       view.onRewinding();
       closeRunning();
-      upkeep.rewind(node);
+      loader.rewind(node);
       unconnected.clear();
       unconnected.addAll(config.remotes());
       node = null;
@@ -286,7 +257,7 @@ public final class MallardNode implements AutoCloseable {
     }
     for (NodeConfig.Remote remote : List.copyOf(unconnected)) {
       try {
-        upkeep.connect(node, remote);
+        loader.connect(node, remote);
         unconnected.remove(remote);
         view.onConnected(remote.id());
       } catch (IOException | RuntimeException e) {
@@ -294,12 +265,12 @@ public final class MallardNode implements AutoCloseable {
         view.onWaiting(remote.id(), String.valueOf(e.getMessage()));
       }
     }
-    upkeep.performDuties(node.validators());
-    upkeep.findValidators(node);
-    upkeep.findPeers(node);
+    loader.performDuties(node.validators());
+    loader.findValidators(node);
+    loader.findPeers(node);
     boolean isFound = true;
     for (NodeConfig.Remote remote : config.remotes()) {
-      upkeep.findPeers(node, remote);
+      loader.findPeers(node, remote);
       isFound &= !node.network().isSought(remote.id());
     }
     return unconnected.isEmpty() && isFound;
@@ -307,9 +278,10 @@ public final class MallardNode implements AutoCloseable {
 
   private @Nullable RunningNode start() {
     try {
-      Registry local = upkeep.local();
+      Registry local = loader.local();
       RunningNode node =
-          new RunningNode(config, local, key, scheme, chain, store, board, vertx, environment);
+          new RunningNode(
+              config, local, key, scheme, chain, store, chainStatus, vertx, environment);
       running = node;
       node.start();
       view.onRunning(node);
@@ -343,7 +315,7 @@ public final class MallardNode implements AutoCloseable {
   }
 
   /**
-   * Stops in the opposite order; what is durable stays, what was under way is taken up at the next
+   * Stops in the opposite order; what is durable stays, what was in flight is resumed at the next
    * start.
    */
   @Override
@@ -352,7 +324,7 @@ public final class MallardNode implements AutoCloseable {
     wake.release();
     governance.close();
     try {
-      upkeepThread.join(TimeUnit.SECONDS.toMillis(10));
+      loaderThread.join(TimeUnit.SECONDS.toMillis(10));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the evidence that this node keeps before its chain, so that who lied loses its bond
+ * Submits the stored evidence to the local chain, so that a validator that equivocated is slashed
  * ([CERT-3], [EPOCH-7]). What is settled is marked in the store. One thread.
  */
 final class MisbehaviourReporter {
@@ -37,7 +37,7 @@ final class MisbehaviourReporter {
   /** By what is not settled. */
   private final Map<StoreWrite.Evidence, Open> open = new HashMap<>();
 
-  /** One that is under way, and when it is tried again after it has failed. */
+  /** A pending report, and when it is tried again after it has failed. */
   private static final class Open {
     private final LieReport report;
     private long pauseSeconds = PAUSE_SECONDS_MIN;

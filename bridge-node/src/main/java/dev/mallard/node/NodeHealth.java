@@ -9,7 +9,7 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
-import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeStatus.Health;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,51 +17,50 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The rows of health of a node that runs. */
+/** The health checks of a node that runs. */
 final class NodeHealth {
   private final Supplier<Optional<SendingProblem>> sending;
-  private final ChainStatus board;
+  private final ChainStatus chainStatus;
   private final ServicesView services;
 
-  NodeHealth(ChainStatus board, ServicesView services, Supplier<Optional<SendingProblem>> sending) {
+  NodeHealth(
+      ChainStatus chainStatus, ServicesView services, Supplier<Optional<SendingProblem>> sending) {
     this.sending = sending;
     this.services = services;
-    this.board = board;
+    this.chainStatus = chainStatus;
   }
 
-  List<NodeStatus.Health> rows(RunningNode node) {
+  List<Health> rows(RunningNode node) {
     long now = System.nanoTime() / 1_000_000L;
-    List<NodeStatus.Health> rows = new ArrayList<>();
-    rows.add(board.health(System.currentTimeMillis()));
-    board.fundsHealth().ifPresent(rows::add);
+    List<Health> rows = new ArrayList<>();
+    rows.add(chainStatus.health(System.currentTimeMillis()));
+    chainStatus.fundsHealth().ifPresent(rows::add);
     sending
         .get()
         .ifPresent(problem ->
-            rows.add(
-                new NodeStatus.Health("transactions", false, problem.detail(), problem.remedy())));
+            rows.add(Health.failing("transactions", problem.detail(), problem.remedy())));
     node.key()
         .trouble()
         .ifPresent(why ->
             rows.add(
-                new NodeStatus.Health(
+                Health.failing(
                     "signer",
-                    false,
                     why,
                     "start it, or correct identity.signer and restart; until then this node signs nothing")));
     rows.add(peers(node, node.validators(), true));
     for (ChainLink link : node.links()) {
       rows.add(peers(node, link));
-      board.beliefHealth(link.other(), Instant.now()).ifPresent(rows::add);
+      chainStatus.beliefHealth(link.other(), Instant.now()).ifPresent(rows::add);
       link.pruning().row().ifPresent(rows::add);
       rows.addAll(forgeries(link, now));
       rows.add(link.health().source(link.replica().source().status(), now));
       rows.add(link.health().destination(link.replica().destination().status(), now));
     }
     rows.addAll(services.health());
-    return board.restores().applyTo(rows);
+    return chainStatus.restores().applyTo(rows);
   }
 
-  private List<NodeStatus.Health> forgeries(ChainLink link, long nowMillis) {
+  private List<Health> forgeries(ChainLink link, long nowMillis) {
     if (link.isBetweenLedgers()) {
       return List.of(); // their members do not forge: LedgerLinkWatch reports these symptoms
     }
@@ -69,7 +68,7 @@ final class NodeHealth {
     DestinationStream destination = link.replica().destination();
     boolean isCurrent =
         link.pruning().row().isEmpty()
-            && board.isCurrent(source.readBlock(), System.currentTimeMillis());
+            && chainStatus.isCurrent(source.readBlock(), System.currentTimeMillis());
     return Stream.of(
             link.health().forgedOutgoing(source, isCurrent, nowMillis),
             LinkHealth.forgedIncoming(destination.stream(), destination.inbox().divergence()))
@@ -77,17 +76,17 @@ final class NodeHealth {
         .toList();
   }
 
-  /** Peers stay away from a node that signs for another Inbox: then that is what to mend. */
-  private static NodeStatus.Health peers(RunningNode node, ChainLink link) {
+  /** Peers stay away from a node that signs for another Inbox: then that is what to fix. */
+  private static Health peers(RunningNode node, ChainLink link) {
     List<PeerStatus> peers = node.network().statuses();
-    Optional<NodeStatus.Health> wrongInbox =
+    Optional<Health> wrongInbox =
         RemoteInbox.problem(link.inbox(), link.validators(), peers)
             .or(() -> RemoteInbox.problem(link.inbox(), node.validators(), peers));
     return wrongInbox.orElseGet(() -> peers(node, link.validators(), false));
   }
 
   /** Locally enough stake for certificates must be connected, remotely enough for a quack. */
-  private static NodeStatus.Health peers(RunningNode node, StakeTable table, boolean isLocal) {
+  private static Health peers(RunningNode node, StakeTable table, boolean isLocal) {
     Quorum quorum = new Quorum(table);
     StakeTally tally = quorum.newTally();
     List<ReplicaId> away = new ArrayList<>();
@@ -104,10 +103,9 @@ final class NodeHealth {
     String detail =
         "connected stake " + tally.stake() + " of " + table.total() + ", needed " + needed;
     return tally.reaches(needed)
-        ? new NodeStatus.Health(component, true, detail, "")
-        : new NodeStatus.Health(
+        ? Health.passing(component, detail)
+        : Health.failing(
             component,
-            false,
             detail + ", unreachable: " + node.network().names(away),
             "/v1/peers says why: start the nodes that are offline, or correct their endpoints");
   }

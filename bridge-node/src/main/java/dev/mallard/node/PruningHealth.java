@@ -2,7 +2,7 @@ package dev.mallard.node;
 
 import dev.mallard.replica.CheckpointSync;
 import dev.mallard.stake.StreamId;
-import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeStatus.Health;
 import java.util.Optional;
 
 /** Health checks for state and logs that the streams with one chain cannot read. Any thread. */
@@ -25,7 +25,7 @@ final class PruningHealth {
   }
 
   /** Empty while nothing is missing. */
-  Optional<NodeStatus.Health> row() {
+  Optional<Health> row() {
     String state = missingState;
     if (!state.isEmpty()) {
       return Optional.of(
@@ -44,7 +44,7 @@ final class PruningHealth {
                     + " connect (see /v1/peers); keep the data folder"));
   }
 
-  private NodeStatus.Health bad(String detail, String remedy) {
-    return new NodeStatus.Health("history " + outgoing, false, detail, remedy);
+  private Health bad(String detail, String remedy) {
+    return Health.failing("history " + outgoing, detail, remedy);
   }
 }

@@ -8,7 +8,7 @@ import dev.mallard.stake.Quorum;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTally;
-import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeStatus.Health;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ final class RemoteInbox {
    * @param configured {@code remote.inbox}
    * @param believed one side's validators
    */
-  static Optional<NodeStatus.Health> problem(
+  static Optional<Health> problem(
       SigningDomain configured, StakeTable believed, List<PeerStatus> peers) {
     Quorum quorum = new Quorum(believed);
     Map<BridgeAddress, StakeTally> others = new HashMap<>();
@@ -52,23 +52,20 @@ final class RemoteInbox {
         .map(other -> problem(configured, other.getKey(), believed.rsm()));
   }
 
-  private static NodeStatus.Health problem(
-      SigningDomain configured, BridgeAddress other, RsmId believed) {
+  private static Health problem(SigningDomain configured, BridgeAddress other, RsmId believed) {
     SigningDomain ledger = SigningDomain.ofLedger(configured.chain());
     boolean isLedger =
         Stream.of(Protection.values()).anyMatch(own -> own.named(ledger).equals(configured));
     for (Protection theirs : Protection.values()) {
       if (isLedger && theirs.named(ledger).inbox().equals(other)) {
-        return new NodeStatus.Health(
+        return Health.failing(
             "net.protection",
-            false,
             "validators of chain " + believed + " have \"" + theirs.word() + "\"",
             "write the same net.protection at all nodes, then restart");
       }
     }
-    return new NodeStatus.Health(
+    return Health.failing(
         "remote.inbox of " + configured.chain(),
-        false,
         configured.inbox() + ", but validators of chain " + believed + " sign for " + other,
         "write inbox = \""
             + other

@@ -1,7 +1,7 @@
 package dev.mallard.node;
 
 import dev.mallard.stake.RsmId;
-import dev.mallard.status.NodeStatus;
+import dev.mallard.status.NodeStatus.Health;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ final class RestoreDiagnosis {
   private static final Logger LOG = LoggerFactory.getLogger(RestoreDiagnosis.class);
 
   private final Optional<RsmId> ledger;
-  private final Map<String, NodeStatus.Health> findings = new LinkedHashMap<>();
+  private final Map<String, Health> findings = new LinkedHashMap<>();
 
   /** For a node beside this ledger, if its chain is one. */
   RestoreDiagnosis(Optional<RsmId> ledger) {
@@ -49,7 +49,7 @@ final class RestoreDiagnosis {
     if (!findings.containsKey(check)) {
       String detail =
           "the ledger of chain " + restored + " was probably " + RESTORED + ": " + symptom;
-      findings.put(check, new NodeStatus.Health(check, false, detail, REMEDY));
+      findings.put(check, Health.failing(check, detail, REMEDY));
       LOG.error("{}. To do: {}", detail, REMEDY);
     }
   }
@@ -60,10 +60,10 @@ final class RestoreDiagnosis {
   }
 
   /** The rows, with each finding in the place of the check of its name. */
-  synchronized List<NodeStatus.Health> applyTo(List<NodeStatus.Health> rows) {
-    Map<String, NodeStatus.Health> left = new LinkedHashMap<>(findings);
-    List<NodeStatus.Health> all = new ArrayList<>();
-    for (NodeStatus.Health row : rows) {
+  synchronized List<Health> applyTo(List<Health> rows) {
+    Map<String, Health> left = new LinkedHashMap<>(findings);
+    List<Health> all = new ArrayList<>();
+    for (Health row : rows) {
       all.add(Optional.ofNullable(left.remove(row.component())).orElse(row));
     }
     all.addAll(left.values());

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What failed here and may run again: messages, and answers that their senders did not take.
- * Whoever does it says so in a block that need not have a delivery. On the follower's thread.
+ * What failed here and may run again: messages, and answers that their senders did not take. A
+ * retry appears in a block that need not have a delivery. On the follower's thread.
  */
 final class RetryableMessages {
   /** The newest ones ([G-4]). */
   private static final int OPEN_MAX = 1_024;
 
-  /** Who runs one again later, or a message after a restart, is not seen: it stays as it was. */
+  /** A later retry, or that of a message after a restart, is not seen: its status stays. */
   private static final long WATCHED_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   private final MessageIndex index;
@@ -25,7 +25,7 @@ final class RetryableMessages {
   private final Map<Long, Long> open = BoundedMap.fifo(OPEN_MAX);
 
   /**
-   * Takes up the answers that the index remembers; blocks.
+   * Loads the answers that the index remembers; blocks.
    *
    * @param stream that brings messages and answers here
    */
@@ -54,7 +54,7 @@ final class RetryableMessages {
   }
 
   /**
-   * Who sent a message did not take its answer.
+   * The sender of a message did not take its answer.
    *
    * @param answer the entry that brought it
    */
@@ -63,7 +63,7 @@ final class RetryableMessages {
     index.onAnswer(stream.reverse(), message, answer);
   }
 
-  /** He did, perhaps at last. */
+  /** The sender took its answer, perhaps after a retry. */
   void onTaken(long message, long answer) {
     if (open.containsKey(answer)) {
       index.onAnswer(stream.reverse(), message, 0);

@@ -3,6 +3,7 @@ package dev.mallard.node;
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Claimant;
+import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.ChainConnector;
@@ -12,6 +13,7 @@ import dev.mallard.chain.ValidatorList;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.follow.ChainFollower;
+import dev.mallard.follow.ChainListener;
 import dev.mallard.follow.LinkFollower;
 import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.follow.UnfinalFollower;
@@ -50,7 +52,7 @@ import java.util.stream.Collectors;
  * follower of the chain, and the streams with each other chain that was {@link #connect}ed. The
  * constructor wires, {@link #start} sets going, {@link #close} stops in the opposite order.
  */
-final class RunningNode implements AutoCloseable {
+final class RunningNode implements ChainListener, AutoCloseable {
   private static final int ENTRIES_OF_A_DELIVERY_MAX = 128;
   private static final int OFFERED_MAX = 16_384;
   private static final int WORK_MAX = 8_192;
@@ -61,7 +63,7 @@ final class RunningNode implements AutoCloseable {
 
   private static final int SIGNING_MAX = 1_024;
 
-  /** One submission of a stream is under way at a time. */
+  /** One submission of a stream is in flight at a time. */
   private static final int DELIVERY_WORK_MAX = 4;
 
   private static final int IDLE_TICK_MILLIS_MAX = 1_000;
@@ -72,12 +74,12 @@ final class RunningNode implements AutoCloseable {
   private final SignatureScheme scheme;
   private final ChainConnector chain;
   private final BridgeStore store;
-  private final ChainStatus board;
+  private final ChainStatus chainStatus;
   private final StreamMemory memory;
   private final ThreadWorkers workers = new ThreadWorkers("worker", WORKER_THREADS, WORK_MAX);
   private final ThreadWorkers signing = new ThreadWorkers("signer", SIGNING_THREADS, SIGNING_MAX);
 
-  /** Reads unfinal blocks, for display; a look that finds no room is made up for by the next. */
+  /** Reads unfinal blocks, for display; the next poll makes up for one that is dropped. */
   private final ThreadWorkers display = new ThreadWorkers("unfinal", 1, 1);
 
   private final UnfinalFollower unfinal;
@@ -102,7 +104,7 @@ final class RunningNode implements AutoCloseable {
       SignatureScheme scheme,
       ChainConnector chain,
       BridgeStore store,
-      ChainStatus board,
+      ChainStatus chainStatus,
       Vertx vertx,
       NodeEnvironment environment) {
     this.config = config;
@@ -111,7 +113,7 @@ final class RunningNode implements AutoCloseable {
     this.scheme = scheme;
     this.chain = chain;
     this.store = store;
-    this.board = board;
+    this.chainStatus = chainStatus;
     MemoryBudget budget = MemoryBudget.ofThisJvm();
     this.memory = budget.streams(config.remotes().size());
     this.router =
@@ -136,12 +138,11 @@ final class RunningNode implements AutoCloseable {
     this.transport = environment.transport(network);
     router.bind(network);
     network.suggest(local);
-    this.accounts = new AccountWatch(chain, key.address(), board);
+    this.accounts = new AccountWatch(chain, key.address(), chainStatus);
     store.messages().tellReadsTo(this::onRead);
     this.unfinal = new UnfinalFollower(chain, store.messages());
-    ChainEvents events = new ChainEvents(board, accounts, this::showNewest, this::onLook);
-    this.follower = new ChainFollower(chain, config.chain().pollMillis(), events);
-    this.followerThread = new FollowerThread(chain, follower, events);
+    this.follower = new ChainFollower(chain, config.chain().pollMillis(), this);
+    this.followerThread = new FollowerThread(chain, follower, this);
   }
 
   private static Optional<Endpoint> endpoint(Registry local, BridgeAddress key) {
@@ -149,11 +150,7 @@ final class RunningNode implements AutoCloseable {
     return place.isEmpty() ? Optional.empty() : local.entry(place.getAsInt()).address();
   }
 
-  private void showNewest(ChainHeads heads) {
-    boolean _ = display.offer(() -> unfinal.read(heads));
-  }
-
-  /** Somebody reads a message: the other chain's nodes may know more of it. */
+  /** A client reads a message: the other chain's nodes may know more of it. */
   private void onRead(MessageRecord message) {
     for (ChainLink link : links) {
       if (link.isOn(message.stream())) {
@@ -162,12 +159,29 @@ final class RunningNode implements AutoCloseable {
     }
   }
 
-  private void onLook() {
-    links.forEach(link -> link.replica().facts().onLook());
-    board
-        .heads()
-        .ifPresent(heads -> ledgerWatches.forEach(watch -> watch.onLook(heads.finalized().ref())));
+  // --- on the follower's thread ---
+
+  @Override
+  public void onHeads(ChainHeads heads) {
+    chainStatus.onHeads(heads, System.currentTimeMillis());
+    boolean _ = display.offer(() -> unfinal.read(heads));
   }
+
+  @Override
+  public void onAnswered() {
+    chainStatus.onAnswered();
+    ChainHeads heads = chainStatus.heads().orElseThrow();
+    accounts.onLook(heads.latest().ref().number(), System.nanoTime() / 1_000_000L);
+    links.forEach(link -> link.replica().facts().onLook());
+    ledgerWatches.forEach(watch -> watch.onLook(heads.finalized().ref()));
+  }
+
+  @Override
+  public void onUnavailable(String reason) {
+    chainStatus.onUnavailable(reason);
+  }
+
+  // --- from start to end ---
 
   /** Sets everything going that needs no other chain. */
   void start() throws IOException {
@@ -205,7 +219,8 @@ final class RunningNode implements AutoCloseable {
             remote.inbox(),
             config.delivery().retentionBundles(),
             origin.limits(),
-            origin.outboxes());
+            origin.outboxes(),
+            Routing.ALL_TO_ALL_MAX);
     long rewoundAt = store.finalizedState().replaced(remote.id()).eventsFrom();
     LoopLimits pace = pace(config.c3b());
     network.expect(first); // who left may still have to hear from this node
@@ -240,7 +255,7 @@ final class RunningNode implements AutoCloseable {
               ? Optional.of(new CheckpointSync(replica, chain, registry))
               : Optional.empty();
       pruning = new PruningHealth(values.outgoing(), checkpoints);
-      events = new LinkEvents(replica.source(), replica.destination(), store, board, pruning);
+      events = new LinkEvents(replica.source(), replica.destination(), store, chainStatus, pruning);
     } catch (StoreException | RuntimeException e) {
       delivery.close();
       throw e;
@@ -254,7 +269,7 @@ final class RunningNode implements AutoCloseable {
             config.net().protection().named(new SigningDomain(remote.id(), remote.inbox())),
             replica,
             delivery,
-            new LinkHealth(board, config.delivery().waitSecondsMax()),
+            new LinkHealth(chainStatus, config.delivery().waitSecondsMax()),
             pruning,
             isBetweenLedgers));
     router.add(replica);
@@ -282,7 +297,7 @@ final class RunningNode implements AutoCloseable {
         .eraser()
         .ifPresent(eraser -> eraser.retain(replica.destination().stream(), hasContracts ? 1 : 0));
     boolean isLedger = !hasContracts && present.start().table().faultModel().r().isZero();
-    ledgerWatches.add(new LedgerLinkWatch(chain, replica, store, board.restores(), isLedger));
+    ledgerWatches.add(new LedgerLinkWatch(chain, replica, store, chainStatus.restores(), isLedger));
     return isLedger;
   }
 
@@ -293,8 +308,8 @@ final class RunningNode implements AutoCloseable {
   }
 
   /**
-   * Blocks from the durable cursor on may hold events that this node did not see while it was away;
-   * a new node needs none of the past, and no node those before a rewind.
+   * Blocks from the durable cursor on may hold events that this node did not see while it was
+   * offline; a new node needs none of the past, and no node those before a rewind.
    */
   private static long eventsFrom(Optional<OutboxCursor> cursor, long rewoundAt) {
     return cursor.map(read -> Math.max(read.block().number(), rewoundAt)).orElse(0L);
@@ -305,7 +320,7 @@ final class RunningNode implements AutoCloseable {
     return key;
   }
 
-  /** Asks it, so that an idle node notices too when it is away. */
+  /** Asks it, so that an idle node notices too when it is unreachable. */
   void tryKey() {
     signing.offer(key::tryOut);
   }

@@ -6,7 +6,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +23,6 @@ public final class ThreadWorkers implements Workers, AutoCloseable {
    */
   public ThreadWorkers(String name, int threads, int queueMax) {
     this.queueMax = queueMax;
-    AtomicInteger number = new AtomicInteger();
     pool =
         new ThreadPoolExecutor(
             threads,
@@ -32,11 +30,7 @@ public final class ThreadWorkers implements Workers, AutoCloseable {
             30,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(ThreadLoop.QUEUE_MAX),
-            work -> {
-              Thread thread = new Thread(work, name + "-" + number.incrementAndGet());
-              thread.setDaemon(true);
-              return thread;
-            });
+            Thread.ofPlatform().daemon().name(name + "-", 1).factory());
     pool.allowCoreThreadTimeOut(true);
   }
 

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds out what a node can't know from its files: who validates on its own chain and on those that
- * are connected to it, and where they are. Each question blocks; an IOException says what is
- * missing and what to do, and asking again may help.
+ * are connected to it, and where they are. Each request blocks; an IOException says what is missing
+ * and what to do, and asking again may help.
  */
 final class ValidatorSetLoader {
   private static final Logger LOG = LoggerFactory.getLogger(ValidatorSetLoader.class);
@@ -111,8 +111,8 @@ final class ValidatorSetLoader {
           return true;
         }
       }
-    } catch (IOException | RuntimeException away) { // an RPC may answer anything
-      LOG.debug("looking for replacements later: {}", away.getMessage());
+    } catch (IOException | RuntimeException e) { // an RPC may answer anything
+      LOG.debug("looking for replacements later: {}", e.getMessage());
     }
     return false;
   }
@@ -149,8 +149,8 @@ final class ValidatorSetLoader {
     int before = place.isPresent() ? turn : validators.size();
     try {
       duties.perform(before);
-    } catch (IOException | RuntimeException away) { // an RPC may answer anything
-      LOG.debug("the StakeRegistry is called later: {}", away.getMessage());
+    } catch (IOException | RuntimeException e) { // an RPC may answer anything
+      LOG.debug("the StakeRegistry is called later: {}", e.getMessage());
     }
     reports.proceed(before);
   }
@@ -161,19 +161,19 @@ final class ValidatorSetLoader {
       try {
         StakeTable present = registry.read().table();
         node.links().forEach(link -> link.replica().source().onRegistry(present));
-      } catch (IOException | RuntimeException away) { // an RPC may answer anything
-        LOG.debug("looking for present validators later: {}", away.getMessage());
+      } catch (IOException | RuntimeException e) { // an RPC may answer anything
+        LOG.debug("looking for present validators later: {}", e.getMessage());
       }
     }
   }
 
-  /** Looks up where newcomers of this chain are, who have told nobody yet. */
+  /** Looks up where new validators of this chain are that have announced no address yet. */
   void findPeers(RunningNode node) {
     if (node.network().isSought(config.chain().id())) {
       try {
         node.network().suggest(registry.read());
-      } catch (IOException | RuntimeException away) { // an RPC may answer anything
-        LOG.debug("looking for peers later: {}", away.getMessage());
+      } catch (IOException | RuntimeException e) { // an RPC may answer anything
+        LOG.debug("looking for peers later: {}", e.getMessage());
       }
     }
   }
@@ -185,8 +185,8 @@ final class ValidatorSetLoader {
         node.network()
             .suggest(
                 ContractServices.installed().remoteRegistry(remote.id(), remote.registry().get()));
-      } catch (IOException | RuntimeException away) { // an RPC may answer anything
-        LOG.debug("chain {}: looking for peers later: {}", remote.id(), away.getMessage());
+      } catch (IOException | RuntimeException e) { // an RPC may answer anything
+        LOG.debug("chain {}: looking for peers later: {}", remote.id(), e.getMessage());
       }
     }
   }

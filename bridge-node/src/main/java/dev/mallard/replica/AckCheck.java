@@ -24,11 +24,11 @@ final class AckCheck {
   /** The newest of each replica; as many as validate, since only theirs are kept. */
   private final Map<ReplicaId, SignedAck> verified = new ConcurrentHashMap<>();
 
-  AckCheck(SignerCheck signers, AckDigest digests, Workers workers, PeerTransport peers) {
+  AckCheck(SignerCheck signers, AckDigest digests, ReplicaPorts ports) {
     this.signers = signers;
     this.digests = digests;
-    this.workers = workers;
-    this.peers = peers;
+    this.workers = ports.workers();
+    this.peers = ports.peers();
   }
 
   /** Whether the ack was taken; then the verdict follows, perhaps at once. */

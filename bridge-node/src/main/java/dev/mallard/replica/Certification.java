@@ -8,7 +8,6 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.certify.AttestationDigest;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.CertificateCheck;
-import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.certify.Certifier;
 import dev.mallard.certify.CertifyEffect;
 import dev.mallard.certify.CertifyInput;
@@ -20,7 +19,6 @@ import dev.mallard.limit.LogThrottle;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.wire.PeerMessage;
@@ -50,8 +48,8 @@ final class Certification {
 
   private final LogThrottle<ReplicaId> disagreements = new LogThrottle<>();
 
-  private StreamLoop loop;
-  private CertifiedSink certified;
+  private final StreamLoop loop;
+  private final CertifiedSink certified;
   private volatile long quacked;
 
   /** Takes certified bundles in order. */
@@ -60,29 +58,25 @@ final class Certification {
     void onCertified(CertifiedBundle bundle, boolean isNew);
   }
 
+  /** {@code durablyQuacked}: no bundle up to it needs a certificate. */
   Certification(
-      StreamId stream,
-      Certifier certifier,
-      BridgeSigner key,
-      AttestationDigest digests,
-      SignerCheck signers,
-      CertificateVerifier certificates,
-      PeerTransport peers,
-      Journal journal,
-      Workers workers,
-      Workers signing,
+      ReplicaValues values,
+      ReplicaPorts ports,
+      StateMachines machines,
       StreamLoop loop,
+      long durablyQuacked,
+      SignerCheck signers,
       CertifiedSink certified) {
-    this.stream = stream;
-    this.certifier = certifier;
-    this.key = key;
-    this.digests = digests;
+    this.stream = values.outgoing();
+    this.key = ports.key();
+    this.peers = ports.peers();
+    this.workers = ports.workers();
+    this.signing = ports.signing();
+    this.digests = machines.outgoingDigest(values);
+    this.certifier = machines.certifier(values, durablyQuacked, machines.routing(values, peers));
+    this.certificates = new CertificateCheck(machines.localVerifier(values, ports.scheme()));
+    this.evidence = new StreamJournal(ports.journal(), loop);
     this.signers = signers;
-    this.certificates = new CertificateCheck(certificates);
-    this.peers = peers;
-    this.evidence = new StreamJournal(journal, loop);
-    this.workers = workers;
-    this.signing = signing;
     this.loop = loop;
     this.certified = certified;
   }
@@ -128,7 +122,7 @@ final class Certification {
     return signers.isSignedBy(signer.key(), digests.of(signed.attestation()), signed.signature());
   }
 
-  /** Peers repeat what finds no room, so it may be dropped; {@code done} runs in any case. */
+  /** Peers repeat it, so it may be dropped under backpressure; {@code done} runs in any case. */
   private boolean check(
       ReplicaId peer, Supplier<Optional<CertifyInput>> verified, PeerFault fault, Runnable done) {
     return workers.offer(
@@ -221,8 +215,8 @@ final class Certification {
   }
 
   /**
-   * Signs as soon as whoever holds the key is there; until then each call takes longer than the
-   * last. What is quacked meanwhile needs no signature any more, so the windows bound what waits.
+   * Signs as soon as the signer is reachable; until then each call takes longer than the last. What
+   * is quacked meanwhile no longer needs a signature, so the windows bound what waits.
    */
   private void sign(Attestation attestation) {
     signing.post(

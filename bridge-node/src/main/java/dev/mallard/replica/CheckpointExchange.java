@@ -52,13 +52,9 @@ final class CheckpointExchange {
       ReplicaId peer, BundleHeader header, Certificate certificate, Optional<EpochStart> next) {}
 
   CheckpointExchange(
-      StreamId outgoing,
-      Topology topology,
-      ReplicaPorts ports,
-      StreamLoop loop,
-      CertificateVerifier verifier) {
-    this.outgoing = outgoing;
-    this.topology = topology;
+      ReplicaValues values, ReplicaPorts ports, StreamLoop loop, CertificateVerifier verifier) {
+    this.outgoing = values.outgoing();
+    this.topology = values.topology();
     this.ports = ports;
     this.loop = loop;
     this.verifier = verifier;

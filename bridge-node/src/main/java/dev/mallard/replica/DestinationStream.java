@@ -7,9 +7,11 @@ import dev.mallard.c3b.StreamReceiver;
 import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.c3b.stream.OfferedBundle;
+import dev.mallard.certify.AttestationDigest;
 import dev.mallard.certify.BundleVerdict;
 import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.certify.SignedAttestation;
+import dev.mallard.certify.SignerCheck;
 import dev.mallard.chain.InboxState;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.BelievedTable;
@@ -20,6 +22,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageStage;
 import dev.mallard.store.journal.Journal;
+import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.wire.PeerMessage;
 import java.util.List;
@@ -64,48 +67,43 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   private volatile DestinationStatus status;
   private long statusDueAt = Long.MIN_VALUE;
 
-  /** Everything a destination side is wired to; {@code core} holds what the disk remembered. */
+  /** Builds its parts, with the bundles that the disk has {@code held}. */
   DestinationStream(
-      StreamId stream,
-      StreamLoop loop,
-      StreamReceiver core,
-      CertificateVerifier verifier,
-      AckSigner acks,
-      RouteWatch routes,
-      DeliveryRunner delivery,
-      Renewal renewal,
-      PeerTransport peers,
-      Journal journal,
-      MessageIndex index,
-      Workers workers,
-      Workers signing,
-      Topology topology,
-      EpochTransitions epochs,
-      InboxCheck inbox,
-      SharedBytes.Account memory,
-      int retentionBundles) {
-    this.stream = stream;
-    this.loop = loop;
-    this.core = core;
-    this.verifier = verifier;
-    this.acks = acks;
-    this.routes = routes;
-    this.delivery = delivery;
-    this.renewal = renewal;
-    this.peers = peers;
-    this.journal = journal;
+      ReplicaValues values, ReplicaPorts ports, StateMachines machines, RecoveredDestination held) {
+    this.stream = values.incoming();
+    this.topology = values.topology();
+    this.peers = ports.peers();
+    this.journal = ports.journal();
+    this.index = ports.index();
+    this.workers = ports.workers();
+    this.signing = ports.signing();
+    this.loop = ports.loops().create("in-" + stream);
+    this.core = machines.receiver(values, held);
+    this.verifier = machines.verifier(values, ports.scheme());
+    this.acks =
+        new AckSigner(stream, topology.locals(), machines.ackDigest(stream.source()), ports.key());
+    this.routes = new RouteWatch(topology::remoteTable, values, peers);
+    AttestationDigest digests = machines.incomingDigest(values);
+    SignerCheck signers = new SignerCheck(ports.scheme());
+    this.renewal = new Renewal(stream, topology.remotes(), digests, signers, peers, workers, loop);
+    this.delivery =
+        new DeliveryRunner(
+            stream,
+            loop,
+            machines.plan(values, core.held(), core.highest()),
+            values.delivery(),
+            renewal,
+            ports.submitter(),
+            journal,
+            ports.deliveryWorkers());
     this.disk = new StreamJournal(journal, loop);
     this.broadcasts = new Broadcasts(stream, peers, journal, workers, loop);
-    this.index = index;
-    this.workers = workers;
-    this.signing = signing;
-    this.topology = topology;
-    this.epochs = epochs;
-    this.inbox = inbox;
-    this.memory = memory;
+    this.epochs = new EpochTransitions(stream, topology.remotes(), ports);
+    this.inbox = new InboxCheck(held.held());
+    this.memory = ports.memory().incoming().open();
     this.tables = new TableWatch(topology);
     this.watch = new PeerWatch(topology, peers);
-    this.retentionBundles = Math.max(1, retentionBundles); // the last one is a checkpoint
+    this.retentionBundles = Math.max(1, values.retentionBundles()); // the last one is a checkpoint
     this.server = new BundleServer(stream, loop, peers, journal::readInbound);
     this.status = snapshot();
   }
@@ -134,8 +132,8 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
 
   /**
    * While the disk is behind or memory is short, the bundle itself is passed over; it comes again
-   * ([LOSS-1], [GC-2]). Room is left for what is read of the chain, or a busy stream could keep all
-   * others from it.
+   * ([LOSS-1], [GC-2]). Capacity is left for what is read of the chain, or a busy stream could keep
+   * all others from it.
    */
   boolean onBundle(ReplicaId from, PeerMessage.BundleMessage message, Runnable done) {
     return loop.offer(
@@ -193,8 +191,8 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   }
 
   /** The local Inbox verifies by this table now: its word counts. */
-  public void onInboxEpoch(BelievedTable believed) {
-    loop.post(() -> onEpoch(believed.start(), epochs.onChain(believed)));
+  public void onInboxEpoch(BelievedTable trusted) {
+    loop.post(() -> onEpoch(trusted.start(), epochs.onChain(trusted)));
   }
 
   // --- on the loop ---
@@ -288,8 +286,8 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
   }
 
   /**
-   * A bundle that waited for too long; nobody is to blame. If those who are believed now have yet
-   * to certify it, it comes again ([LOSS-1]).
+   * A bundle that waited for too long; no peer is at fault. If the trusted validators have yet to
+   * certify it, it comes again ([LOSS-1]).
    */
   private void renew(Effect.VerifyBundle verify) {
     OfferedBundle old = verify.bundle();
@@ -435,7 +433,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Driven
     return "";
   }
 
-  /** The state machine, for whoever checks it; on the loop only. */
+  /** The state machine, for the simulator's checks; on the loop only. */
   public StreamReceiver core() {
     return core;
   }

@@ -1,7 +1,6 @@
 package dev.mallard.replica;
 
 import dev.mallard.certify.SignerAwayException;
-import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.EpochTables;
@@ -12,24 +11,21 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes up who certifies a stream from some bundle on, and makes newcomers peers. Any thread. */
+/** Adopts the validator sets that certify a stream, and makes new validators peers. Any thread. */
 final class EpochTransitions {
   private static final Logger LOG = LoggerFactory.getLogger(EpochTransitions.class);
 
   private final StreamId stream;
   private final EpochTables tables;
-  private final PeerTransport peers;
-  private final Workers signing;
+  private final ReplicaPorts ports;
 
   /**
    * @param tables of the stream's source
-   * @param signing newcomers are greeted with a signature each
    */
-  EpochTransitions(StreamId stream, EpochTables tables, PeerTransport peers, Workers signing) {
+  EpochTransitions(StreamId stream, EpochTables tables, ReplicaPorts ports) {
     this.stream = stream;
     this.tables = tables;
-    this.peers = peers;
-    this.signing = signing;
+    this.ports = ports;
   }
 
   /** The stream itself says so; whether that was news. */
@@ -38,8 +34,8 @@ final class EpochTransitions {
   }
 
   /** The local chain says so; whether that was news. */
-  boolean onChain(BelievedTable believed) {
-    return told(believed.start(), tables.settle(believed));
+  boolean onChain(BelievedTable trusted) {
+    return told(trusted.start(), tables.settle(trusted));
   }
 
   /** The own chain's registry names them, and the stream has yet to come to that. */
@@ -50,7 +46,7 @@ final class EpochTransitions {
     }
   }
 
-  /** Up to a bundle nobody asks any more who certified it. */
+  /** The validator sets of the bundles up to this one are no longer needed. */
   void onSettled(long bundle, StreamJournal disk) {
     tables
         .onSettled(bundle)
@@ -67,15 +63,18 @@ final class EpochTransitions {
     return isNews;
   }
 
+  /** Each newcomer is greeted with a signature. */
   private void greet(EpochStart next) {
-    signing.post(
-        () -> {
-          try {
-            peers.expect(next.table());
-          } catch (SignerAwayException away) {
-            greet(next);
-          }
-        },
-        () -> LOG.error("stream {}: newcomers of {} are not greeted", stream, next.table()));
+    ports
+        .signing()
+        .post(
+            () -> {
+              try {
+                ports.peers().expect(next.table());
+              } catch (SignerAwayException away) {
+                greet(next);
+              }
+            },
+            () -> LOG.error("stream {}: newcomers of {} are not greeted", stream, next.table()));
   }
 }

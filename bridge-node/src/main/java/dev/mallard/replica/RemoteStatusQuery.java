@@ -24,9 +24,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The half of a message's life that only the other chain knows: asked of its nodes when somebody
- * reads the message, and told to them. Believed is what replicas with r + 1 stake say alike, for
- * one of them is correct; so a liar can do no more than be silent. For people only. Any thread.
+ * The half of a message's life that only the other chain knows: requested from its nodes when a
+ * client reads the message, and served to them. A response is accepted once replicas with r + 1
+ * stake agree, because one of them is correct; so a Byzantine replica can only stay silent. For
+ * display only. Any thread.
  */
 public final class RemoteStatusQuery {
   /** Questions that wait for their answers; the newest ([G-4]). */
@@ -39,9 +40,9 @@ public final class RemoteStatusQuery {
   static final int ANSWERED_PER_SECOND_MAX = 2 * ASKED_PER_SECOND_MAX;
 
   /** Who has not answered is asked again after this long, then later and later. */
-  static final int PATIENCE_MILLIS = 2_000;
+  static final int TIMEOUT_MILLIS = 2_000;
 
-  static final int PATIENCE_MILLIS_MAX = 30_000;
+  static final int TIMEOUT_MILLIS_MAX = 30_000;
 
   /** Answered ones of which is remembered when to ask again; the newest ([G-4]). */
   private static final int ANSWERED_MAX = 1_024;
@@ -84,7 +85,7 @@ public final class RemoteStatusQuery {
     private final Map<ReplicaId, List<EntryFact>> answers = new HashMap<>();
     private long readAtMillis;
     private long againAtMillis = Long.MIN_VALUE;
-    private int patienceMillis = PATIENCE_MILLIS;
+    private int timeoutMillis = TIMEOUT_MILLIS;
   }
 
   /** {@code clockMillis} never goes back. */
@@ -103,7 +104,7 @@ public final class RemoteStatusQuery {
 
   // --- what we want to know ---
 
-  /** Somebody reads a message of these two chains; asks if there can be more to know. */
+  /** A client reads a message of these two chains; asks if there can be more to know. */
   public void onRead(MessageRecord message) {
     if (isMoreToKnow(message)) {
       ask(onWanted(new MessageId(message.stream(), message.index())));
@@ -124,7 +125,7 @@ public final class RemoteStatusQuery {
                 && !fate.has(MessageStage.RECEIPT));
   }
 
-  /** Asks again what has no answer yet, for somebody may follow the message. Now and then. */
+  /** Asks again what has no answer yet, because a client may follow the message. Now and then. */
   public void onLook() {
     ask(due());
   }
@@ -143,7 +144,7 @@ public final class RemoteStatusQuery {
     Asked asked = before == null ? open.getOrDefault(message, new Asked()) : before;
     asked.readAtMillis = now;
     if (before == null) {
-      asked.patienceMillis = PATIENCE_MILLIS;
+      asked.timeoutMillis = TIMEOUT_MILLIS;
     }
     List<ReplicaId> replicas = toAsk(asked, now);
     if (!replicas.isEmpty()) {
@@ -166,12 +167,12 @@ public final class RemoteStatusQuery {
     if (now < asked.againAtMillis || !isWithin(topology.self(), ASKED_PER_SECOND_MAX, now)) {
       return List.of();
     }
-    asked.againAtMillis = now + asked.patienceMillis;
-    asked.patienceMillis = Math.min(2 * asked.patienceMillis, PATIENCE_MILLIS_MAX);
+    asked.againAtMillis = now + asked.timeoutMillis;
+    asked.timeoutMillis = Math.min(2 * asked.timeoutMillis, TIMEOUT_MILLIS_MAX);
     return topology.remoteTable().replicas();
   }
 
-  /** What nobody has asked, or asks no more, is passed over. Never leaves work behind. */
+  /** A response to no open request is ignored. Never leaves work behind. */
   synchronized boolean onAnswer(ReplicaId from, PeerMessage.FactMessage told) {
     MessageId message = new MessageId(told.stream(), told.index());
     List<MessageStage> stages =
@@ -179,7 +180,7 @@ public final class RemoteStatusQuery {
     Asked asked = open.get(message);
     if (asked != null && isSensible(told.facts(), stages)) {
       asked.answers.put(from, told.facts());
-      if (isBelieved(told.facts(), asked)) {
+      if (isCorroborated(told.facts(), asked)) {
         asked.answers.clear();
         open.remove(message);
         answered.put(message, asked);
@@ -206,7 +207,7 @@ public final class RemoteStatusQuery {
     return Math.max(fact.seconds(), seconds) <= SECONDS_MAX;
   }
 
-  private boolean isBelieved(List<EntryFact> facts, Asked asked) {
+  private boolean isCorroborated(List<EntryFact> facts, Asked asked) {
     StakeTable table = topology.remoteTable();
     StakeTally tally = new StakeTally(table);
     asked.answers.forEach((replica, said) -> {
@@ -234,7 +235,7 @@ public final class RemoteStatusQuery {
         peers.send(from, new PeerMessage.FactMessage(asked.stream(), asked.index(), facts));
       }
     } catch (StoreException unreadable) {
-      // REST says so where somebody can mend it; over there others answer
+      // REST reports it to the operator; the peer gets its response from other replicas
     }
   }
 

@@ -3,13 +3,10 @@ package dev.mallard.replica;
 import dev.mallard.c3b.Effect;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.certify.AttestationDigest;
-import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.limit.LogThrottle;
-import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.journal.Journal;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.wire.PeerMessage;
 import java.util.Map;
@@ -18,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signs for the destination once more what validators had certified whom nobody believes any more
- * ([EPOCH-8]). What was sent stays true in every later epoch. On workers.
+ * Signs for the destination once more what an expired validator set had certified ([EPOCH-8]). What
+ * was sent stays true in every later epoch. On workers.
  */
 final class RenewalServer {
   private static final Logger LOG = LoggerFactory.getLogger(RenewalServer.class);
@@ -28,27 +25,15 @@ final class RenewalServer {
   private static final int REMEMBERED_MAX = 256;
 
   private final StreamId stream;
-  private final Journal journal;
   private final AttestationDigest digests;
-  private final BridgeSigner key;
-  private final Workers signing;
-  private final PeerTransport peers;
+  private final ReplicaPorts ports;
   private final Map<Attestation, SignedAttestation> signed = new ConcurrentHashMap<>();
   private final LogThrottle<StreamId> unread = new LogThrottle<>();
 
-  RenewalServer(
-      StreamId stream,
-      Journal journal,
-      AttestationDigest digests,
-      BridgeSigner key,
-      Workers signing,
-      PeerTransport peers) {
+  RenewalServer(StreamId stream, AttestationDigest digests, ReplicaPorts ports) {
     this.stream = stream;
-    this.journal = journal;
     this.digests = digests;
-    this.key = key;
-    this.signing = signing;
-    this.peers = peers;
+    this.ports = ports;
   }
 
   /**
@@ -57,7 +42,8 @@ final class RenewalServer {
    */
   void serve(Effect.AttestAgain asked, long nowMillis) {
     try {
-      journal
+      ports
+          .journal()
           .readAttested(stream, asked.sequence())
           .filter(said -> asked.epoch().compareTo(said.epoch()) >= 0)
           .ifPresent(said -> answer(asked.peer(), said.in(asked.epoch())));
@@ -75,16 +61,19 @@ final class RenewalServer {
   private void answer(ReplicaId peer, Attestation said) {
     SignedAttestation known = signed.get(said);
     if (known != null) {
-      peers.send(peer, new PeerMessage.AttestationMessage(known));
+      ports.peers().send(peer, new PeerMessage.AttestationMessage(known));
       return;
     }
-    signing.offer(() -> {
-      SignedAttestation made = new SignedAttestation(said, key.sign(digests.text(said)));
-      if (signed.size() >= REMEMBERED_MAX) {
-        signed.clear();
-      }
-      signed.put(said, made);
-      peers.send(peer, new PeerMessage.AttestationMessage(made));
-    });
+    ports
+        .signing()
+        .offer(() -> {
+          SignedAttestation made =
+              new SignedAttestation(said, ports.key().sign(digests.text(said)));
+          if (signed.size() >= REMEMBERED_MAX) {
+            signed.clear();
+          }
+          signed.put(said, made);
+          ports.peers().send(peer, new PeerMessage.AttestationMessage(made));
+        });
   }
 }

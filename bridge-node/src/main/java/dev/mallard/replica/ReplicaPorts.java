@@ -31,32 +31,4 @@ public record ReplicaPorts(
     BridgeSigner key,
     SignerRecovery scheme,
     Runnable wakeReader,
-    StreamMemory memory) {
-  /** For a pair of streams that shares no memory with others. */
-  public ReplicaPorts(
-      StreamLoop.Factory loops,
-      Workers workers,
-      Workers signing,
-      Workers deliveryWorkers,
-      PeerTransport peers,
-      Journal journal,
-      MessageIndex index,
-      DeliverySubmitter submitter,
-      BridgeSigner key,
-      SignerRecovery scheme,
-      Runnable wakeReader) {
-    this(
-        loops,
-        workers,
-        signing,
-        deliveryWorkers,
-        peers,
-        journal,
-        index,
-        submitter,
-        key,
-        scheme,
-        wakeReader,
-        StreamMemory.unshared());
-  }
-}
+    StreamMemory memory) {}

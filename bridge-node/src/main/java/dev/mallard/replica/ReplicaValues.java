@@ -1,7 +1,6 @@
 package dev.mallard.replica;
 
 import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.certify.Routing;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.deliver.DeliveryLimits;
@@ -30,47 +29,6 @@ public record ReplicaValues(
     BundleLimits bundleLimits,
     Optional<NamedOutboxes> outboxes,
     int allToAllMax) {
-  /** With collectors where a node uses them. */
-  public ReplicaValues(
-      Topology topology,
-      C3bParameters c3b,
-      DeliveryLimits delivery,
-      BridgeAddress localInbox,
-      BridgeAddress remoteInbox,
-      int retentionBundles,
-      BundleLimits bundleLimits,
-      Optional<NamedOutboxes> outboxes) {
-    this(
-        topology,
-        c3b,
-        delivery,
-        localInbox,
-        remoteInbox,
-        retentionBundles,
-        bundleLimits,
-        outboxes,
-        Routing.ALL_TO_ALL_MAX);
-  }
-
-  /** With the bundle limits and the signing domain of protocol version 1. */
-  public ReplicaValues(
-      Topology topology,
-      C3bParameters c3b,
-      DeliveryLimits delivery,
-      BridgeAddress localInbox,
-      BridgeAddress remoteInbox,
-      int retentionBundles) {
-    this(
-        topology,
-        c3b,
-        delivery,
-        localInbox,
-        remoteInbox,
-        retentionBundles,
-        BundleLimits.V1,
-        Optional.empty());
-  }
-
   /** From the local chain to the other one. */
   public StreamId outgoing() {
     return new StreamId(topology.localTable().rsm(), topology.remoteTable().rsm());

@@ -1,6 +1,7 @@
 package dev.mallard.replica;
 
 import dev.mallard.bundle.BuiltBundle;
+import dev.mallard.bundle.BundleBuilder;
 import dev.mallard.c3b.Effect;
 import dev.mallard.c3b.Input;
 import dev.mallard.c3b.StreamSender;
@@ -9,18 +10,17 @@ import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.c3b.stream.EncodedEntries;
 import dev.mallard.c3b.stream.OfferedBundle;
+import dev.mallard.certify.SignerCheck;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.net.PeerTransport;
+import dev.mallard.stake.Epoch;
 import dev.mallard.stake.EpochStart;
-import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageStage;
-import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.wire.PeerMessage;
@@ -49,16 +49,13 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private final AckCheck ackCheck;
   private final QuackExchange quacks;
   private final RouteWatch routes;
+  private final ReplicaPorts ports;
   private final PeerTransport peers;
-  private final Journal journal;
   private final StreamJournal disk;
-  private final MessageIndex index;
   private final EpochTransitions epochs;
-  private final EpochTables locals;
+  private final Topology topology;
   private final TableWatch tables;
   private final PeerWatch watch;
-  private final Runnable wakeReader;
-  private final Workers workers;
   private final BundleServer server;
 
   /** Bundles beyond the quack frontier: which entries a number stands for. */
@@ -67,7 +64,6 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private final SendWindow window;
   private final RenewalServer renewals;
 
-  private final EpochTables remotes;
   private final Retreat retreat = new Retreat();
   private volatile OptionalLong withdrawnTo = OptionalLong.empty();
   private volatile long quacked;
@@ -80,52 +76,38 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   /** A bundle that the other side may not hold yet. */
   private record Unquacked(BundleHeader header, int bytes) {}
 
-  /** Everything a source side is wired to; {@code core} starts at the durable quack frontier. */
+  /** Builds its parts, at the durable quack frontier of {@code recovered}. */
   SourceStream(
-      StreamId stream,
-      StreamLoop loop,
-      StreamSender core,
-      BundleIntake intake,
-      CertificationFactory certification,
-      AckCheck ackCheck,
-      QuackExchange quacks,
-      RouteWatch routes,
-      PeerTransport peers,
-      Journal journal,
-      MessageIndex index,
-      Topology topology,
-      EpochTransitions epochs,
-      RenewalServer renewals,
-      SendWindow window,
-      Workers workers,
-      Runnable wakeReader) {
-    this.stream = stream;
-    this.loop = loop;
-    this.core = core;
-    this.intake = intake;
-    this.ackCheck = ackCheck;
-    this.quacks = quacks;
-    this.routes = routes;
-    this.peers = peers;
-    this.journal = journal;
-    this.disk = new StreamJournal(journal, loop);
-    this.index = index;
-    this.epochs = epochs;
-    this.locals = topology.locals();
-    this.remotes = topology.remotes();
-    this.renewals = renewals;
+      ReplicaValues values, ReplicaPorts ports, StateMachines machines, RecoveredSource recovered) {
+    this.stream = values.outgoing();
+    this.topology = values.topology();
+    this.ports = ports;
+    this.peers = ports.peers();
+    this.loop = ports.loops().create("out-" + stream);
+    this.core = machines.sender(values, recovered.quacked());
+    Epoch epoch = topology.locals().at(recovered.lastSequence() + 1).epoch();
+    BundleBuilder builder =
+        new BundleBuilder(stream, epoch, values.bundleLimits(), machines.accumulator());
+    this.intake = new BundleIntake(stream, builder, values.c3b().windowBundles(), recovered);
+    SignerCheck signers = new SignerCheck(ports.scheme());
+    this.certification =
+        new Certification(
+            values, ports, machines, loop, recovered.quacked(), signers, this::onCertified);
+    this.ackCheck = new AckCheck(signers, machines.ackDigest(stream.source()), ports);
+    this.quacks = new QuackExchange(stream, topology, machines.ackDigest(stream.source()), ports);
+    this.routes = new RouteWatch(topology::localTable, values, peers);
+    this.disk = new StreamJournal(ports.journal(), loop);
+    this.epochs = new EpochTransitions(stream, topology.locals(), ports);
+    this.renewals = new RenewalServer(stream, machines.outgoingDigest(values), ports);
     this.tables = new TableWatch(topology);
     this.watch = new PeerWatch(topology, peers);
-    this.window = window;
-    this.wakeReader = wakeReader;
-    this.workers = workers;
-    this.server = new BundleServer(stream, loop, peers, journal::readOutbound);
-    this.certification = certification.create(this::onCertified);
+    this.window = new SendWindow(values.c3b().windowBytes(), ports.memory().outgoing().open());
+    this.server = new BundleServer(stream, loop, peers, ports.journal()::readOutbound);
     this.quacked = core.quacked();
     this.status = snapshot();
   }
 
-  /** Starts the loop and takes up what the disk remembered as unquacked ([CATCH-1]). */
+  /** Starts the loop and resumes what the disk remembered as unquacked ([CATCH-1]). */
   public void start(RecoveredSource recovered) {
     loop.post(() -> {
       for (RecoveredSource.Outbound bundle : recovered.outbound()) {
@@ -151,7 +133,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     return halted.isEmpty()
         && window.isOpen()
         && intake.hasRoom(quacked)
-        && journal.hasRoom(BundleIntake.COMMIT_BYTES_MAX);
+        && ports.journal().hasRoom(BundleIntake.COMMIT_BYTES_MAX);
   }
 
   /**
@@ -210,7 +192,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
               new Input.AckArrived(
                   replica, ack.cumulative(), message.phi(), message.crossing(), ack);
           if (!passed || !loop.offer(() -> onAck(arrived), done)) {
-            done.run(); // a peer says it again: what finds no room may be dropped
+            done.run(); // a peer says it again: it may be dropped under backpressure
           }
         });
   }
@@ -233,12 +215,12 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     quacks.onAcksWithdrawn();
   }
 
-  /** A remote peer misses what nobody there has any more. */
+  /** A remote peer misses bundles that no replica of its chain still has. */
   boolean onFetch(ReplicaId replica, long from, int count, Runnable done) {
     return loop.offer(() -> step(new Input.FetchAsked(replica, from, count)), done);
   }
 
-  /** A remote peer's chain believes those no more who certified a bundle. */
+  /** A remote peer's chain no longer trusts the validators that certified a bundle. */
   boolean onRenewal(ReplicaId replica, PeerMessage.RenewMessage asked, Runnable done) {
     return loop.offer(
         () -> step(new Input.RenewalAsked(replica, asked.epoch(), asked.sequence())), done);
@@ -268,18 +250,16 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     BundleIntake.Built built = intake.build(progress);
     window.onBuilt(progress);
     if (isReaderPaused) {
-      wakeReader.run();
+      ports.wakeReader().run();
     }
     long wall = loop.wallMillis();
     for (BuiltBundle bundle : built.bundles()) {
       BundleHeader header = bundle.header();
       bundle.nextEpoch().ifPresent(epochs::onStream);
-      index.onEntries(
-          stream,
-          header.sequence(),
-          header.epoch().number(),
-          bundle.entries(),
-          bundle.transactions());
+      long epoch = header.epoch().number();
+      ports
+          .index()
+          .onEntries(stream, header.sequence(), epoch, bundle.entries(), bundle.transactions());
       stage(header, MessageStage.SENT, 1000 * bundle.block().timestampSeconds());
       stage(header, MessageStage.FINALIZED, wall);
       if (header.sequence() > core.quacked()) {
@@ -297,7 +277,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private void adopt(Checkpoint checkpoint, OutboxCursor cursor) {
     BundleHeader header = checkpoint.header();
     EpochStart start = new EpochStart(checkpoint.validators(), header.sequence() + 1);
-    int order = start.table().epoch().compareTo(locals.at(start.bundle()).epoch());
+    int order = start.table().epoch().compareTo(topology.locals().at(start.bundle()).epoch());
     if (order < 0) {
       throw new IllegalStateException("checkpoint " + header + " is of an epoch that had ended");
     }
@@ -344,8 +324,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     routes.look().ifPresent(changed -> core.step(nowMillis, changed, this::carryOut));
     core.step(nowMillis, new Input.Tick(), this::carryOut);
     certification.onTick();
-    StakeTable remote = remotes.newest();
-    if (withdrawnTo.isEmpty() && remotes.isBelieved(remote.epoch())) {
+    StakeTable remote = topology.remoteTable();
+    if (withdrawnTo.isEmpty() && topology.remotes().isBelieved(remote.epoch())) {
       withdrawnTo = retreat.look(remote, quacked, nowMillis);
     }
     if (nowMillis >= statusDueAt || isIdle()) {
@@ -366,8 +346,9 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
           peers.send(
               announce.receiver(),
               new PeerMessage.AnnounceMessage(stream, announce.top(), announce.quacked()));
-      case Effect.ServeBundles serve -> workers.offer(() -> server.serve(serve));
-      case Effect.AttestAgain asked -> workers.offer(() -> renewals.serve(asked, loop.nowMillis()));
+      case Effect.ServeBundles serve -> ports.workers().offer(() -> server.serve(serve));
+      case Effect.AttestAgain asked ->
+          ports.workers().offer(() -> renewals.serve(asked, loop.nowMillis()));
       case Effect.QuackAdvanced quack -> onQuacked(quack.quacked(), quack.proofs());
       case Effect.ShareQuack quack -> quacks.share(quack);
       case Effect.BundleQuacked quacked -> {
@@ -415,11 +396,11 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     certification.onQuacked(frontier);
     disk.commitNewest(List.of(new StoreWrite.QuackFrontier(stream, frontier, proofs)));
     epochs.onSettled(frontier, disk);
-    wakeReader.run();
+    ports.wakeReader().run();
   }
 
   private void stage(BundleHeader header, MessageStage stage, long wallMillis) {
-    index.onStage(stream, header.firstIndex(), header.lastIndex(), stage, wallMillis);
+    ports.index().onStage(stream, header.firstIndex(), header.lastIndex(), stage, wallMillis);
   }
 
   @Override
@@ -482,14 +463,8 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     loop.close();
   }
 
-  /** The state machine, for whoever checks it; on the loop only. */
+  /** The state machine, for the simulator's checks; on the loop only. */
   public StreamSender core() {
     return core;
-  }
-
-  /** Makes the certification of the stream. */
-  interface CertificationFactory {
-    /** Certified bundles go to {@code sink}, on the loop. */
-    Certification create(Certification.CertifiedSink sink);
   }
 }

@@ -84,5 +84,15 @@ public record NodeStatus(
     public Health(String component, boolean ok, String detail, String remedy) {
       this(component, ok, detail, remedy, false);
     }
+
+    /** A check that passes. */
+    public static Health passing(String component, String detail) {
+      return new Health(component, true, detail, "");
+    }
+
+    /** A check that fails. */
+    public static Health failing(String component, String detail, String remedy) {
+      return new Health(component, false, detail, remedy);
+    }
   }
 }

@@ -1,12 +1,7 @@
 package dev.mallard.store;
 
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.BundleHeader;
-import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.IndexColumns;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.RocksMessageIndex;
@@ -14,14 +9,11 @@ import dev.mallard.store.journal.CommitQueue;
 import dev.mallard.store.journal.ConflictingWriteException;
 import dev.mallard.store.journal.FinalizedState;
 import dev.mallard.store.journal.GroupCommit;
-import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.JournalColumns;
 import dev.mallard.store.journal.PayloadEraser;
-import dev.mallard.store.journal.RecoveredDestination;
-import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreIdentity;
-import dev.mallard.store.journal.StoreRecovery;
 import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.journal.StoredJournal;
 import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.RecordStore;
 import dev.mallard.store.kv.StoreDatabase;
@@ -44,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * future of {@link #commit} has completed is there after any crash. A folder that is not this
  * replica's, or damaged, is refused and left as it is.
  */
-public final class BridgeStore implements Journal, AutoCloseable {
+public final class BridgeStore extends StoredJournal implements AutoCloseable {
   /** All column families of the database. */
   public static final List<Family> FAMILIES =
       List.of(
@@ -69,7 +61,6 @@ public final class BridgeStore implements Journal, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BridgeStore.class);
 
   private final StoreDatabase database;
-  private final StoreRecovery recovery;
   private final GroupCommit journal;
   private final RocksMessageIndex messages;
   private final StoreMetrics metrics;
@@ -84,7 +75,6 @@ public final class BridgeStore implements Journal, AutoCloseable {
       Map<RsmId, BridgeAddress> tokenBridges)
       throws StoreException {
     this.database = database;
-    this.recovery = new StoreRecovery(database);
     this.metrics = new StoreMetrics();
     this.messages = new RocksMessageIndex(database, limits, metrics, tokenBridges);
     this.journal = new GroupCommit(journalDisk, identity, limits, metrics);
@@ -99,7 +89,7 @@ public final class BridgeStore implements Journal, AutoCloseable {
    */
   public static BridgeStore open(Path folder, StoreIdentity identity, StoreLimits limits)
       throws StoreException {
-    return open(folder, identity, limits, UnaryOperator.identity(), Map.of());
+    return open(folder, identity, limits, UnaryOperator.identity(), Map.of(), Map.of());
   }
 
   /**
@@ -109,21 +99,8 @@ public final class BridgeStore implements Journal, AutoCloseable {
    *     are slower or less faithful than the one at hand
    * @param tokenBridges the chains' TokenBridges, so far as they are known: transfers of tokens are
    *     found by account
-   */
-  public static BridgeStore open(
-      Path folder,
-      StoreIdentity identity,
-      StoreLimits limits,
-      UnaryOperator<RecordStore> journalDisk,
-      Map<RsmId, BridgeAddress> tokenBridges)
-      throws StoreException {
-    return open(folder, identity, limits, journalDisk, tokenBridges, Map.of());
-  }
-
-  /**
-   * As above, with what a migration of stored evidence needs.
-   *
-   * @param inboxes the remote chains' Inboxes, which are the signing domains of attestations
+   * @param inboxes the remote chains' Inboxes, which are the signing domains of attestations: a
+   *     migration of stored evidence needs them
    */
   public static BridgeStore open(
       Path folder,
@@ -201,49 +178,8 @@ public final class BridgeStore implements Journal, AutoCloseable {
   }
 
   @Override
-  public RecoveredSource loadSource(StreamId stream) throws StoreException {
-    return recovery.source(stream);
-  }
-
-  @Override
-  public RecoveredDestination loadDestination(StreamId stream) throws StoreException {
-    return recovery.destination(stream);
-  }
-
-  @Override
-  public List<EpochStart> loadStakes(StreamId stream) throws StoreException {
-    return recovery.stakes(stream);
-  }
-
-  @Override
-  public Optional<CertifiedBundle> readInbound(StreamId stream, long sequence)
-      throws StoreException {
-    return recovery.inbound(stream, sequence);
-  }
-
-  @Override
-  public Optional<CertifiedBundle> readOutbound(StreamId stream, long sequence)
-      throws StoreException {
-    return recovery.own(stream, sequence);
-  }
-
-  @Override
-  public Optional<Attestation> readAttested(StreamId stream, long sequence) throws StoreException {
-    return recovery.attested(stream, sequence);
-  }
-
-  /** The header of own bundle {@code first}, if all up to {@code last} are stored. Blocks. */
-  public Optional<BundleHeader> readUnbroken(StreamId stream, long first, long last)
-      throws StoreException {
-    return recovery.unbroken(stream, first, last);
-  }
-
-  /**
-   * Proofs of equivocation kept of a stream's source replicas, at most one for each ([CERT-3]).
-   * Blocks.
-   */
-  public List<StoreWrite.Evidence> readEvidence(StreamId stream) throws StoreException {
-    return recovery.evidence(stream);
+  protected RecordStore records() {
+    return database;
   }
 
   /** The life of each message, kept beside the journal; closed with this store. */

@@ -9,6 +9,7 @@ import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.RecordBatch;
 import dev.mallard.store.kv.RecordWriter;
 import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreDatabase.Mode;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreFailures;
 import dev.mallard.store.kv.StoreKeys;
@@ -99,7 +100,7 @@ final class StoreFolder {
     }
     StoreDatabase database =
         StoreDatabase.open(
-            folder, folder.resolve(DATABASE), limits, BridgeStore.FAMILIES, /* create= */ false);
+            folder, folder.resolve(DATABASE), limits, BridgeStore.FAMILIES, Mode.WRITE);
     try {
       checkIdentity(database);
       FolderPrivacy.restrict(folder); // only now: a refused folder is left as it is
@@ -146,8 +147,7 @@ final class StoreFolder {
     Path unfinished = folder.resolve(UNFINISHED);
     deleteUnfinished(unfinished);
     try (StoreDatabase fresh =
-            StoreDatabase.open(
-                folder, unfinished, limits, BridgeStore.FAMILIES, /* create= */ true);
+            StoreDatabase.open(folder, unfinished, limits, BridgeStore.FAMILIES, Mode.CREATE);
         RecordBatch batch = fresh.newBatch()) {
       batch.put(JournalColumns.META, FORMAT_KEY, new byte[] {FORMAT});
       batch.put(JournalColumns.META, IDENTITY_KEY, encode(identity));
@@ -226,11 +226,12 @@ final class StoreFolder {
     StoreDatabase meta;
     try {
       meta =
-          StoreDatabase.openReadOnly(
+          StoreDatabase.open(
               folder,
               folder.resolve(DATABASE),
               limits,
-              List.of(Family.DEFAULT, JournalColumns.META));
+              List.of(Family.DEFAULT, JournalColumns.META),
+              Mode.READ);
     } catch (StoreException unreadable) {
       // Without the lock, a running node's compaction looks like damage. The locking open tells
       // which.

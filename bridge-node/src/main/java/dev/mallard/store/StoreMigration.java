@@ -4,6 +4,7 @@ import dev.mallard.store.journal.JournalColumns;
 import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.RecordBatch;
 import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreDatabase.Mode;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreFailures;
 import dev.mallard.store.kv.StoreLimits;
@@ -71,7 +72,7 @@ final class StoreMigration {
         throw refused(ORIGINAL + " exists from an earlier migration: move it out of the folder");
       }
       try (StoreDatabase original =
-          StoreDatabase.openReadOnly(folder, database, limits, JournalOne.FAMILIES)) {
+          StoreDatabase.open(folder, database, limits, JournalOne.FAMILIES, Mode.READ)) {
         copy(original, source.check(original));
       }
       onStep.accept("copied");
@@ -94,7 +95,7 @@ final class StoreMigration {
     StoreFolder.deleteUnfinished(folder.resolve(COPY));
     try (StoreDatabase copy =
             StoreDatabase.open(
-                folder, folder.resolve(COPY), limits, BridgeStore.FAMILIES, /* create= */ true);
+                folder, folder.resolve(COPY), limits, BridgeStore.FAMILIES, Mode.CREATE);
         RecordBatch batch = copy.newBatch()) {
       // The identity is near the front of the list, so it is written last: a partial copy never
       // opens.

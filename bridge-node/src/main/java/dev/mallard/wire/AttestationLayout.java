@@ -15,12 +15,9 @@ final class AttestationLayout {
   private AttestationLayout() {}
 
   static void write(Attestation attestation, WireWriter out) {
-    out.stream(attestation.stream());
-    out.epoch(attestation.epoch());
-    out.i64(attestation.sequence());
-    out.i64(attestation.count());
-    out.hash(attestation.acc());
-    out.hash(attestation.header());
+    out.stream(attestation.stream()).epoch(attestation.epoch());
+    out.i64(attestation.sequence()).i64(attestation.count());
+    out.hash(attestation.acc()).hash(attestation.header());
   }
 
   static Attestation read(WireReader in) throws MalformedException {

@@ -29,8 +29,7 @@ final class CertificateLayout {
   static void write(Certificate certificate, WireWriter out) {
     AttestationLayout.write(certificate.attestation(), out);
     byte[] bitmap = certificate.signers().toByteArray();
-    out.u16(bitmap.length);
-    out.bytes(Bytes.wrap(bitmap));
+    out.u16(bitmap.length).bytes(Bytes.wrap(bitmap));
     for (Signature signature : certificate.signatures()) {
       out.bytes(signature.compact());
     }

@@ -63,7 +63,7 @@ public final class FrameCodec {
     try {
       return new DecodedFrame.Decoded(readAll(new WireReader(content.toArrayUnsafe())));
     } catch (MalformedException e) {
-      return new DecodedFrame.Malformed(e.reason());
+      return new DecodedFrame.Malformed(String.valueOf(e.getMessage()));
     }
   }
 

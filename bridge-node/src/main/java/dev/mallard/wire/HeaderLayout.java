@@ -16,15 +16,10 @@ final class HeaderLayout {
   private HeaderLayout() {}
 
   static void write(BundleHeader header, WireWriter out) {
-    out.stream(header.stream());
-    out.i64(header.sequence());
-    out.epoch(header.epoch());
-    out.i64(header.blockNumber());
-    out.hash(header.blockHash());
-    out.i64(header.firstIndex());
-    out.i64(header.lastIndex());
-    out.hash(header.accBefore());
-    out.hash(header.accAfter());
+    out.stream(header.stream()).i64(header.sequence()).epoch(header.epoch());
+    out.i64(header.blockNumber()).hash(header.blockHash());
+    out.i64(header.firstIndex()).i64(header.lastIndex());
+    out.hash(header.accBefore()).hash(header.accAfter());
   }
 
   static BundleHeader read(WireReader in) throws MalformedException {

@@ -9,14 +9,7 @@ import java.io.Serial;
 final class MalformedException extends Exception {
   @Serial private static final long serialVersionUID = 1;
 
-  private final String reason;
-
   MalformedException(String reason) {
     super(reason, null, false, false);
-    this.reason = reason;
-  }
-
-  String reason() {
-    return reason;
   }
 }

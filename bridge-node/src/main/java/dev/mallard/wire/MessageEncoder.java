@@ -1,13 +1,13 @@
 package dev.mallard.wire;
 
+import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.c3b.stream.OfferedBundle;
+import dev.mallard.certify.Contact;
 import dev.mallard.certify.Introduction;
+import dev.mallard.certify.SignedAttestation;
 import dev.mallard.certify.SignedContact;
-import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.Outcome;
-import dev.mallard.stake.ReplicaId;
-import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -18,150 +18,92 @@ final class MessageEncoder {
   private MessageEncoder() {}
 
   static void write(PeerMessage message, WireWriter out) {
-    out.u8(type(message));
-    out.i32(MessageSize.bytes(message) - WireFormat.MESSAGE_PREFIX_BYTES);
+    int length = MessageSize.bytes(message) - WireFormat.MESSAGE_PREFIX_BYTES;
     switch (message) {
-      case PeerMessage.Hello hello -> writeHello(hello, out);
-      case PeerMessage.ForeignHello(int protocol) -> writeHelloStart(protocol, out);
-      case PeerMessage.AttestationMessage(var signed) -> {
-        AttestationLayout.write(signed.attestation(), out);
-        out.bytes(signed.signature().compact());
-      }
+      case PeerMessage.Hello hello -> writeHello(hello, out.begin(WireFormat.HELLO, length));
+      case PeerMessage.ForeignHello(int protocol) ->
+          out.begin(WireFormat.HELLO, length).i32(WireFormat.MAGIC).u8(protocol);
+      case PeerMessage.AttestationMessage(var signed) ->
+          writeSigned(signed, out.begin(WireFormat.ATTESTATION, length));
       case PeerMessage.ConflictMessage(var signer, var statements) -> {
-        out.address(signer);
-        out.u8(statements.size());
-        for (var signed : statements) {
-          AttestationLayout.write(signed.attestation(), out);
-          out.bytes(signed.signature().compact());
-        }
+        out.begin(WireFormat.CONFLICT, length).address(signer).u8(statements.size());
+        statements.forEach(signed -> writeSigned(signed, out));
       }
       case PeerMessage.CertificateMessage(var certificate) ->
-          CertificateLayout.write(certificate, out);
-      case PeerMessage.BundleMessage bundle -> writeBundle(bundle, out);
-      case PeerMessage.AnnounceMessage announce -> {
-        out.stream(announce.stream());
-        out.i64(announce.top());
-        out.i64(announce.quacked());
+          CertificateLayout.write(certificate, out.begin(WireFormat.CERTIFICATE, length));
+      case PeerMessage.BundleMessage bundle ->
+          writeBundle(bundle, out.begin(WireFormat.BUNDLE, length));
+      case PeerMessage.AnnounceMessage(var stream, long top, long quacked) ->
+          out.begin(WireFormat.ANNOUNCE, length).stream(stream).i64(top).i64(quacked);
+      case PeerMessage.AckMessage ack -> writeAck(ack, out.begin(WireFormat.ACK, length));
+      case PeerMessage.QuackMessage quack ->
+          QuackLayout.write(quack, out.begin(WireFormat.QUACK, length));
+      case PeerMessage.FetchMessage(var stream, long from, int count) ->
+          out.begin(WireFormat.FETCH, length).stream(stream).i64(from).i32(count);
+      case PeerMessage.RenewMessage(var stream, var epoch, long sequence) ->
+          out.begin(WireFormat.RENEW, length).stream(stream).epoch(epoch).i64(sequence);
+      case PeerMessage.AskMessage(var stream, long index) ->
+          out.begin(WireFormat.ASK, length).stream(stream).i64(index);
+      case PeerMessage.FactMessage(var stream, long index, var facts) -> {
+        out.begin(WireFormat.FACT, length).stream(stream).i64(index).u8(facts.size());
+        facts.forEach(fact -> writeFact(fact, out));
       }
-      case PeerMessage.AckMessage ack -> writeAck(ack, out);
-      case PeerMessage.QuackMessage quack -> QuackLayout.write(quack, out);
-      case PeerMessage.FetchMessage fetch -> {
-        out.stream(fetch.stream());
-        out.i64(fetch.from());
-        out.i32(fetch.count());
-      }
-      case PeerMessage.RenewMessage renew -> {
-        out.stream(renew.stream());
-        out.epoch(renew.epoch());
-        out.i64(renew.sequence());
-      }
-      case PeerMessage.AskMessage ask -> {
-        out.stream(ask.stream());
-        out.i64(ask.index());
-      }
-      case PeerMessage.FactMessage told -> {
-        out.stream(told.stream());
-        out.i64(told.index());
-        out.u8(told.facts().size());
-        told.facts().forEach(fact -> writeFact(fact, out));
-      }
-      case PeerMessage.ContactsMessage(var contacts) -> writeContacts(contacts, out);
-      case PeerMessage.VersionOffer offer ->
-          writeContacts(VersionOfferLayout.asContacts(offer).contacts(), out);
-      case PeerMessage.ConnectorMessage(var content) -> out.bytes(content);
-      case PeerMessage.Ping ping -> {}
+      case PeerMessage.ContactsMessage contacts ->
+          writeContacts(contacts, out.begin(WireFormat.CONTACTS, length));
+      case PeerMessage.VersionOffer offer -> write(VersionOfferLayout.asContacts(offer), out);
+      case PeerMessage.ConnectorMessage(var content) ->
+          out.begin(WireFormat.CONNECTOR, length).bytes(content);
+      case PeerMessage.Ping _ -> out.begin(WireFormat.PING, length);
     }
   }
 
-  private static int type(PeerMessage message) {
-    return switch (message) {
-      case PeerMessage.Hello hello -> WireFormat.HELLO;
-      case PeerMessage.ForeignHello hello -> WireFormat.HELLO;
-      case PeerMessage.AttestationMessage attestation -> WireFormat.ATTESTATION;
-      case PeerMessage.ConflictMessage conflict -> WireFormat.CONFLICT;
-      case PeerMessage.CertificateMessage certificate -> WireFormat.CERTIFICATE;
-      case PeerMessage.BundleMessage bundle -> WireFormat.BUNDLE;
-      case PeerMessage.AnnounceMessage announce -> WireFormat.ANNOUNCE;
-      case PeerMessage.AckMessage ack -> WireFormat.ACK;
-      case PeerMessage.QuackMessage quack -> WireFormat.QUACK;
-      case PeerMessage.FetchMessage fetch -> WireFormat.FETCH;
-      case PeerMessage.RenewMessage renew -> WireFormat.RENEW;
-      case PeerMessage.AskMessage ask -> WireFormat.ASK;
-      case PeerMessage.FactMessage fact -> WireFormat.FACT;
-      case PeerMessage.ContactsMessage contacts -> WireFormat.CONTACTS;
-      case PeerMessage.VersionOffer offer -> WireFormat.CONTACTS;
-      case PeerMessage.ConnectorMessage connector -> WireFormat.CONNECTOR;
-      case PeerMessage.Ping ping -> WireFormat.PING;
-    };
-  }
-
-  private static void writeHelloStart(int protocol, WireWriter out) {
-    out.i32(WireFormat.MAGIC);
-    out.u8(protocol);
+  private static void writeSigned(SignedAttestation signed, WireWriter out) {
+    AttestationLayout.write(signed.attestation(), out);
+    out.bytes(signed.signature().compact());
   }
 
   private static void writeHello(PeerMessage.Hello hello, WireWriter out) {
-    writeHelloStart(WireFormat.VERSION_MIN, out);
     Introduction said = hello.said();
-    out.rsm(said.rsm());
-    writeReplica(said.called(), out);
+    out.i32(WireFormat.MAGIC).u8(WireFormat.VERSION_MIN);
+    out.rsm(said.rsm()).rsm(said.called().rsm()).address(said.called().key());
     out.u8(said.signsFor().size());
-    for (SigningDomain domain : said.signsFor()) {
-      out.rsm(domain.chain());
-      out.address(domain.inbox());
-    }
+    said.signsFor().forEach(domain -> out.rsm(domain.chain()).address(domain.inbox()));
     out.bytes(hello.signature().compact());
   }
 
-  private static void writeReplica(ReplicaId replica, WireWriter out) {
-    out.rsm(replica.rsm());
-    out.address(replica.key());
-  }
-
-  private static void writeContacts(List<SignedContact> contacts, WireWriter out) {
-    out.u16(contacts.size());
-    for (SignedContact signed : contacts) {
-      writeReplica(signed.contact().replica(), out);
-      Bytes endpoint = ContactsLayout.endpoint(signed.contact());
-      out.u16(endpoint.size());
-      out.bytes(endpoint);
-      out.i64(signed.contact().writtenMillis());
-      out.bytes(signed.signature().compact());
+  private static void writeContacts(PeerMessage.ContactsMessage message, WireWriter out) {
+    out.u16(message.contacts().size());
+    for (SignedContact signed : message.contacts()) {
+      Contact contact = signed.contact();
+      Bytes endpoint = ContactsLayout.endpoint(contact);
+      out.rsm(contact.replica().rsm()).address(contact.replica().key());
+      out.u16(endpoint.size()).bytes(endpoint);
+      out.i64(contact.writtenMillis()).bytes(signed.signature().compact());
     }
   }
 
   private static void writeFact(EntryFact fact, WireWriter out) {
-    out.hash(fact.transaction());
-    out.i64(fact.seconds());
+    out.hash(fact.transaction()).i64(fact.seconds());
     out.u8(fact.outcome().map(Outcome::code).orElse(0));
-    out.u16(fact.reason().size());
-    out.bytes(fact.reason());
+    out.u16(fact.reason().size()).bytes(fact.reason());
     out.u8(fact.delay().map(delay -> delay.state().code()).orElse(0));
-    fact.delay()
-        .ifPresent(delay -> {
-          out.i64(delay.id());
-          out.i64(delay.untilMillis());
-        });
+    fact.delay().ifPresent(delay -> out.i64(delay.id()).i64(delay.untilMillis()));
   }
 
   private static void writeBundle(PeerMessage.BundleMessage message, WireWriter out) {
     OfferedBundle bundle = message.bundle();
     HeaderLayout.write(bundle.header(), out);
-    out.i64(message.top());
-    out.i64(message.quacked());
+    out.i64(message.top()).i64(message.quacked());
     CertificateLayout.write(bundle.proof(), out);
     Bytes entries = bundle.body().encoded();
-    out.i32(entries.size());
-    out.bytes(entries);
+    out.i32(entries.size()).bytes(entries);
   }
 
   private static void writeAck(PeerMessage.AckMessage message, WireWriter out) {
-    out.stream(message.ack().stream());
-    out.epoch(message.ack().epoch());
-    out.i64(message.ack().cumulative());
-    out.bytes(message.ack().signature().compact());
+    SignedAck ack = message.ack();
+    out.stream(ack.stream()).epoch(ack.epoch());
+    out.i64(ack.cumulative()).bytes(ack.signature().compact());
     PhiLayout.write(message.phi(), out);
-    out.address(message.crossing().sender());
-    out.i64(message.crossing().sequence());
+    out.address(message.crossing().sender()).i64(message.crossing().sequence());
   }
 }

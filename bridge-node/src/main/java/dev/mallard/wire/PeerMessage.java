@@ -34,6 +34,17 @@ public sealed interface PeerMessage {
     return WireFormat.VERSION_MIN;
   }
 
+  /** A message that names its stream directly. */
+  sealed interface StreamMessage extends PeerMessage {
+    /** The stream that it is about. */
+    StreamId stream();
+
+    @Override
+    default Optional<StreamId> subject() {
+      return Optional.of(stream());
+    }
+  }
+
   /**
    * The first message in both directions of a connection.
    *
@@ -139,12 +150,7 @@ public sealed interface PeerMessage {
   }
 
   /** How far a source replica is, when no bundle carries it ([SEND-3]). */
-  record AnnounceMessage(StreamId stream, long top, long quacked) implements PeerMessage {
-    @Override
-    public Optional<StreamId> subject() {
-      return Optional.of(stream);
-    }
-  }
+  record AnnounceMessage(StreamId stream, long top, long quacked) implements StreamMessage {}
 
   /**
    * From the destination to the source ([ACK-1]).
@@ -183,41 +189,26 @@ public sealed interface PeerMessage {
   }
 
   /** Between local peers of the destination: what the speaker misses ([GC-2]). */
-  record FetchMessage(StreamId stream, long from, int count) implements PeerMessage {
-    @Override
-    public Optional<StreamId> subject() {
-      return Optional.of(stream);
-    }
-  }
+  record FetchMessage(StreamId stream, long from, int count) implements StreamMessage {}
 
   /**
    * From the destination to the source: sign a bundle once more, in an epoch whose validators the
    * Inbox believes ([EPOCH-8]). An {@link AttestationMessage} answers.
    */
-  record RenewMessage(StreamId stream, Epoch epoch, long sequence) implements PeerMessage {
-    @Override
-    public Optional<StreamId> subject() {
-      return Optional.of(stream);
-    }
-  }
+  record RenewMessage(StreamId stream, Epoch epoch, long sequence) implements StreamMessage {}
 
   /**
    * To the other RSM, because somebody wants to know: what its chain says of an entry. A {@link
    * FactMessage} answers once that is final. Index 2^62 + k requests bundle k as a checkpoint, and
    * a {@link BundleMessage} answers ([CATCH-2]).
    */
-  record AskMessage(StreamId stream, long index) implements PeerMessage {
+  record AskMessage(StreamId stream, long index) implements StreamMessage {
     /** No entry has an index above this. */
     public static final long CHECKPOINT_BASE = 1L << 62;
 
     @Override
     public int wireVersion() {
       return index > CHECKPOINT_BASE ? WireFormat.VERSION_CHECKPOINTS : WireFormat.VERSION_MIN;
-    }
-
-    @Override
-    public Optional<StreamId> subject() {
-      return Optional.of(stream);
     }
   }
 
@@ -227,17 +218,12 @@ public sealed interface PeerMessage {
    * @param facts of the destination what became of it; of the source that it was sent, and then
    *     that its receipt has come
    */
-  record FactMessage(StreamId stream, long index, List<EntryFact> facts) implements PeerMessage {
+  record FactMessage(StreamId stream, long index, List<EntryFact> facts) implements StreamMessage {
     /** See {@link #facts}. */
     public static final int FACTS_MAX = 2;
 
     public FactMessage {
       facts = List.copyOf(facts);
-    }
-
-    @Override
-    public Optional<StreamId> subject() {
-      return Optional.of(stream);
     }
   }
 

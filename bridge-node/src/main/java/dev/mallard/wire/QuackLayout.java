@@ -26,14 +26,10 @@ final class QuackLayout {
 
   static void write(PeerMessage.QuackMessage message, WireWriter out) {
     QuackCertificate proof = message.proof();
-    out.stream(proof.stream());
-    out.epoch(message.epoch());
-    out.i64(proof.quacked());
-    out.i32(proof.acks().size());
+    out.stream(proof.stream()).epoch(message.epoch()).i64(proof.quacked()).i32(proof.acks().size());
     for (Map.Entry<ReplicaId, SignedAck> signed : new TreeMap<>(proof.acks()).entrySet()) {
       out.address(signed.getKey().key());
-      out.i64(signed.getValue().cumulative());
-      out.bytes(signed.getValue().signature().compact());
+      out.i64(signed.getValue().cumulative()).bytes(signed.getValue().signature().compact());
     }
   }
 

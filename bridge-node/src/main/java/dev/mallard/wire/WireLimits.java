@@ -1,5 +1,8 @@
 package dev.mallard.wire;
 
+import static dev.mallard.limit.Bounds.checkOrder;
+import static dev.mallard.limit.Bounds.checkPositive;
+
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.stake.StakeTable;
 
@@ -55,8 +58,8 @@ public record WireLimits(
     checkPositive("phiBitsMax", phiBitsMax);
     checkPositive("fetchBundlesMax", fetchBundlesMax);
     checkPositive("signersMax", signersMax);
-    checkAtLeast("helloFrameBytesMax", helloFrameBytesMax, MessageSize.HELLO_BYTES_MAX);
-    checkAtLeast("frameBytesMax", frameBytesMax, helloFrameBytesMax);
+    checkOrder("a Hello", MessageSize.HELLO_BYTES_MAX, "helloFrameBytesMax", helloFrameBytesMax);
+    checkOrder("helloFrameBytesMax", helloFrameBytesMax, "frameBytesMax", frameBytesMax);
     if (phiBitsMax > 0xffff) {
       throw new IllegalArgumentException("phiBitsMax " + phiBitsMax + " does not fit its 16 bits");
     }
@@ -64,16 +67,6 @@ public record WireLimits(
         Math.max(
             (long) bundleBytesMax + CERTIFICATE_BYTES_MAX + MessageSize.BUNDLE_FIXED_BYTES,
             MessageSize.ACK_FIXED_BYTES + PhiLayout.bytes(phiBitsMax));
-    checkAtLeast("frameBytesMax", frameBytesMax, largest);
-  }
-
-  private static void checkPositive(String name, int value) {
-    checkAtLeast(name, value, 1);
-  }
-
-  private static void checkAtLeast(String name, int value, long min) {
-    if (value < min) {
-      throw new IllegalArgumentException(name + " is " + value + ", must be at least " + min);
-    }
+    checkOrder("the largest message", largest, "frameBytesMax", frameBytesMax);
   }
 }

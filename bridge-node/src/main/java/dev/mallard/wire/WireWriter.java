@@ -32,51 +32,61 @@ final class WireWriter {
   private byte[] chunk = new byte[CHUNK_BYTES_FIRST];
   private int used;
 
-  void u8(int value) {
-    int at = room(1);
-    chunk[at] = (byte) value;
+  /** Begins a message: its type, and the length of its content. */
+  WireWriter begin(int type, int length) {
+    return u8(type).i32(length);
   }
 
-  void u16(int value) {
+  WireWriter u8(int value) {
+    int at = room(1);
+    chunk[at] = (byte) value;
+    return this;
+  }
+
+  WireWriter u16(int value) {
     int at = room(2);
     chunk[at] = (byte) (value >>> 8);
     chunk[at + 1] = (byte) value;
+    return this;
   }
 
-  void i32(int value) {
+  WireWriter i32(int value) {
     int at = room(Integer.BYTES);
     INTS.set(chunk, at, value);
+    return this;
   }
 
-  void i64(long value) {
+  WireWriter i64(long value) {
     int at = room(Long.BYTES);
     LONGS.set(chunk, at, value);
+    return this;
   }
 
-  void epoch(Epoch epoch) {
-    i64(epoch.number());
+  WireWriter epoch(Epoch epoch) {
+    return i64(epoch.number());
   }
 
-  void rsm(RsmId rsm) {
-    i64(rsm.value());
+  WireWriter rsm(RsmId rsm) {
+    return i64(rsm.value());
   }
 
-  void stream(StreamId stream) {
-    rsm(stream.source());
-    rsm(stream.destination());
+  WireWriter stream(StreamId stream) {
+    return rsm(stream.source()).rsm(stream.destination());
   }
 
-  void hash(Hash32 hash) {
+  WireWriter hash(Hash32 hash) {
     int at = room(Hash32.HASH_BYTES);
     hash.copyTo(chunk, at);
+    return this;
   }
 
-  void address(BridgeAddress address) {
+  WireWriter address(BridgeAddress address) {
     int at = room(BridgeAddress.ADDRESS_BYTES);
     address.copyTo(chunk, at);
+    return this;
   }
 
-  void bytes(Bytes value) {
+  WireWriter bytes(Bytes value) {
     byte[] array = value.toArrayUnsafe();
     if (array.length >= WRAPPED_BYTES_MIN) {
       endChunk();
@@ -85,6 +95,7 @@ final class WireWriter {
       int at = room(array.length);
       System.arraycopy(array, 0, chunk, at, array.length);
     }
+    return this;
   }
 
   /** Everything written so far, in order; nothing may be written after. */

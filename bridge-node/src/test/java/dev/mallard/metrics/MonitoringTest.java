@@ -37,7 +37,7 @@ final class MonitoringTest {
   }
 
   private static Set<String> published() {
-    MetricSource store = new StoreSamples(() -> new StoreMetrics().snapshot());
+    MetricSource store = new StoreSamples(new StoreMetrics());
     PeerTraffic traffic = new PeerTraffic(Map.of("ack", 1L), 0, 0, 0, 0);
     return metrics(
         new NodeMetrics(

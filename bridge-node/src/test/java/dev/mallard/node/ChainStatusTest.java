@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ChainStatusTest {
-  private final ChainStatus board = new ChainStatus(30, 600);
+  private final ChainStatus board = new ChainStatus(30, 600, () -> true, RestoreDiagnosis.NONE);
 
   private static BlockHead head(long number) {
     return new BlockHead(
@@ -118,7 +118,7 @@ class ChainStatusTest {
   @Test
   void anIdleChainIsHealthyOnlyIfItLacksEmptyBlocks() {
     long day = 86_400_000;
-    ChainStatus idle = new ChainStatus(30, 600, () -> false);
+    ChainStatus idle = new ChainStatus(30, 600, () -> false, RestoreDiagnosis.NONE);
     idle.onHeads(new ChainHeads(head(5), head(5)), 0);
     board.onHeads(new ChainHeads(head(5), head(5)), 0);
     assertTrue(idle.health(day).ok());

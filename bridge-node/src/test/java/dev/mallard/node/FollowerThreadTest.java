@@ -14,6 +14,7 @@ import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.ChainListener;
 import dev.mallard.follow.LinkFollower;
 import dev.mallard.follow.LinkListener;
+import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Hash32;
 import java.util.List;
@@ -29,7 +30,8 @@ class FollowerThreadTest {
   private final FollowerThread follower = follower(Optional.empty(), 0);
 
   private FollowerThread follower(Optional<OutboxCursor> cursor, long eventsFrom) {
-    LinkFollower link = new LinkFollower(chain, Blocks.STREAM, cursor, eventsFrom, seen);
+    LinkFollower link =
+        new LinkFollower(chain, Blocks.STREAM, cursor, eventsFrom, seen, OutboxRecovery.NONE);
     ChainFollower every = new ChainFollower(chain, 5, seen);
     every.add(link);
     return new FollowerThread(chain, every, seen);

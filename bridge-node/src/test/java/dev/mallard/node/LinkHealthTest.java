@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class LinkHealthTest {
   private static final long SECOND = 1_000;
 
-  private final ChainStatus board = new ChainStatus(30, 60);
+  private final ChainStatus board = new ChainStatus(30, 60, () -> true, RestoreDiagnosis.NONE);
   private final LinkHealth health = new LinkHealth(board, 60);
 
   private static SourceStatus source(long count, long built, long certified, long quacked) {

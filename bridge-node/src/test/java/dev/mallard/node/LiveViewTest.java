@@ -42,8 +42,11 @@ class LiveViewTest {
             Blocks.STREAM.source(),
             KEY,
             new FakeChain(Blocks.STREAM.source()),
-            new ChainStatus(30, 600),
-            new NodeHealth(new ChainStatus(30, 600), new ServicesView(List.of()), Optional::empty),
+            new ChainStatus(30, 600, () -> true, RestoreDiagnosis.NONE),
+            new NodeHealth(
+                new ChainStatus(30, 600, () -> true, RestoreDiagnosis.NONE),
+                new ServicesView(List.of()),
+                Optional::empty),
             new GovernanceWatch(List.of()),
             store,
             "test",

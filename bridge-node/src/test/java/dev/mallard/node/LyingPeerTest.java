@@ -17,6 +17,7 @@ import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.Attestations;
 import dev.mallard.certify.Protection;
+import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.SignedAttestation;
@@ -38,6 +39,7 @@ import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.replica.ReplicaValues;
+import dev.mallard.replica.StreamMemory;
 import dev.mallard.replica.Topology;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -234,7 +236,8 @@ class LyingPeerTest {
                 folder.resolve("contacts of " + own.indexOf(self).orElseThrow()),
                 NetLimits.defaults(),
                 Protection.SIGNED),
-            listener);
+            listener,
+            _ -> {});
     network.expect(isLocal ? remote : local);
     List.of(local, remote).forEach(table -> network.suggest(registry(table)));
     return network;
@@ -260,7 +263,10 @@ class LyingPeerTest {
             new DeliveryLimits(128, 64, 12),
             INBOX,
             INBOX,
-            16),
+            16,
+            BundleLimits.V1,
+            Optional.empty(),
+            Routing.ALL_TO_ALL_MAX),
         new ReplicaPorts(
             name -> new ThreadLoop(name, new LoopLimits(16_384, 100, 100)),
             workers,
@@ -272,7 +278,8 @@ class LyingPeerTest {
             new NoSubmitter(),
             Validators.key(1),
             scheme,
-            () -> {}));
+            () -> {},
+            StreamMemory.unshared()));
   }
 
   private final class Liar implements PeerListener {

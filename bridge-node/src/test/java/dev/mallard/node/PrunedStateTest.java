@@ -14,6 +14,7 @@ import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.ChainListener;
 import dev.mallard.follow.LinkFollower;
 import dev.mallard.follow.LinkListener;
+import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.replica.PrunedChain;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Epoch;
@@ -131,7 +132,8 @@ class PrunedStateTest {
   private ChainFollower follower(long eventsFrom) {
     Listener listener = new Listener();
     ChainFollower follower = new ChainFollower(chain, 1, listener);
-    follower.add(new LinkFollower(chain, OUT, Optional.empty(), eventsFrom, listener));
+    follower.add(
+        new LinkFollower(chain, OUT, Optional.empty(), eventsFrom, listener, OutboxRecovery.NONE));
     return follower;
   }
 

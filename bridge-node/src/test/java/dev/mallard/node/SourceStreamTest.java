@@ -18,6 +18,7 @@ import dev.mallard.certify.AttestationDigest;
 import dev.mallard.certify.Attestations;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.QuackCertificate;
+import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.chain.BlockEntries;
@@ -63,6 +64,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -137,7 +139,10 @@ class SourceStreamTest {
                   new DeliveryLimits(128, 64, 12),
                   INBOX,
                   INBOX,
-                  16),
+                  16,
+                  BundleLimits.V1,
+                  Optional.empty(),
+                  Routing.ALL_TO_ALL_MAX),
               new ReplicaPorts(
                   name -> new ThreadLoop(name, new LoopLimits(64, 20, 20)),
                   workers,

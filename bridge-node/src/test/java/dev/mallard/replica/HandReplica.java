@@ -5,9 +5,11 @@ import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.base.PeerFault;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.Validators;
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxRead;
@@ -66,7 +68,10 @@ final class HandReplica implements PeerTransport, LinkListener, Journal {
                 new DeliveryLimits(128, 64, 12),
                 INBOX,
                 INBOX,
-                0),
+                0,
+                BundleLimits.V1,
+                Optional.empty(),
+                Routing.ALL_TO_ALL_MAX),
             new ReplicaPorts(
                 name -> {
                   loops.add(new HandLoop());
@@ -81,7 +86,8 @@ final class HandReplica implements PeerTransport, LinkListener, Journal {
                 submitter,
                 Validators.key(1),
                 SignatureSchemes.fastest(),
-                () -> {}));
+                () -> {},
+                StreamMemory.unshared()));
     router = new PeerRouter(local.rsm(), Set.of(remote.rsm()));
     router.bind(this);
     router.add(replica);

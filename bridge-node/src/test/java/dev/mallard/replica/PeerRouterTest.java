@@ -20,6 +20,7 @@ import dev.mallard.certify.AttestationDigest;
 import dev.mallard.certify.Attestations;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeSigner;
+import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.SignedAttestation;
@@ -27,6 +28,7 @@ import dev.mallard.certify.SignerAwayException;
 import dev.mallard.certify.Validators;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.OutboxCursor;
@@ -49,6 +51,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -90,7 +93,10 @@ class PeerRouterTest {
                 new DeliveryLimits(128, 64, 12),
                 INBOX,
                 INBOX,
-                16),
+                16,
+                BundleLimits.V1,
+                Optional.empty(),
+                Routing.ALL_TO_ALL_MAX),
             new ReplicaPorts(
                 name -> newLoop(),
                 workers,

@@ -218,7 +218,7 @@ class RemoteStatusQueryTest {
     answer(1, 7, paidLate(TransferDelay.State.RELEASED));
     assertEquals(Map.of(), index.learned);
     asked.clear();
-    now += RemoteStatusQuery.PATIENCE_MILLIS;
+    now += RemoteStatusQuery.TIMEOUT_MILLIS;
     facts.onLook();
     assertEquals(List.of("0:7", "1:7", "2:7", "3:7"), asked);
     answer(0, 7, paidLate(TransferDelay.State.RELEASED));
@@ -255,7 +255,7 @@ class RemoteStatusQueryTest {
     facts.onRead(waiting);
     facts.onLook();
     assertEquals(4, asked.size(), "not at once");
-    now += RemoteStatusQuery.PATIENCE_MILLIS;
+    now += RemoteStatusQuery.TIMEOUT_MILLIS;
     facts.onLook();
     assertEquals(4, asked.size(), "nobody reads");
     facts.onRead(waiting);
@@ -283,10 +283,10 @@ class RemoteStatusQueryTest {
     answer(1, IN, 2, atSource(4), receipt);
     answer(2, IN, 2, atSource(4), receipt);
     assertEquals(Map.of("2 SENT", atSource(4), "2 RECEIPT", receipt), index.learned);
-    now += RemoteStatusQuery.PATIENCE_MILLIS;
+    now += RemoteStatusQuery.TIMEOUT_MILLIS;
     facts.onRead(refused(OutboxEntry.REFUND, receipt.delay(), true));
     assertEquals(8, asked.size(), "his tokens wait there");
-    now += RemoteStatusQuery.PATIENCE_MILLIS_MAX;
+    now += RemoteStatusQuery.TIMEOUT_MILLIS_MAX;
     facts.onRead(refused(OutboxEntry.REFUND, Optional.empty(), true));
     assertEquals(8, asked.size(), "all is known");
   }
@@ -299,7 +299,7 @@ class RemoteStatusQueryTest {
     read(7);
     facts.onLook();
     assertEquals(List.of(), asked);
-    now += RemoteStatusQuery.PATIENCE_MILLIS;
+    now += RemoteStatusQuery.TIMEOUT_MILLIS;
     facts.onLook();
     assertEquals(List.of("0:7", "1:7", "2:7", "3:7"), asked);
     asked.clear();

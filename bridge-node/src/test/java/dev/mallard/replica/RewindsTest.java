@@ -26,6 +26,7 @@ import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.follow.ChainFollower;
 import dev.mallard.follow.ChainListener;
 import dev.mallard.follow.LinkFollower;
+import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.EpochStart;
@@ -108,7 +109,8 @@ class RewindsTest {
     sourceStore
         .finalizedState()
         .saveOrigin(
-            STREAM.destination(), new FinalizedState.Origin(sources.table(), BundleLimits.V1));
+            STREAM.destination(),
+            new FinalizedState.Origin(sources.table(), BundleLimits.V1, Optional.empty()));
     startSource();
     startDestination(sources.table());
     run(1);
@@ -134,7 +136,9 @@ class RewindsTest {
   private void startSource() throws StoreException {
     source = new HandReplica(sources.table(), destinations, sourceStore);
     follower = new ChainFollower(chain, 1, new ChainListener() {});
-    follower.add(new LinkFollower(chain, STREAM, source.replica.recovered().cursor(), 0, source));
+    follower.add(
+        new LinkFollower(
+            chain, STREAM, source.replica.recovered().cursor(), 0, source, OutboxRecovery.NONE));
   }
 
   private void startDestination(StakeTable trusted) throws StoreException {

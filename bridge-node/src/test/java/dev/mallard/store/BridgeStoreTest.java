@@ -135,9 +135,10 @@ class BridgeStoreTest {
       await(future);
     }
     assertEquals(IntStream.rangeClosed(1, 500).boxed().toList(), completed);
-    StoreMetrics.Snapshot metrics = store.metrics().snapshot();
-    assertEquals(500, metrics.commits());
-    assertTrue(metrics.batches() < 500, "one fsync for each commit: " + metrics);
+    StoreMetrics metrics = store.metrics();
+    assertEquals(500, metrics.get(StoreMetrics.Counter.COMMITS));
+    long batches = metrics.get(StoreMetrics.Counter.BATCHES);
+    assertTrue(batches < 500, "one fsync for each commit: " + batches);
     assertEquals(500, store.loadDestination(IN).held().size());
   }
 
@@ -167,7 +168,7 @@ class BridgeStoreTest {
     }
     assertEquals(Optional.of(StoreFixtures.cursor(2)), store.loadSource(OUT).cursor());
     assertEquals(Optional.of(signed), store.loadSource(OUT).highWater());
-    assertEquals(liars.size(), store.metrics().snapshot().contradictions());
+    assertEquals(liars.size(), store.metrics().get(StoreMetrics.Counter.CONTRADICTIONS));
     await(store.commit(StoreFixtures.built(3)));
     assertTrue(store.failure().isEmpty());
   }
@@ -331,7 +332,7 @@ class BridgeStoreTest {
     for (long sequence = 1; sequence < 100_000 && store.hasRoom(1_000); sequence++) {
       taken.add(store.commit(List.of(new StoreWrite.Inbound(StoreFixtures.inbound(sequence)))));
     }
-    assertEquals(1, store.metrics().snapshot().overflows());
+    assertEquals(1, store.metrics().get(StoreMetrics.Counter.OVERFLOWS));
     taken.add(
         store.commit(List.of(new StoreWrite.Inbound(StoreFixtures.inbound(taken.size() + 1)))));
     for (CompletableFuture<Void> future : taken) {

@@ -19,6 +19,7 @@ import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.journal.JournalColumns;
 import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreDatabase.Mode;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreLimits;
 import java.nio.charset.StandardCharsets;
@@ -84,11 +85,7 @@ class ReleasedStoreTest {
 
   private static StoreDatabase bare(Path store) throws StoreException {
     return StoreDatabase.open(
-        store,
-        store.resolve("db"),
-        StoreLimits.defaults(),
-        BridgeStore.FAMILIES,
-        /* create= */ false);
+        store, store.resolve("db"), StoreLimits.defaults(), BridgeStore.FAMILIES, Mode.WRITE);
   }
 
   private static List<String> records(StoreDatabase database, Family family) throws StoreException {

@@ -4,6 +4,7 @@ import static dev.mallard.store.StoreFixtures.IN;
 
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.store.kv.StoreMetrics;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,7 +46,10 @@ final class StoreBenchmark {
       inFlight.acquire(inFlightMax);
       double seconds = (System.nanoTime() - begun) / 1e9;
       out.printf(
-          Locale.ROOT, "%.0f commits/s, %s%n", bundles / seconds, store.metrics().snapshot());
+          Locale.ROOT,
+          "%.0f commits/s, %d syncs%n",
+          bundles / seconds,
+          store.metrics().get(StoreMetrics.Counter.BATCHES));
       out.println("failure: " + store.failure() + ", resident after: " + resident());
     }
     try (var files = Files.walk(folder.resolve("db"))) {

@@ -72,7 +72,8 @@ public final class StoreSample {
         identity(),
         StoreLimits.defaults(),
         UnaryOperator.identity(),
-        Map.of(OUT.source(), address(1)));
+        Map.of(OUT.source(), address(1)),
+        Map.of());
   }
 
   private static void write(Path folder) throws Exception {

@@ -40,6 +40,7 @@ class StoreSyncTest {
             StoreFixtures.identity(),
             StoreLimits.defaults(),
             real -> new HeldDisk(real, begun, goOn),
+            Map.of(),
             Map.of())) {
       CompletableFuture<Void> commit =
           store.commit(List.of(new StoreWrite.Inbound(StoreFixtures.inbound(1))));
@@ -66,6 +67,7 @@ class StoreSyncTest {
               disk.set(real);
               return real;
             },
+            Map.of(),
             Map.of())) {
       StoreDatabase database = (StoreDatabase) disk.get();
       long before = syncs(database);

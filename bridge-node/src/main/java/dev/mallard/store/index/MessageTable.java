@@ -67,11 +67,9 @@ final class MessageTable implements AutoCloseable {
       case MessageUpdate.Entries entries -> tell(entries.messages());
       case MessageUpdate.Stage stage ->
           reach(stage.stream(), stage.stage().code(), StageRange.of(stage));
-      case MessageUpdate.Outcomes outcomes -> {
-        StageRange range = StageRange.of(outcomes);
-        reach(outcomes.stream(), outcomes.kind(), range);
-        IndexColumns.list(
-            batch, outcomes.transaction(), outcomes.stream(), range.first(), range.last());
+      case MessageUpdate.Outcomes(StreamId stream, int kind, StageRange range) -> {
+        reach(stream, kind, range);
+        list(stream, range);
       }
       case MessageUpdate.Rewound rewound -> rewind(rewound);
       case MessageUpdate.Fact fact -> learn(fact);
@@ -176,8 +174,13 @@ final class MessageTable implements AutoCloseable {
     StageTable.StreamKind of = new StageTable.StreamKind(stream, kind);
     recent(of, single).add(single.first(), single.last());
     put(of, single);
-    if (single.transaction().isPresent()) {
-      IndexColumns.list(batch, single.transaction().get(), stream, single.first(), single.last());
+    list(stream, single);
+  }
+
+  /** Lists a range under its transaction, if it has one. */
+  private void list(StreamId stream, StageRange range) throws StoreException {
+    if (range.transaction().isPresent()) {
+      IndexColumns.list(batch, range.transaction().get(), stream, range.first(), range.last());
     }
   }
 
@@ -282,7 +285,7 @@ final class MessageTable implements AutoCloseable {
   private void writeBatch() throws StoreException {
     if (batch.count() > 0) {
       database.write(batch, /* sync= */ false);
-      metrics.onIndexBatch();
+      metrics.add(StoreMetrics.Counter.INDEX_BATCHES, 1);
     }
     batch.clear();
   }

@@ -2,7 +2,6 @@ package dev.mallard.store.index;
 
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -63,17 +62,10 @@ sealed interface MessageUpdate {
    *
    * @param kind a stage's, {@link StageTable#FINAL} or {@link StageTable#FINAL_RECEIPT}
    */
-  record Outcomes(
-      StreamId stream,
-      long first,
-      List<Outcome> outcomes,
-      int kind,
-      Hash32 transaction,
-      long wallMillis)
-      implements MessageUpdate {
+  record Outcomes(StreamId stream, int kind, StageRange range) implements MessageUpdate {
     @Override
     public int weight() {
-      return outcomes.size();
+      return range.outcomes().size();
     }
   }
 

@@ -104,9 +104,8 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
       MessageStage stage,
       Hash32 transaction,
       long wallMillis) {
-    enqueue(
-        new MessageUpdate.Outcomes(
-            stream, firstIndex, List.copyOf(outcomes), stage.code(), transaction, wallMillis));
+    StageRange range = StageRange.of(firstIndex, outcomes, transaction, wallMillis);
+    enqueue(new MessageUpdate.Outcomes(stream, stage.code(), range));
   }
 
   @Override
@@ -124,9 +123,8 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
       Hash32 transaction,
       long chainMillis) {
     int kind = stage == MessageStage.RECEIPT ? StageTable.FINAL_RECEIPT : StageTable.FINAL;
-    enqueue(
-        new MessageUpdate.Outcomes(
-            stream, firstIndex, List.copyOf(outcomes), kind, transaction, chainMillis));
+    StageRange range = StageRange.of(firstIndex, outcomes, transaction, chainMillis);
+    enqueue(new MessageUpdate.Outcomes(stream, kind, range));
   }
 
   @Override
@@ -227,7 +225,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     boolean isTaken =
         thread.locked(() -> !thread.isClosing() && (isMergedIntoLast(update) || isQueued(update)));
     if (!isTaken) {
-      metrics.onIndexLost(update.weight());
+      onLost(update);
     }
   }
 
@@ -261,7 +259,7 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
     try {
       table.apply(update);
     } catch (IllegalArgumentException tooLong) {
-      metrics.onIndexLost(update.weight());
+      onLost(update);
     }
   }
 
@@ -287,7 +285,11 @@ public final class RocksMessageIndex implements MessageIndex, AutoCloseable {
                   bug),
               bug));
     }
-    metrics.onIndexLost(updates.stream().mapToInt(MessageUpdate::weight).sum());
+    updates.forEach(this::onLost);
+  }
+
+  private void onLost(MessageUpdate update) {
+    metrics.add(StoreMetrics.Counter.INDEX_LOST_MESSAGES, update.weight());
   }
 
   /** Writes what waits, then ends the thread. */

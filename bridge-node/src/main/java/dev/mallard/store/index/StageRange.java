@@ -37,17 +37,16 @@ record StageRange(
         Bytes.EMPTY);
   }
 
-  static StageRange of(MessageUpdate.Outcomes update) {
-    List<Outcome> outcomes = update.outcomes();
+  static StageRange of(long first, List<Outcome> outcomes, Hash32 transaction, long millis) {
     byte[] codes = new byte[outcomes.size()];
     for (int i = 0; i < codes.length; i++) {
       codes[i] = (byte) outcomes.get(i).code();
     }
     return new StageRange(
-        update.first(),
-        update.first() + codes.length - 1,
-        update.wallMillis(),
-        Optional.of(update.transaction()),
+        first,
+        first + codes.length - 1,
+        millis,
+        Optional.of(transaction),
         Bytes.wrap(codes),
         Bytes.EMPTY);
   }

@@ -38,7 +38,7 @@ public final class CommitQueue {
         pendingCommits < limits.journalQueueCommitsMax()
             && pendingBytes + bytes <= limits.journalQueueBytesMax();
     if (!hasRoom) {
-      metrics.onOverflow();
+      metrics.add(StoreMetrics.Counter.OVERFLOWS, 1);
     }
     return hasRoom;
   }

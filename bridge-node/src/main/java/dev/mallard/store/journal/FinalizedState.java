@@ -45,12 +45,7 @@ public final class FinalizedState {
    * @param outboxes what attestations name ([CERT-1]); empty for the version 1 domain
    */
   public record Origin(
-      StakeTable validators, BundleLimits limits, Optional<NamedOutboxes> outboxes) {
-    /** With the version 1 domain. */
-    public Origin(StakeTable validators, BundleLimits limits) {
-      this(validators, limits, Optional.empty());
-    }
-  }
+      StakeTable validators, BundleLimits limits, Optional<NamedOutboxes> outboxes) {}
 
   /** Stores the local chain's validators and their endpoints. */
   public void saveRegistry(Registry registry) throws StoreException {

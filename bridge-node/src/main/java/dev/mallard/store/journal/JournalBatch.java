@@ -39,7 +39,6 @@ final class JournalBatch implements AutoCloseable {
   private static final long BEHIND_MAX = C3bParameters.HELD_AHEAD_MAX;
 
   private final RecordStore store;
-  private final StoreRecovery recovery;
   private final Set<StreamId> streams;
   private final long batchBytesKept;
   private final RecordWriter out;
@@ -54,7 +53,6 @@ final class JournalBatch implements AutoCloseable {
 
   JournalBatch(RecordStore store, StoreIdentity identity, StoreLimits limits) {
     this.store = store;
-    this.recovery = new StoreRecovery(store);
     this.streams = Set.copyOf(identity.streams());
     this.batchBytesKept = limits.groupBytesMax();
     this.out = new RecordWriter(limits.commitBytesMax(), store::newBuffer);
@@ -182,7 +180,7 @@ final class JournalBatch implements AutoCloseable {
       return;
     }
     // After a rewind the records reach beyond the mark.
-    Optional<Attestation> signed = recovery.attested(stream, asked.sequence());
+    Optional<Attestation> signed = storedInPlaceOf(asked);
     if (signed.isPresent() && !signed.get().equals(asked)) {
       checkSignedBefore(asked, signed.get());
     }
@@ -192,6 +190,11 @@ final class JournalBatch implements AutoCloseable {
     attestedInBatch.put(bundle, asked);
     attestedInCommit.add(bundle);
     moveOwn(stream, now, now.withHighWater(asked));
+  }
+
+  /** What is durably recorded as signed for the same bundle. */
+  private Optional<Attestation> storedInPlaceOf(Attestation asked) throws StoreException {
+    return JournalColumns.ATTESTED.get(store, StoreKeys.numbered(asked.stream(), asked.sequence()));
   }
 
   private static boolean isBeyond(Attestation asked, Attestation highest) {
@@ -206,10 +209,7 @@ final class JournalBatch implements AutoCloseable {
     }
     BundleKey key = new BundleKey(asked.stream(), asked.sequence());
     Attestation inBatch = attestedInBatch.get(key);
-    Optional<Attestation> signed =
-        inBatch != null
-            ? Optional.of(inBatch)
-            : recovery.attested(asked.stream(), asked.sequence());
+    Optional<Attestation> signed = inBatch != null ? Optional.of(inBatch) : storedInPlaceOf(asked);
     if (!signed.equals(Optional.of(asked))) {
       throw new ConflictingWriteException(
           String.format(
@@ -335,7 +335,7 @@ final class JournalBatch implements AutoCloseable {
     }
     StreamWatermarks known = marks.get(stream);
     if (known == null) {
-      known = recovery.marks(stream);
+      known = StreamWatermarks.read(store, stream);
       marks.put(stream, known);
     }
     return known;

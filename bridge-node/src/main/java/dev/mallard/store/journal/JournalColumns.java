@@ -162,6 +162,19 @@ public final class JournalColumns {
 
   private JournalColumns() {}
 
+  /** A stream's quack frontier; 0 if none is stored. */
+  static StoreWrite.QuackFrontier frontierOf(RecordStore store, StreamId stream)
+      throws StoreException {
+    return FRONTIER
+        .get(store, StoreKeys.stream(stream))
+        .orElse(new StoreWrite.QuackFrontier(stream, 0, Map.of()));
+  }
+
+  /** How far a stream was executed; 0 if nothing is stored. */
+  static Executed executedOf(RecordStore store, StreamId stream) throws StoreException {
+    return EXECUTED.get(store, StoreKeys.stream(stream)).orElse(new Executed(stream, 0, 0, 0));
+  }
+
   /** The header of a row of {@link #INBOUND} or {@link #OUTBOUND}, without copying the body. */
   static BundleHeader header(RecordStore store, Family family, RecordStore.Row row)
       throws StoreException {

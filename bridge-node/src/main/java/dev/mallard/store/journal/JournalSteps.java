@@ -6,7 +6,6 @@ import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.store.kv.StoreMetrics;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +90,7 @@ public final class JournalSteps implements AutoCloseable {
       batch.add(commit.writes());
       return null;
     } catch (ConflictingWriteException | IllegalArgumentException refused) {
-      metrics.onContradiction();
+      metrics.add(StoreMetrics.Counter.CONTRADICTIONS, 1);
       return refused;
     } catch (StoreException e) {
       onFailure(e);
@@ -118,23 +117,22 @@ public final class JournalSteps implements AutoCloseable {
       accepted += refusal == null ? 1 : 0;
     }
     if (accepted > 0) {
-      metrics.onBatch(accepted, bytes, nanos.getAsLong() - begun);
+      metrics.add(StoreMetrics.Counter.COMMITS, accepted);
+      metrics.add(StoreMetrics.Counter.BATCHES, 1);
+      metrics.add(StoreMetrics.Counter.BYTES, bytes);
+      metrics.add(StoreMetrics.Counter.SYNC_MICROS, (nanos.getAsLong() - begun) / 1_000);
     }
   }
 
   private StoreException failed(Throwable bug) {
     return new StoreException(
-        String.format(
-            Locale.ROOT,
-            "store %s: the journal failed: %s. Report it; restart the node",
-            store.name(),
-            bug),
+        "store " + store.name() + ": the journal failed: " + bug + ". Report it; restart the node",
         bug);
   }
 
   /** Nothing of the group is acknowledged, and nothing after it. */
   private void onFailure(StoreException cause) {
-    metrics.onFailure();
+    metrics.add(StoreMetrics.Counter.FAILURES, 1);
     store.fail(cause);
     broken = cause;
   }

@@ -35,7 +35,6 @@ public final class PayloadEraser implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PayloadEraser.class);
 
   private final StoreDatabase database;
-  private final StoreRecovery recovery;
   private final Journal journal;
   private final long purgeNanos;
   private final Map<StreamId, Long> receipted = new ConcurrentHashMap<>();
@@ -58,7 +57,6 @@ public final class PayloadEraser implements AutoCloseable {
 
   public PayloadEraser(StoreDatabase database, Journal journal, Duration purgeInterval) {
     this.database = database;
-    this.recovery = new StoreRecovery(database);
     this.journal = journal;
     this.purgeNanos = purgeInterval.toNanos();
     this.purgeAtNanos = System.nanoTime() + purgeNanos;
@@ -101,7 +99,7 @@ public final class PayloadEraser implements AutoCloseable {
 
   /** Unquacked bundles stay, even if receipted: a restart loads them and expects no gap. */
   private void sweepOutgoing(StreamId stream, long count) throws StoreException {
-    long quacked = recovery.marks(stream).quacked();
+    long quacked = StreamWatermarks.read(database, stream).quacked();
     Sweep last = sweeps.getOrDefault(stream, new Sweep(0, 0, 1));
     if (last.receipted() == count && last.quacked() == quacked) {
       return;
@@ -131,7 +129,7 @@ public final class PayloadEraser implements AutoCloseable {
   }
 
   private void sweepIncoming(StreamId stream, int bundles) throws StoreException {
-    StreamWatermarks marks = recovery.marks(stream);
+    StreamWatermarks marks = StreamWatermarks.read(database, stream);
     long last = marks.executedSequence() - bundles;
     if (last > marks.dropped()) {
       isPurgeNeeded = true;

@@ -1,6 +1,10 @@
 package dev.mallard.store.journal;
 
 import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.kv.RecordStore;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreKeys;
 import java.util.Optional;
 
 /**
@@ -18,6 +22,16 @@ record StreamWatermarks(
     long executedSequence,
     long executedCount,
     long dropped) {
+  static StreamWatermarks read(RecordStore store, StreamId stream) throws StoreException {
+    JournalColumns.Executed executed = JournalColumns.executedOf(store, stream);
+    return new StreamWatermarks(
+        JournalColumns.frontierOf(store, stream).quacked(),
+        JournalColumns.HIGH_WATER.get(store, StoreKeys.stream(stream)),
+        executed.sequence(),
+        executed.count(),
+        executed.dropped());
+  }
+
   StreamWatermarks withQuacked(long value) {
     return new StreamWatermarks(value, highWater, executedSequence, executedCount, dropped);
   }

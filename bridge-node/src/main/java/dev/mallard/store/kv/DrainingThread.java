@@ -1,5 +1,6 @@
 package dev.mallard.store.kv;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -17,6 +18,7 @@ public final class DrainingThread<P> implements AutoCloseable {
   private final Thread thread;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private boolean closing;
 
   /**
@@ -36,12 +38,14 @@ public final class DrainingThread<P> implements AutoCloseable {
     thread.start();
   }
 
-  /** Does something to the queue under its lock, and wakes the thread if something waits then. */
+  /**
+   * Does something to the queue under its lock, and wakes the thread if it has work or must end.
+   */
   public <T> T locked(Supplier<T> step) {
     lock.lock();
     try {
       T result = step.get();
-      if (!isEmpty.getAsBoolean()) {
+      if (closing || !isEmpty.getAsBoolean()) {
         changed.signal();
       }
       return result;
@@ -56,8 +60,12 @@ public final class DrainingThread<P> implements AutoCloseable {
   }
 
   private void run() {
-    while (awaitWork()) {
-      work.accept(locked(take));
+    try {
+      while (awaitWork()) {
+        work.accept(locked(take));
+      }
+    } finally {
+      ended.complete(null);
     }
   }
 
@@ -83,24 +91,9 @@ public final class DrainingThread<P> implements AutoCloseable {
     if (thread == Thread.currentThread()) {
       throw new IllegalStateException(thread.getName() + " cannot close its own store");
     }
-    lock.lock();
-    try {
-      closing = true;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
-    boolean isInterrupted = false;
-    while (true) {
-      try {
-        thread.join();
-        break;
-      } catch (InterruptedException e) {
-        isInterrupted = true;
-      }
-    }
-    if (isInterrupted) {
-      Thread.currentThread().interrupt();
+    locked(() -> closing = true);
+    if (thread.isAlive()) {
+      ended.join(); // cannot be interrupted
     }
   }
 }

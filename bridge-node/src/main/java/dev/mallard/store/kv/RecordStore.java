@@ -2,7 +2,6 @@ package dev.mallard.store.kv;
 
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -64,24 +63,14 @@ public interface RecordStore {
   /** What later writes on a sick disk fail with. */
   default StoreException refusedAfter(StoreException first) {
     return new StoreException(
-        String.format(
-            Locale.ROOT,
-            "store %s takes no writes since one failed: %s",
-            name(),
-            first.getMessage()),
-        first);
+        "store " + name() + " takes no writes since one failed: " + first.getMessage(), first);
   }
 
   /** A reader of a record, which names it in errors. */
   default RecordReader reader(Family family, byte[] key, byte[] record) {
     Supplier<String> what =
         () ->
-            String.format(
-                Locale.ROOT,
-                "store %s: record %s/%s",
-                name(),
-                family.title(),
-                HexFormat.of().formatHex(key));
+            "store " + name() + ": record " + family.title() + "/" + HexFormat.of().formatHex(key);
     return new RecordReader(record, what);
   }
 }

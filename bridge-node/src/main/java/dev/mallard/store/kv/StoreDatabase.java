@@ -46,6 +46,14 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
     this.handles = handles;
   }
 
+  /** How a database is opened. */
+  public enum Mode {
+    CREATE,
+    WRITE,
+    /** Changes no file and takes no lock; the families must include the default one. */
+    READ
+  }
+
   /** Something done with the open database. */
   interface Access<T> {
     T with(RocksDB rocks) throws RocksDBException, StoreException;
@@ -75,24 +83,6 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
    * @param path RocksDB's own folder
    */
   public static StoreDatabase open(
-      Path folder, Path path, StoreLimits limits, List<Family> families, boolean create)
-      throws StoreException {
-    return open(folder, path, limits, families, create ? Mode.CREATE : Mode.WRITE);
-  }
-
-  /** Changes no file and takes no lock. {@code families} must include the default one. */
-  public static StoreDatabase openReadOnly(
-      Path folder, Path path, StoreLimits limits, List<Family> families) throws StoreException {
-    return open(folder, path, limits, families, Mode.READ);
-  }
-
-  private enum Mode {
-    CREATE,
-    WRITE,
-    READ
-  }
-
-  private static StoreDatabase open(
       Path folder, Path path, StoreLimits limits, List<Family> families, Mode mode)
       throws StoreException {
     boolean create = mode == Mode.CREATE;

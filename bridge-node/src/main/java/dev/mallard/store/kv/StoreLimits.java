@@ -1,6 +1,7 @@
 package dev.mallard.store.kv;
 
-import java.util.Locale;
+import static dev.mallard.limit.Bounds.checkOrder;
+import static dev.mallard.limit.Bounds.checkPositive;
 
 /**
  * What the store may hold and use ([G-4]).
@@ -48,8 +49,6 @@ public record StoreLimits(
     checkPositive("messagesMax", messagesMax);
     checkPositive("blockCacheBytes", blockCacheBytes);
     checkPositive("openFilesMax", openFilesMax);
-    checkOrder("1", 1, "groupBytesMax", groupBytesMax);
-    checkOrder("1", 1, "commitBytesMax", commitBytesMax);
     checkOrder("groupBytesMax", groupBytesMax, "journalQueueBytesMax", journalQueueBytesMax);
     checkOrder("commitBytesMax", commitBytesMax, "journalQueueBytesMax", journalQueueBytesMax);
     checkOrder("PAGE_ROWS_MAX", PAGE_ROWS_MAX, "searchScanMax", searchScanMax);
@@ -89,17 +88,5 @@ public record StoreLimits(
         writeBuffersBytes,
         walBytesMax,
         openFilesMax);
-  }
-
-  private static void checkPositive(String name, long value) {
-    checkOrder("1", 1, name, value);
-  }
-
-  private static void checkOrder(String lowName, long low, String highName, long high) {
-    if (low > high) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT, "%s is %d, must be at least %s = %d", highName, high, lowName, low));
-    }
   }
 }

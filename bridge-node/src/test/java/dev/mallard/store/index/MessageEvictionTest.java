@@ -10,6 +10,7 @@ import dev.mallard.store.BridgeStore;
 import dev.mallard.store.StoreFixtures;
 import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreDatabase.Mode;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreKeys;
 import dev.mallard.store.kv.StoreLimits;
@@ -36,7 +37,8 @@ class MessageEvictionTest {
   void exactlyTheNewestMessagesStayInEveryListing(int step, @TempDir Path folder) throws Exception {
     RocksDB.loadLibrary();
     try (StoreDatabase database =
-            StoreDatabase.open(folder, folder, StoreLimits.defaults(), BridgeStore.FAMILIES, true);
+            StoreDatabase.open(
+                folder, folder, StoreLimits.defaults(), BridgeStore.FAMILIES, Mode.CREATE);
         MessageTable table = new MessageTable(database, new StoreMetrics(), KEPT)) {
       List<Bytes> arrived = new ArrayList<>();
       for (int first = 1; first <= EACH_STREAM; first += step) {

@@ -16,6 +16,7 @@ import dev.mallard.store.BridgeStore;
 import dev.mallard.store.StoreFixtures;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.store.kv.StoreMetrics;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -364,7 +365,7 @@ class MessageIndexTest {
   @Tag("G-4")
   void updatesBeyondTheQueueAreCountedAndLost() throws Exception {
     tell(OUT, 1, 20_001);
-    assertEquals(20_001, store.metrics().snapshot().indexLostMessages());
+    assertEquals(20_001, store.metrics().get(StoreMetrics.Counter.INDEX_LOST_MESSAGES));
     tell(OUT, 1, 1);
     eventually("goes on", () -> index().find(OUT, 1).isPresent());
   }

@@ -56,7 +56,8 @@ class MessageLifeIndexTest {
             StoreFixtures.identity(),
             StoreLimits.defaults(),
             UnaryOperator.identity(),
-            Map.of(OUT.source(), BRIDGE, IN.source(), BRIDGE));
+            Map.of(OUT.source(), BRIDGE, IN.source(), BRIDGE),
+            Map.of());
     index = store.messages();
   }
 

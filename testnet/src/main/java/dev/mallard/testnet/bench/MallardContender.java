@@ -4,9 +4,11 @@ import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.Claimant;
 import dev.mallard.certify.Protection;
+import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.SignerRecovery;
 import dev.mallard.chain.Accumulator;
+import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.InboxState;
@@ -27,6 +29,7 @@ import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.replica.ReplicaValues;
 import dev.mallard.replica.SourceStream;
 import dev.mallard.replica.StateMachines;
+import dev.mallard.replica.StreamMemory;
 import dev.mallard.replica.Topology;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochTables;
@@ -48,6 +51,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -211,7 +215,10 @@ enum MallardContender implements Contender {
               new DeliveryLimits(256, 64, 12),
               Clusters.STREAM.destination().asAddress(),
               Clusters.STREAM.destination().asAddress(),
-              RETENTION_BATCHES);
+              RETENTION_BATCHES,
+              BundleLimits.V1,
+              Optional.empty(),
+              Routing.ALL_TO_ALL_MAX);
       this.streams =
           new BridgeReplica(
               values,
@@ -226,7 +233,8 @@ enum MallardContender implements Contender {
                   new NoChain(),
                   signer,
                   recovery,
-                  mayRead::release),
+                  mayRead::release,
+                  StreamMemory.unshared()),
               new LogMachines(accumulator));
       PeerRouter router = new PeerRouter(local.rsm(), Set.of(remote.rsm()));
       router.bind(replica.network());

@@ -4,9 +4,10 @@ import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.NodeCommand;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.MallardNode;
+import dev.mallard.node.NodeEnvironment;
+import io.netty.channel.Channel;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -25,6 +26,13 @@ final class LocalNode {
 
   private static AutoCloseable start(NodeConfig config) throws IOException {
     PeerSwitch peers = PeerSwitch.watching(Partition.in(Path.of("")));
-    return MallardNode.start(config, UnaryOperator.identity(), peers::onSocket);
+    return MallardNode.start(
+        config,
+        new NodeEnvironment() {
+          @Override
+          public void onPeerSocket(Channel socket) {
+            peers.onSocket(socket);
+          }
+        });
   }
 }

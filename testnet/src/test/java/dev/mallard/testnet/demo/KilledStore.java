@@ -6,11 +6,13 @@ import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.BridgeStore;
+import dev.mallard.store.journal.JournalColumns;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreIdentity;
-import dev.mallard.store.journal.StoreRecovery;
 import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreDatabase.Mode;
+import dev.mallard.store.kv.StoreKeys;
 import dev.mallard.store.kv.StoreLimits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,12 +66,11 @@ record KilledStore(
     assertEquals(source.lastSequence(), highWater, "cursor and high-water mark are one commit");
     Map<Long, Attestation> attested = new HashMap<>();
     try (StoreDatabase records =
-        StoreDatabase.open(copy, database, limits, BridgeStore.FAMILIES, false)) {
-      StoreRecovery recovery = new StoreRecovery(records);
+        StoreDatabase.open(copy, database, limits, BridgeStore.FAMILIES, Mode.WRITE)) {
       for (long sequence = 1; sequence <= highWater; sequence++) {
         long number = sequence;
-        recovery
-            .attested(incoming.reverse(), sequence)
+        JournalColumns.ATTESTED
+            .get(records, StoreKeys.numbered(incoming.reverse(), sequence))
             .ifPresent(statement -> attested.put(number, statement));
       }
     }

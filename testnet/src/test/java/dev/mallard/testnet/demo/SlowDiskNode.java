@@ -3,6 +3,8 @@ package dev.mallard.testnet.demo;
 import dev.mallard.app.cli.ExitHook;
 import dev.mallard.app.cli.NodeCommand;
 import dev.mallard.node.MallardNode;
+import dev.mallard.node.NodeEnvironment;
+import dev.mallard.store.kv.RecordStore;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -14,7 +16,15 @@ final class SlowDiskNode {
   public static void main(String[] arguments) {
     NodeCommand node =
         new NodeCommand(
-            config -> MallardNode.start(config, SlowDisk::new, socket -> {}),
+            config ->
+                MallardNode.start(
+                    config,
+                    new NodeEnvironment() {
+                      @Override
+                      public RecordStore journalDisk(RecordStore disk) {
+                        return new SlowDisk(disk);
+                      }
+                    }),
             System.getenv(),
             ExitHook.ofProcess());
     System.exit(new CommandLine(CommandSpec.create()).addSubcommand(node).execute(arguments));

@@ -92,7 +92,8 @@ final class Witnesses implements AutoCloseable {
                 folder.resolve("contacts"),
                 NetLimits.defaults(),
                 Protection.SIGNED),
-            heard.listener());
+            heard.listener(),
+            _ -> {});
     registries.forEach(registry -> witness.expect(registry.table()));
     registries.forEach(witness::suggest);
     networks.add(witness);

@@ -1,18 +1,12 @@
 package dev.mallard.testnet.sim.disk;
 
-import dev.mallard.c3b.stream.Attestation;
-import dev.mallard.c3b.stream.CertifiedBundle;
-import dev.mallard.stake.EpochStart;
-import dev.mallard.stake.StreamId;
 import dev.mallard.store.journal.CommitQueue;
-import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.JournalSteps;
 import dev.mallard.store.journal.QueuedCommit;
-import dev.mallard.store.journal.RecoveredDestination;
-import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreIdentity;
-import dev.mallard.store.journal.StoreRecovery;
 import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.journal.StoredJournal;
+import dev.mallard.store.kv.RecordStore;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.store.kv.StoreMetrics;
@@ -28,14 +22,13 @@ import java.util.function.LongSupplier;
  * ([RECV-3]), and their futures complete behind it, in order, from the timeline ([G-3]). After a
  * {@link #crash} nothing of this life happens any more; the next one is opened over the same disk.
  */
-public final class VirtualJournal implements Journal {
+public final class VirtualJournal extends StoredJournal {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final VirtualDisk disk;
   private final Timeline timeline;
   private final LongSupplier syncMillis;
   private final StoreMetrics metrics = new StoreMetrics();
-  private final StoreRecovery recovery;
   private final CommitQueue queue;
   private final JournalSteps steps;
   private List<QueuedCommit> inFlight = List.of();
@@ -66,7 +59,6 @@ public final class VirtualJournal implements Journal {
     this.disk = disk;
     this.timeline = timeline;
     this.syncMillis = syncMillis;
-    this.recovery = new StoreRecovery(disk);
     this.queue = new CommitQueue(disk.name(), limits, metrics);
     this.steps =
         new JournalSteps(disk, identity, limits, metrics, () -> timeline.now() * NANOS_PER_MILLI);
@@ -91,41 +83,11 @@ public final class VirtualJournal implements Journal {
   }
 
   @Override
-  public RecoveredSource loadSource(StreamId stream) throws StoreException {
-    checkAlive();
-    return recovery.source(stream);
-  }
-
-  @Override
-  public RecoveredDestination loadDestination(StreamId stream) throws StoreException {
-    checkAlive();
-    return recovery.destination(stream);
-  }
-
-  @Override
-  public List<EpochStart> loadStakes(StreamId stream) throws StoreException {
-    checkAlive();
-    return recovery.stakes(stream);
-  }
-
-  @Override
-  public Optional<CertifiedBundle> readInbound(StreamId stream, long sequence)
-      throws StoreException {
-    checkAlive();
-    return recovery.inbound(stream, sequence);
-  }
-
-  @Override
-  public Optional<CertifiedBundle> readOutbound(StreamId stream, long sequence)
-      throws StoreException {
-    checkAlive();
-    return recovery.own(stream, sequence);
-  }
-
-  @Override
-  public Optional<Attestation> readAttested(StreamId stream, long sequence) throws StoreException {
-    checkAlive();
-    return recovery.attested(stream, sequence);
+  protected RecordStore records() throws StoreException {
+    if (state == State.CRASHED) {
+      throw new StoreException("store " + disk.name() + ": its replica has crashed");
+    }
+    return disk;
   }
 
   /** What waits for the disk now. */
@@ -188,12 +150,6 @@ public final class VirtualJournal implements Journal {
         return;
       }
       commit.complete();
-    }
-  }
-
-  private void checkAlive() throws StoreException {
-    if (state == State.CRASHED) {
-      throw new StoreException("store " + disk.name() + ": its replica has crashed");
     }
   }
 }

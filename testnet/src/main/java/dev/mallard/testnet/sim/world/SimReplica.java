@@ -13,11 +13,13 @@ import dev.mallard.chain.Submission;
 import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.follow.LinkFollower;
 import dev.mallard.follow.LinkListener;
+import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.replica.ReplicaValues;
 import dev.mallard.replica.StreamLoop;
+import dev.mallard.replica.StreamMemory;
 import dev.mallard.replica.Topology;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
@@ -119,7 +121,8 @@ public final class SimReplica {
             submitter(chain.submitter(values.incoming())),
             key(),
             world.scheme,
-            process::wakeFollower);
+            process::wakeFollower,
+            StreamMemory.unshared());
     BridgeReplica made =
         new BridgeReplica(
             mutant.values(this, values),
@@ -140,7 +143,12 @@ public final class SimReplica {
     made.start();
     lookAtRegistry(made);
     return new LinkFollower(
-        chain, made.source().stream(), made.recovered().cursor(), 0, new Reading(made));
+        chain,
+        made.source().stream(),
+        made.recovered().cursor(),
+        0,
+        new Reading(made),
+        OutboxRecovery.NONE);
   }
 
   /** As the node does it now and then. */

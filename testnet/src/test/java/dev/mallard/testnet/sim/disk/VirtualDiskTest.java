@@ -11,6 +11,7 @@ import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.RecordBatch;
 import dev.mallard.store.kv.RecordStore;
 import dev.mallard.store.kv.StoreDatabase;
+import dev.mallard.store.kv.StoreDatabase.Mode;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreLimits;
 import java.nio.ByteBuffer;
@@ -47,7 +48,11 @@ final class VirtualDiskTest {
     NativeLibraryLoader.getInstance().loadLibrary(folder.toString());
     try (StoreDatabase rocks =
         StoreDatabase.open(
-            folder, folder.resolve("db"), StoreLimits.defaults(), BridgeStore.FAMILIES, true)) {
+            folder,
+            folder.resolve("db"),
+            StoreLimits.defaults(),
+            BridgeStore.FAMILIES,
+            Mode.CREATE)) {
       int rows = 0;
       for (int round = 0; round < ROUNDS; round++) {
         long changes = random.nextLong();

@@ -17,6 +17,7 @@ import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.store.kv.StoreMetrics;
 import dev.mallard.testnet.sim.time.Timeline;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,8 +87,8 @@ final class VirtualJournalTest {
     assertEquals(List.of(), story);
     runUntil(100);
     assertEquals(List.of("a durable 5", "b durable 5", "c durable 10", "d durable 10"), story);
-    assertEquals(2, journal.metrics().snapshot().batches());
-    assertEquals(4, journal.metrics().snapshot().commits());
+    assertEquals(2, journal.metrics().get(StoreMetrics.Counter.BATCHES));
+    assertEquals(4, journal.metrics().get(StoreMetrics.Counter.COMMITS));
   }
 
   @Test

@@ -1,0 +1,121 @@
+package dev.mallard.store.journal;
+
+import dev.mallard.c3b.stream.Attestation;
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.c3b.stream.Certificate;
+import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.stake.EpochStart;
+import dev.mallard.stake.StreamId;
+import dev.mallard.store.kv.Column;
+import dev.mallard.store.kv.RecordStore;
+import dev.mallard.store.kv.StoreException;
+import dev.mallard.store.kv.StoreKeys;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The reading half of a journal over any {@link RecordStore}, the same in the node and in the
+ * simulator. Scans begin behind the frontiers, so their cost follows what is pending, which the
+ * windows bound, and not history ([CATCH-1]).
+ */
+public abstract class StoredJournal implements Journal {
+  /** The records to read; others may write to them meanwhile. */
+  protected abstract RecordStore records() throws StoreException;
+
+  @Override
+  public RecoveredSource loadSource(StreamId stream) throws StoreException {
+    RecordStore store = records();
+    Optional<StoreWrite.Cursor> cursor = JournalColumns.CURSOR.get(store, StoreKeys.stream(stream));
+    StoreWrite.QuackFrontier frontier = JournalColumns.frontierOf(store, stream);
+    return new RecoveredSource(
+        cursor.map(StoreWrite.Cursor::cursor),
+        cursor.map(StoreWrite.Cursor::lastSequence).orElse(0L),
+        JournalColumns.HIGH_WATER.get(store, StoreKeys.stream(stream)),
+        frontier.quacked(),
+        frontier.acks(),
+        outbound(stream, frontier.quacked()));
+  }
+
+  @Override
+  public RecoveredDestination loadDestination(StreamId stream) throws StoreException {
+    RecordStore store = records();
+    JournalColumns.Executed executed = JournalColumns.executedOf(store, stream);
+    List<BundleHeader> held = new ArrayList<>();
+    store.scan(
+        JournalColumns.INBOUND,
+        StoreKeys.numbered(stream, Math.max(executed.sequence(), executed.dropped()) + 1),
+        StoreKeys.streamEnd(stream),
+        row -> held.add(JournalColumns.header(store, JournalColumns.INBOUND, row)));
+    return new RecoveredDestination(executed.sequence(), executed.count(), held);
+  }
+
+  @Override
+  public List<EpochStart> loadStakes(StreamId stream) throws StoreException {
+    return after(JournalColumns.STAKES, stream, 0).stream().map(StoreWrite.Stakes::start).toList();
+  }
+
+  @Override
+  public Optional<CertifiedBundle> readInbound(StreamId stream, long sequence)
+      throws StoreException {
+    return JournalColumns.INBOUND.get(records(), StoreKeys.numbered(stream, sequence));
+  }
+
+  @Override
+  public Optional<CertifiedBundle> readOutbound(StreamId stream, long sequence)
+      throws StoreException {
+    byte[] key = StoreKeys.numbered(stream, sequence);
+    Optional<StoreWrite.Outbound> own = JournalColumns.OUTBOUND.get(records(), key);
+    Optional<Certificate> proof = JournalColumns.CERTIFICATE.get(records(), key);
+    return own.isPresent() && proof.isPresent()
+        ? Optional.of(new CertifiedBundle(own.get().header(), own.get().body(), proof.get()))
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<Attestation> readAttested(StreamId stream, long sequence) throws StoreException {
+    return JournalColumns.ATTESTED.get(records(), StoreKeys.numbered(stream, sequence));
+  }
+
+  /** The header of own bundle {@code first}, if all up to {@code last} are stored. Blocks. */
+  public Optional<BundleHeader> readUnbroken(StreamId stream, long first, long last)
+      throws StoreException {
+    RecordStore store = records();
+    long[] next = {first};
+    byte[] key = StoreKeys.numbered(stream, first);
+    store.scan(
+        JournalColumns.OUTBOUND,
+        key,
+        StoreKeys.numbered(stream, last + 1),
+        row -> StoreKeys.numberAtEnd(row.key()) == next[0] && ++next[0] <= last);
+    return next[0] <= last
+        ? Optional.empty()
+        : JournalColumns.OUTBOUND.get(store, key).map(StoreWrite.Outbound::header);
+  }
+
+  /** Proofs of equivocation, at most one for each source replica ([CERT-3]). Blocks. */
+  public List<StoreWrite.Evidence> readEvidence(StreamId stream) throws StoreException {
+    return after(JournalColumns.EVIDENCE, stream, -1);
+  }
+
+  private List<RecoveredSource.Outbound> outbound(StreamId stream, long quacked)
+      throws StoreException {
+    Map<Long, Certificate> certificates = new HashMap<>();
+    for (Certificate proof : after(JournalColumns.CERTIFICATE, stream, quacked)) {
+      certificates.put(proof.attestation().sequence(), proof);
+    }
+    List<RecoveredSource.Outbound> outbound = new ArrayList<>();
+    for (StoreWrite.Outbound own : after(JournalColumns.OUTBOUND, stream, quacked)) {
+      Optional<Certificate> proof = Optional.ofNullable(certificates.get(own.header().sequence()));
+      outbound.add(new RecoveredSource.Outbound(own.header(), own.body(), proof));
+    }
+    return outbound;
+  }
+
+  private <V> List<V> after(Column<V> column, StreamId stream, long number) throws StoreException {
+    return column.list(
+        records(), StoreKeys.numbered(stream, number + 1), StoreKeys.streamEnd(stream));
+  }
+}
