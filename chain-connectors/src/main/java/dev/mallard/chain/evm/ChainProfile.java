@@ -5,7 +5,6 @@ import java.math.BigInteger;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -20,9 +19,6 @@ import java.util.function.Function;
  * @param settings values in the canonical form of {@link ProfileKey#parse}
  */
 public record ChainProfile(Map<ProfileKey, String> settings) {
-  private static final List<ProfileKey> FEE_BOUNDS =
-      List.of(ProfileKey.TIP_WEI_MIN, ProfileKey.FEE_WEI_MAX);
-
   /** Sets nothing. */
   public static final ChainProfile NONE = new ChainProfile(Map.of());
 
@@ -35,13 +31,9 @@ public record ChainProfile(Map<ProfileKey, String> settings) {
     settings.forEach((key, value) ->
         checked.put(
             key, key.parse(value).orElseThrow(() -> new IllegalArgumentException(key.remedy()))));
-    List<Long> bounds =
-        FEE_BOUNDS.stream()
-            .filter(checked::containsKey)
-            .map(checked::get)
-            .map(Long::valueOf)
-            .toList();
-    if (!bounds.equals(bounds.stream().sorted().toList())) {
+    long tipMin = Long.parseLong(checked.getOrDefault(ProfileKey.TIP_WEI_MIN, "0"));
+    String feeMax = checked.get(ProfileKey.FEE_WEI_MAX);
+    if (feeMax != null && tipMin > Long.parseLong(feeMax)) {
       throw new IllegalArgumentException("keep tip-wei-min at or below fee-wei-max");
     }
     settings = Collections.unmodifiableMap(checked);

@@ -50,13 +50,8 @@ final class JsonRpcWire {
 
   private JsonRpcWire(long tokensMax, Set<String> passedOver) {
     this.passedOver = passedOver;
-    this.json =
-        JsonMapper.builder(
-                JsonFactory.builder()
-                    .streamReadConstraints(
-                        StreamReadConstraints.builder().maxTokenCount(tokensMax).build())
-                    .build())
-            .build();
+    StreamReadConstraints bounds = StreamReadConstraints.builder().maxTokenCount(tokensMax).build();
+    this.json = new JsonMapper(JsonFactory.builder().streamReadConstraints(bounds).build());
   }
 
   /** For commands, which read whole blocks and receipts. */

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -68,5 +69,16 @@ final class EvmOptionsTest {
     assertThrows(
         IllegalArgumentException.class,
         () -> new FeeOptions(BigInteger.ONE, BigInteger.TWO, BigInteger.TEN, 0, 1_000_000));
+  }
+
+  @Test
+  void theLowestTipMayNotExceedTheHighestFee() {
+    ChainProfile tip = ChainProfile.NONE.with(ProfileKey.TIP_WEI_MIN, 10);
+    assertEquals(BigInteger.TEN, tip.with(ProfileKey.FEE_WEI_MAX, 10).fees(1 << 20).feePerGasMax());
+    assertTrue(ChainProfile.NONE.with(ProfileKey.FEE_WEI_MAX, 0).has(ProfileKey.FEE_WEI_MAX));
+    assertEquals(
+        "keep tip-wei-min at or below fee-wei-max",
+        assertThrows(IllegalArgumentException.class, () -> tip.with(ProfileKey.FEE_WEI_MAX, 9))
+            .getMessage());
   }
 }
