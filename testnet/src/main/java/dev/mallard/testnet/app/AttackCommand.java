@@ -6,7 +6,6 @@ import dev.mallard.testnet.attack.AttackResult;
 import dev.mallard.testnet.attack.AttackRun;
 import dev.mallard.testnet.attack.AttackText;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +68,7 @@ final class AttackCommand implements Callable<Integer> {
   private @Nullable Path json;
 
   @Override
-  public Integer call() throws IOException, StartFailedException {
+  public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     List<Attack> attacks = chosen();
     if (list) {
@@ -112,7 +111,7 @@ final class AttackCommand implements Callable<Integer> {
   }
 
   private boolean run(List<Attack> attacks, List<AttackResult> results, PrintWriter out)
-      throws IOException, StartFailedException {
+      throws IOException {
     LocalNetwork network = LocalNetwork.adopt(folder.folder()).requireContracts();
     Duration time = Duration.ofSeconds(seconds);
     try (AttackRun run = new AttackRun(network, line -> print(out, line), RECOVERY)) {

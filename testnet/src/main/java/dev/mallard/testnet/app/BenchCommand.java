@@ -9,7 +9,6 @@ import dev.mallard.testnet.bench.BenchReport;
 import dev.mallard.testnet.bench.BenchText;
 import dev.mallard.testnet.bench.Network;
 import dev.mallard.testnet.bench.parts.PartsBench;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +56,7 @@ final class BenchCommand {
     }
 
     /** Writes what there is, and once more with the real path, which takes real chains. */
-    void finish(BenchReport report, CommandSpec spec) throws IOException, StartFailedException {
+    void finish(BenchReport report, CommandSpec spec) throws IOException {
       write(report);
       write(
           report.with(RealPath.measure(spec.commandLine().getOut(), spec.commandLine().getErr())));
@@ -126,7 +125,7 @@ final class BenchCommand {
     }
 
     @Override
-    public Integer call() throws IOException, StartFailedException {
+    public Integer call() throws IOException {
       outputs.check(spec);
       Range.check(spec.commandLine(), "--replicas", replicas, 1, REPLICAS_MAX);
       for (int size : bytes) {
@@ -157,7 +156,7 @@ final class BenchCommand {
     @Mixin private Outputs outputs = new Outputs();
 
     @Override
-    public Integer call() throws IOException, StartFailedException {
+    public Integer call() throws IOException {
       outputs.check(spec);
       outputs.finish(
           new Bench(spec.commandLine().getOut(), outputs::write, ROUNDS, DemoCommand.isTerminal())

@@ -3,7 +3,6 @@ package dev.mallard.testnet.app;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.demo.Burst;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -57,7 +56,7 @@ final class BurstCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException, StartFailedException {
+  public Integer call() throws IOException {
     Range.check(spec.commandLine(), "--transfers", transfers, 1, TRANSFERS_MAX);
     PrintWriter out = json.text();
     LocalNetwork network = LocalNetwork.view(folder.folder()).requireContracts();

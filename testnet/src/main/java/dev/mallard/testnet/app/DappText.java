@@ -19,7 +19,7 @@ final class DappText {
     lines.add("In a browser (docs/PAGE.md):  " + page);
     lines.add("For dapps (docs/DAPPS.md):");
     for (NetworkState.Side side : state.sides()) {
-      NetworkState.Contracts contracts = side.contracts().orElseThrow();
+      NetworkState.Contracts contracts = side.deployed();
       lines.add("  chain " + side.chainId() + "   " + side.rpcUrl());
       lines.add("    outbox       " + contracts.outbox());
       lines.add("    inbox        " + contracts.inbox());

@@ -11,7 +11,6 @@ import dev.mallard.testnet.etcd.ReconcileDemo;
 import dev.mallard.testnet.localnet.ChainFamily;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkPlan;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,7 +93,7 @@ final class DemoCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException, StartFailedException {
+  public Integer call() throws IOException {
     NetworkPlan plan = start.plan(folder());
     long clusters = plan.chains().stream().filter(ChainFamily.ETCD::equals).count();
     require(app == null || clusters == 2, "--app goes with --chains etcd,etcd");
@@ -109,9 +108,9 @@ final class DemoCommand implements Callable<Integer> {
       if (clusters == 1) {
         scenario = ContractDemo::play;
       } else if (app == App.RECONCILE) {
-        scenario = ReconcileDemo::play;
+        scenario = (network, view) -> new ReconcileDemo(network, view).play();
       } else {
-        scenario = MirrorDemo::play;
+        scenario = (network, view) -> new MirrorDemo(network, view).play();
         plan = plan.with(MirrorDemo.LEDGERS);
       }
     }
@@ -142,9 +141,9 @@ final class DemoCommand implements Callable<Integer> {
     long begin = System.nanoTime();
     return (network, view) -> {
       long startMillis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
-      try (TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
+      try (TokenBridgeClient bridge = TokenBridgeClient.open(network.state())) {
         Duration halt = Duration.ofSeconds(haltSeconds);
-        return new DemoScript(network, desk, desk, view, halt, startMillis).run(orders);
+        return new DemoScript(network, bridge, view, halt, startMillis).run(orders);
       }
     };
   }

@@ -7,7 +7,6 @@ import dev.mallard.testnet.etcd.SnapshotBench;
 import dev.mallard.testnet.localnet.ChainFamily;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkPlan;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,7 +78,7 @@ final class EtcdBenchCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException, StartFailedException {
+  public Integer call() throws IOException {
     check("--seconds", List.of(seconds), SECONDS_MAX, Part.SNAPSHOT);
     check("--keys", keys, KEYS_MAX, Part.THROUGHPUT);
     List<Integer> sizes = members == null ? List.of(1, 3) : List.of(members);
@@ -88,13 +87,14 @@ final class EtcdBenchCommand implements Callable<Integer> {
     if (part != Part.SNAPSHOT) {
       Duration each = Duration.ofSeconds(seconds);
       for (int size : sizes) {
-        run.play(plan(size), (network, view) -> MirrorBench.play(network, view, report, each));
+        run.play(
+            plan(size), (network, view) -> new MirrorBench(network, view, report, each).play());
       }
     }
     if (part != Part.THROUGHPUT) {
       run.play(
           plan(sizes.getFirst()),
-          (network, view) -> SnapshotBench.play(network, view, report, keys));
+          (network, view) -> new SnapshotBench(network, view, report, keys).play());
     }
     return run.finish(report);
   }

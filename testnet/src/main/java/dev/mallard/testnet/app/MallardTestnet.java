@@ -1,9 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.testnet.localnet.StartFailedException;
-import java.io.IOException;
 import picocli.CommandLine;
-import picocli.CommandLine.IExecutionExceptionHandler;
 
 /** The {@code mallard} command of the repository: the operators' one, and local networks. */
 public final class MallardTestnet {
@@ -21,22 +18,13 @@ public final class MallardTestnet {
 
   /** The command with the subcommand that these arguments need. */
   static CommandLine commandLineFor(String... arguments) {
-    CommandLine mallard =
-        dev.mallard.app.Mallard.commandLineFor(
-            arguments,
-            new DemoCommand(),
-            new TestnetCommand(),
-            new GasCommand(),
-            new BenchCommand(),
-            new SimCommand(),
-            new WarmUpCommand());
-    IExecutionExceptionHandler usual = mallard.getExecutionExceptionHandler();
-    return mallard.setExecutionExceptionHandler((failure, command, parsed) ->
-        usual.handleExecutionException(
-            failure instanceof StartFailedException
-                ? new IOException(failure.getMessage(), failure)
-                : failure,
-            command,
-            parsed));
+    return dev.mallard.app.Mallard.commandLineFor(
+        arguments,
+        new DemoCommand(),
+        new TestnetCommand(),
+        new GasCommand(),
+        new BenchCommand(),
+        new SimCommand(),
+        new WarmUpCommand());
   }
 }

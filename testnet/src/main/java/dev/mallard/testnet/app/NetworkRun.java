@@ -5,7 +5,6 @@ import dev.mallard.testnet.demo.Report;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkStarter;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +24,7 @@ final class NetworkRun {
 
   /** A demo or a benchmark, on a network that is ready. */
   interface Scenario {
-    Report play(LocalNetwork network, ProgressView view) throws IOException, StartFailedException;
+    Report play(LocalNetwork network, ProgressView view) throws IOException;
   }
 
   NetworkRun(CommandSpec spec, @Nullable Path json, boolean isKept) {
@@ -37,7 +36,7 @@ final class NetworkRun {
     this.isKept = isKept;
   }
 
-  Report play(NetworkPlan plan, Scenario scenario) throws IOException, StartFailedException {
+  Report play(NetworkPlan plan, Scenario scenario) throws IOException {
     try {
       LocalNetwork network = NetworkStarter.start(plan, view, hook::guard);
       String down = " with ./mallard testnet down --dir " + plan.folder().root() + "\n";
@@ -45,7 +44,7 @@ final class NetworkRun {
       Report report;
       try {
         report = scenario.play(network, view);
-      } catch (IOException | StartFailedException | RuntimeException failure) {
+      } catch (IOException | RuntimeException failure) {
         out.print(network.isClosed() ? "" : logs);
         out.flush();
         network.close();

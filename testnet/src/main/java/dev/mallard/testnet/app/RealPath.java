@@ -7,7 +7,6 @@ import dev.mallard.testnet.demo.Promptness;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkStarter;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 
@@ -21,8 +20,7 @@ final class RealPath {
   private RealPath() {}
 
   /** Starts a network of its own, measures it, and leaves nothing behind. */
-  static BenchReport.RealPath measure(PrintWriter out, PrintWriter err)
-      throws IOException, StartFailedException {
+  static BenchReport.RealPath measure(PrintWriter out, PrintWriter err) throws IOException {
     out.println(
         "\nThe real path: two chains, eight nodes, " + TRANSFERS + " transfers each way at once");
     out.flush();

@@ -10,7 +10,6 @@ import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkStarter;
 import dev.mallard.testnet.localnet.NetworkState;
 import dev.mallard.testnet.localnet.NetworkStop;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -55,8 +54,7 @@ final class TestnetCommand implements Runnable {
       name = "up",
       description = "Start a network and wait until every node is ready.",
       mixinStandardHelpOptions = true)
-  int up(@Mixin FolderOption folder, @Mixin StartOptions start)
-      throws IOException, StartFailedException {
+  int up(@Mixin FolderOption folder, @Mixin StartOptions start) throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     NetworkPlan plan = start.plan(folder.folder());
     NetworkHook hook = new NetworkHook(spec.commandLine().getErr());
@@ -131,7 +129,7 @@ final class TestnetCommand implements Runnable {
   int kill(
       @Mixin FolderOption folder,
       @Parameters(arity = "1..*", paramLabel = "NODE", description = NAMES) List<String> names)
-      throws IOException, StartFailedException {
+      throws IOException {
     for (NetworkParts.Part part : parts("kill", folder, names)) {
       part.kill().run();
     }
@@ -145,7 +143,7 @@ final class TestnetCommand implements Runnable {
   int restart(
       @Mixin FolderOption folder,
       @Parameters(arity = "1..*", paramLabel = "NODE", description = NAMES) List<String> names)
-      throws IOException, StartFailedException {
+      throws IOException {
     for (NetworkParts.Part part : parts("restart", folder, names)) {
       part.restart().run();
     }
@@ -159,7 +157,7 @@ final class TestnetCommand implements Runnable {
   int halt(
       @Mixin FolderOption folder,
       @Parameters(paramLabel = "CHAIN", description = "Its id, as in 31337.") long chain)
-      throws IOException, StartFailedException {
+      throws IOException {
     LocalNetwork network = LocalNetwork.view(folder.folder());
     network.haltChain(side("halt", network, chain));
     return done(
@@ -170,7 +168,7 @@ final class TestnetCommand implements Runnable {
   int resume(
       @Mixin FolderOption folder,
       @Parameters(paramLabel = "CHAIN", description = "Its id, as in 31337.") long chain)
-      throws IOException, StartFailedException {
+      throws IOException {
     LocalNetwork network = LocalNetwork.view(folder.folder());
     network.resumeChain(side("resume", network, chain));
     return done("chain " + chain + " goes on");

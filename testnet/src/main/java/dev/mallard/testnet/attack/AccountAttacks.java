@@ -1,11 +1,12 @@
 package dev.mallard.testnet.attack;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.attack.Attack.Attacker;
-import dev.mallard.testnet.epochs.Views;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -104,7 +105,7 @@ final class AccountAttacks {
       ChainClient chain, Wallet wallet, Outbox outbox, BigInteger destination, Burst burst)
       throws IOException {
     BigInteger fee =
-        Views.ask(
+        ask(
             outbox.quote(
                 destination,
                 BigInteger.valueOf(RECIPIENT_GAS),

@@ -1,5 +1,7 @@
 package dev.mallard.testnet.attack;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.client.NodeFigures;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
@@ -9,12 +11,10 @@ import dev.mallard.testnet.demo.Latencies;
 import dev.mallard.testnet.demo.NodeWatch;
 import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.demo.Victims;
-import dev.mallard.testnet.epochs.Views;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
 import dev.mallard.testnet.localnet.Progress;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -89,8 +89,7 @@ public final class AttackRun implements AutoCloseable {
   }
 
   /** Runs attacks at once and for so long, and waits until all is as before. */
-  public AttackResult run(String name, List<Attack> attacks, Duration time)
-      throws IOException, StartFailedException {
+  public AttackResult run(String name, List<Attack> attacks, Duration time) throws IOException {
     boolean withByzantine = attacks.stream().anyMatch(a -> a.attacker() == Attacker.VALIDATOR);
     if (withByzantine && attackers.isEmpty()) {
       replaceValidators();
@@ -186,7 +185,7 @@ public final class AttackRun implements AutoCloseable {
    *
    * @return whether all is well then
    */
-  private boolean repair() throws IOException, StartFailedException {
+  private boolean repair() throws IOException {
     watch.refresh();
     for (NodeWatch.Watched watched : honest()) {
       if (!isWell(watched)) {
@@ -201,7 +200,7 @@ public final class AttackRun implements AutoCloseable {
     return well;
   }
 
-  private void restart(NodeWatch.Watched watched) throws IOException, StartFailedException {
+  private void restart(NodeWatch.Watched watched) throws IOException {
     NetworkState state = network.state();
     int side = state.sides().indexOf(state.side(watched.chainId()));
     progress.onStep("starting " + watched.node().process().name() + " again");
@@ -215,7 +214,7 @@ public final class AttackRun implements AutoCloseable {
    *
    * @return whether all nodes but the slashed ones are ready then, and transfers arrive
    */
-  public boolean restore() throws IOException, StartFailedException {
+  public boolean restore() throws IOException {
     if (attackers.isEmpty()) {
       replaceValidators();
     }
@@ -245,7 +244,7 @@ public final class AttackRun implements AutoCloseable {
     NetworkState.Side side = network.state().side(attacker.id().rsm().value());
     String registry = side.contracts().orElseThrow().registry();
     try (ChainClient chain = ChainClient.open(side.chainId(), side.rpcUrl())) {
-      return Views.ask(
+      return ask(
           StakeRegistry.load(registry, chain.web3j(), chain.reader(), new DefaultGasProvider())
               .isSlashed(attacker.node().key()));
     }

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.attack;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
+import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.c3b.stream.Attestation;
@@ -28,7 +29,6 @@ import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.testnet.epochs.Views;
 import dev.mallard.testnet.localnet.NetworkState;
 import dev.mallard.wire.PeerMessage;
 import java.io.IOException;
@@ -91,7 +91,7 @@ final class ByzantineValidator {
         return Optional.empty();
       }
       Outbox outbox = Outbox.load(address, chain.web3j(), chain.reader(), new DefaultGasProvider());
-      String remote = Views.ask(outbox.outboxAt(BigInteger.valueOf(destination.value())));
+      String remote = ask(outbox.outboxAt(BigInteger.valueOf(destination.value())));
       return BridgeAddress.fromHex(remote).equals(BridgeAddress.ZERO)
           ? Optional.empty()
           : Optional.of(BridgeAddress.fromHex(address));

@@ -4,7 +4,6 @@ import dev.mallard.testnet.localnet.Checkout;
 import dev.mallard.testnet.localnet.ChildProcess;
 import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.FreePorts;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,11 +70,7 @@ final class KafkaBrokers implements AutoCloseable {
     if (isKilled) {
       throw new IOException("the brokers are being ended");
     }
-    try {
-      processes.add(ChildProcess.start(name, command, folder, folder.resolve(name + ".log")));
-    } catch (StartFailedException e) {
-      throw new IOException(e.getMessage(), e);
-    }
+    processes.add(ChildProcess.start(name, command, folder, folder.resolve(name + ".log")));
   }
 
   private static String java() {

@@ -2,21 +2,17 @@ package dev.mallard.testnet.demo;
 
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkState;
 import dev.mallard.testnet.localnet.Parallel;
 import dev.mallard.testnet.localnet.Progress;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 
 /** Many transfers at once, and how the bridge keeps up with them. */
 public final class Burst {
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   /** Looking takes from the chains what transfers need. */
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
@@ -25,20 +21,20 @@ public final class Burst {
   private static final double MILLIS = 1000.0;
 
   private final LocalNetwork network;
-  private final TokenBridgeClient desk;
+  private final TokenBridgeClient bridge;
   private final Progress progress;
   private final List<Route> routes;
   private final BurstProgress directions;
   private long shownNanos = System.nanoTime();
   private long behindMax;
 
-  private Burst(LocalNetwork network, TokenBridgeClient desk, Shape shape, Progress progress)
+  private Burst(LocalNetwork network, TokenBridgeClient bridge, Shape shape, Progress progress)
       throws IOException {
     this.network = network;
-    this.desk = desk;
+    this.bridge = bridge;
     this.progress = progress;
     this.routes = shape.routes();
-    this.directions = new BurstProgress(desk, routes);
+    this.directions = new BurstProgress(bridge, routes);
   }
 
   /** From where to where. */
@@ -105,13 +101,14 @@ public final class Burst {
    * @throws IOException if they are not executed in ten minutes
    */
   public static Result run(LocalNetwork network, int transfers, Shape shape, Progress progress)
-      throws IOException, StartFailedException {
-    try (TokenBridgeClient desk = TokenBridgeClient.open(network.state(), /* knowsPast= */ false)) {
-      return new Burst(network, desk, shape, progress).run(transfers, shape == Shape.PENT_UP);
+      throws IOException {
+    try (TokenBridgeClient bridge =
+        new TokenBridgeClient(network.state(), /* knowsPast= */ false)) {
+      return new Burst(network, bridge, shape, progress).run(transfers, shape == Shape.PENT_UP);
     }
   }
 
-  private Result run(int each, boolean isPentUp) throws IOException, StartFailedException {
+  private Result run(int each, boolean isPentUp) throws IOException {
     int transfers = each * routes.size();
     double cpu = nodeSeconds();
     if (isPentUp) {
@@ -132,13 +129,10 @@ public final class Burst {
         network.resumeChain(1);
       }
     }
-    if (!Await.until(PATIENCE, LOOK_EVERY, () -> executed() >= transfers)) {
+    if (!Await.until(TIMEOUT, LOOK_EVERY, () -> executed() >= transfers)) {
+      String after = "after " + TIMEOUT.toMinutes() + " minutes";
       throw new IOException(
-          "after "
-              + PATIENCE.toMinutes()
-              + " minutes only "
-              + executed()
-              + " are executed; see `mallard testnet status`");
+          after + " only " + executed() + " are executed; see `mallard testnet status`");
     }
     double executeSeconds = seconds(waitStart);
     return new Result(
@@ -151,19 +145,15 @@ public final class Burst {
   }
 
   /** In all directions at once; returns when all are in blocks. */
-  private void send(int each, boolean isHalted) throws IOException, StartFailedException {
-    List<Callable<Long>> senders = new ArrayList<>();
-    for (Route route : routes) {
-      boolean isQuiet = isHalted || !senders.isEmpty();
-      senders.add(() -> send(route, each, isQuiet));
-    }
-    var _ = Parallel.run(senders);
+  private void send(int each, boolean isHalted) throws IOException {
+    Parallel.forEach(
+        routes, route -> send(route, each, isHalted || !route.equals(routes.getFirst())));
   }
 
-  private long send(Route route, int transfers, boolean isQuiet) throws IOException {
-    DemoSend one = new DemoSend(route, DemoSend.NATIVE, BigInteger.ONE, desk.user(), 0, "0x");
-    String last = desk.sendMany(one, transfers, sent -> show(isQuiet));
-    return desk.awaitIndex(route.from(), last);
+  private void send(Route route, int transfers, boolean isQuiet) throws IOException {
+    DemoSend one = new DemoSend(route, DemoSend.NATIVE, BigInteger.ONE, bridge.user(), 0, "0x");
+    String last = bridge.sendMany(one, transfers, () -> show(isQuiet));
+    bridge.awaitIndex(route.from(), last);
   }
 
   private static double seconds(long sinceNanos) {
@@ -188,16 +178,14 @@ public final class Burst {
         progress.onStep("  in blocks " + sent + ", executed " + executed);
       }
       return executed;
-    } catch (IOException away) {
+    } catch (IOException unreachable) {
       return 0;
     }
   }
 
   private double nodeSeconds() {
-    return network.state().sides().stream()
-        .flatMap(side -> side.nodes().stream())
-        .map(NetworkState.Node::process)
-        .mapToDouble(process -> ProcessUsage.of(process.pid()).cpuSeconds())
+    return network.state().nodes().stream()
+        .mapToDouble(node -> ProcessUsage.of(node.process().pid()).cpuSeconds())
         .sum();
   }
 }

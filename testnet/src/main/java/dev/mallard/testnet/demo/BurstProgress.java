@@ -2,73 +2,60 @@ package dev.mallard.testnet.demo;
 
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.StreamEvidence.DeliveryTransaction;
+import dev.mallard.testnet.localnet.Parallel;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-/** The ways that a burst goes, and what the chains have of it so far. */
+/** What the chains have of a burst so far, over all its directions. */
 final class BurstProgress {
-  private final TokenBridgeClient desk;
-  private final List<Direction> directions = new ArrayList<>();
+  private final TokenBridgeClient bridge;
 
-  /**
-   * One way.
-   *
-   * @param sentBefore entries that there were already
-   * @param lastBefore the last one that was executed already
-   */
-  private record Direction(
-      StreamId stream, long sentBefore, long executedBefore, long lastBefore) {}
+  /** Of each stream, the last entry that was executed before the burst. */
+  private final Map<StreamId, Long> lastBefore = new LinkedHashMap<>();
+
+  private long sentBefore;
+  private long executedBefore;
 
   /** From now on. */
-  BurstProgress(TokenBridgeClient desk, List<Route> routes) throws IOException {
-    this.desk = desk;
+  BurstProgress(TokenBridgeClient bridge, List<Route> routes) throws IOException {
+    this.bridge = bridge;
     for (Route route : routes) {
-      StreamId stream = desk.stream(route);
-      List<StreamEvidence.Execution> executed = desk.executions(stream);
-      directions.add(
-          new Direction(
-              stream,
-              desk.sent(stream).size(),
-              executed.size(),
-              executed.isEmpty() ? 0 : executed.getLast().index()));
+      StreamId stream = bridge.stream(route);
+      List<StreamEvidence.Execution> executed = bridge.executions(stream);
+      lastBefore.put(stream, executed.isEmpty() ? 0 : executed.getLast().index());
+      sentBefore += bridge.sent(stream).size();
+      executedBefore += executed.size();
     }
   }
 
   /** Transfers in blocks. */
   long sent() throws IOException {
-    long sent = 0;
-    for (Direction direction : directions) {
-      sent += desk.sent(direction.stream()).size() - direction.sentBefore();
-    }
-    return sent;
+    return count(bridge::sent) - sentBefore;
   }
 
   /** Transfers that are executed. */
   long executed() throws IOException {
-    long executed = 0;
-    for (Direction direction : directions) {
-      executed += desk.executions(direction.stream()).size() - direction.executedBefore();
-    }
-    return executed;
+    return count(bridge::executions) - executedBefore;
   }
 
-  /** Whether so many are executed; no while a chain does not answer. */
-  boolean hasExecuted(long transfers) {
-    try {
-      return executed() >= transfers;
-    } catch (IOException away) {
-      return false;
+  private long count(Parallel.Task<StreamId, List<?>> entries) throws IOException {
+    long count = 0;
+    for (StreamId stream : lastBefore.keySet()) {
+      count += entries.apply(stream).size();
     }
+    return count;
   }
 
   /** What it took the chains. */
   Executions executions() throws IOException {
     List<List<DeliveryTransaction>> deliveries = new ArrayList<>();
-    for (Direction direction : directions) {
+    for (Map.Entry<StreamId, Long> last : lastBefore.entrySet()) {
       deliveries.add(
-          desk.deliveries(direction.stream()).stream()
-              .filter(delivery -> delivery.lastIndex() > direction.lastBefore())
+          bridge.deliveries(last.getKey()).stream()
+              .filter(delivery -> delivery.lastIndex() > last.getValue())
               .toList());
     }
     return Executions.of(deliveries);

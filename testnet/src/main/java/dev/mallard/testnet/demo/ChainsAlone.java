@@ -2,11 +2,11 @@ package dev.mallard.testnet.demo;
 
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.testnet.localnet.Action;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
 import dev.mallard.testnet.localnet.Parallel;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.function.BinaryOperator;
 import org.web3j.protocol.core.methods.response.EthBlock;
 
@@ -25,7 +24,7 @@ import org.web3j.protocol.core.methods.response.EthBlock;
  * bridge node runs.
  */
 public final class ChainsAlone {
-  /** 10,000 gwei for a unit of gas: full blocks make it dearer and dearer. */
+  /** 10,000 gwei for a unit of gas: full blocks make it ever more expensive. */
   private static final String FEE = "0x9184e72a000";
 
   /** 1 gwei. */
@@ -34,7 +33,7 @@ public final class ChainsAlone {
   /** A million coins, so that nobody runs out at such a price. */
   private static final String COINS = "0xd3c21bcecceda1000000";
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final LocalNetwork network;
   private final List<Chain> chains;
@@ -42,9 +41,8 @@ public final class ChainsAlone {
   /** One chain, as it was before the burst. */
   private record Chain(EvmNode node, ChainClient client, String snapshot, long block) {
     static Chain of(NetworkState.Side side) throws IOException {
-      String rpc = side.chainNodes().getFirst().rpcUrl();
-      EvmNode node = new EvmNode(URI.create(rpc));
-      ChainClient client = ChainClient.open(side.chainId(), rpc);
+      EvmNode node = new EvmNode(URI.create(side.rpcUrl()));
+      ChainClient client = side.client();
       while (true) {
         long block = client.latestBlock();
         String snapshot = node.ask("evm_snapshot");
@@ -97,21 +95,20 @@ public final class ChainsAlone {
           "maxPriorityFeePerGas", TIP);
     }
 
-    /** Hands them all to the chain; how many. */
-    int repeat(List<Map<String, String>> transactions) throws IOException {
+    /** Hands them all to the chain. */
+    void repeat(List<Map<String, String>> transactions) throws IOException {
       node.order("anvil_autoImpersonateAccount", true);
-      for (String sender : transactions.stream().map(ChainsAlone::sender).distinct().toList()) {
+      for (String sender :
+          transactions.stream()
+              .map(each -> Objects.requireNonNull(each.get("from")))
+              .distinct()
+              .toList()) {
         node.order("anvil_setBalance", sender, COINS);
       }
       for (Map<String, String> transaction : transactions) {
         node.order("eth_sendTransaction", transaction);
       }
-      return transactions.size();
     }
-  }
-
-  private static String sender(Map<String, String> transaction) {
-    return Objects.requireNonNull(transaction.get("from"));
   }
 
   private ChainsAlone(LocalNetwork network, List<Chain> chains) {
@@ -134,23 +131,23 @@ public final class ChainsAlone {
    *
    * @param transfers that the burst had, in all directions
    */
-  public Executions repeat(int transfers) throws IOException, StartFailedException {
+  public Executions repeat(int transfers) throws IOException {
     List<NetworkState.Side> sides = network.state().sides();
     for (int side = 0; side < sides.size(); side++) {
       for (int index = 0; index < sides.get(side).nodes().size(); index++) {
         network.killNode(side, index);
       }
     }
-    List<Callable<Integer>> senders = new ArrayList<>();
+    List<Action> senders = new ArrayList<>();
     for (Chain chain : chains) {
       List<Map<String, String>> transactions = chain.transactions();
       chain.takeBack();
       senders.add(() -> chain.repeat(transactions));
     }
-    try (TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
-      BurstProgress directions = new BurstProgress(desk, Burst.Shape.BOTH_WAYS.routes());
-      var _ = Parallel.run(senders);
-      if (!Await.until(PATIENCE, () -> directions.hasExecuted(transfers))) {
+    try (TokenBridgeClient bridge = TokenBridgeClient.open(network.state())) {
+      BurstProgress directions = new BurstProgress(bridge, Burst.Shape.BOTH_WAYS.routes());
+      Parallel.forEach(senders, Action::run);
+      if (!Await.until(TIMEOUT, () -> directions.executed() >= transfers)) {
         throw new IOException(
             "the chains repeated " + directions.executed() + " of " + transfers + " transfers");
       }

@@ -4,15 +4,10 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.localnet.CometChain;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkState.ChainNode;
-import dev.mallard.testnet.localnet.NetworkState.Contracts;
 import dev.mallard.testnet.localnet.NetworkState.Side;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -21,15 +16,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
-import org.web3j.tx.gas.DefaultGasProvider;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Messages and receipts both ways between CometBFT without contracts and an EVM chain. */
 public final class CometDemo {
   private static final int MESSAGES = 10;
-  private static final BigInteger GAS_LIMIT = BigInteger.valueOf(50_000);
-  private static final BigInteger FEE_MAX = BigInteger.TEN.pow(17);
+  private static final long GAS_LIMIT = 50_000;
 
   /**
    * A recipient that logs the payload of {@code onMessageDelivered} under topic 0. Its code is
@@ -41,37 +34,31 @@ public final class CometDemo {
   private final ProgressView view;
   private final Side comet;
   private final Side evm;
-  private final Contracts contracts;
-  private final ChainClient chain;
-  private final Wallet user;
+  private final ChainUser user;
   private final String recorder;
   private final ChainNode client;
   private final List<String> sent = new ArrayList<>();
   private final Scorecard report = new Scorecard();
 
-  private CometDemo(LocalNetwork network, ProgressView view, Side evm, ChainClient chain)
-      throws IOException {
+  private CometDemo(LocalNetwork network, ProgressView view, ChainUser user) throws IOException {
     this.network = network;
     this.view = view;
+    this.user = user;
+    this.evm = user.side();
     this.comet = network.state().others(evm).getFirst();
-    this.evm = evm;
-    this.contracts = evm.contracts().orElseThrow();
-    this.chain = chain;
-    this.user = Wallet.open(chain, NetworkPlan.USER);
-    this.recorder = chain.deploy(user, RECORDER, List.of());
+    this.recorder = user.chain().deploy(user.wallet(), RECORDER, List.of());
     this.client = comet.chainNodeOf(Victims.spared(comet.stakes()));
   }
 
   /** Plays it on a network of the two, in either order. */
-  public static Report play(LocalNetwork network, ProgressView view)
-      throws IOException, StartFailedException {
+  public static Report play(LocalNetwork network, ProgressView view) throws IOException {
     Side evm = network.state().others(network.state().ledgers().getFirst()).getFirst();
-    try (ChainClient chain = ChainClient.open(evm.chainId(), evm.rpcUrl())) {
-      return new CometDemo(network, view, evm, chain).run();
+    try (ChainUser user = new ChainUser(evm)) {
+      return new CometDemo(network, view, user).run();
     }
   }
 
-  private Report run() throws IOException, StartFailedException {
+  private Report run() throws IOException {
     view.onStep("a message without a gas limit, which no contract can execute");
     CometChain.run(client, "send", "no gas", "--chain=" + evm.chainId(), "--recipient=" + recorder);
     exchange("at first");
@@ -109,36 +96,28 @@ public final class CometDemo {
             "--recipient=" + recorder,
             "--gas-limit=" + GAS_LIMIT);
     CometChain.run(client, Stream.concat(send, texts.stream()).toArray(String[]::new));
-    Outbox outbox =
-        Outbox.load(contracts.outbox(), chain.web3j(), chain.reader(), new DefaultGasProvider());
-    BigInteger to = BigInteger.valueOf(comet.chainId());
-    BigInteger flags = BigInteger.valueOf(OutboxEntry.RECEIPT);
     String last = "";
     for (String text : texts) {
       byte[] payload = text.getBytes(StandardCharsets.UTF_8);
-      var call =
-          outbox.send(to, user.address(), GAS_LIMIT, flags, BigInteger.ZERO, payload, FEE_MAX);
-      last = chain.send(user, contracts.outbox(), FEE_MAX, call.encodeFunctionCall(), 500_000);
+      last = user.sendMessage(comet.chainId(), user.wallet().address(), GAS_LIMIT, payload);
     }
-    chain.awaitReceipt(last);
+    user.chain().awaitReceipt(last);
     sent.addAll(texts);
-    String feesHeld = outbox.feesHeld(to).encodeFunctionCall();
+
     network.await(
         "all receipts",
-        () ->
-            link("reported") == link("messages")
-                && Bytes.fromHexString(chain.call(contracts.outbox(), feesHeld)).isZero());
+        () -> link("reported") == link("messages") && user.hasAllReceipts(comet.chainId()));
     report.figure("until all receipts are back, " + when, (System.nanoTime() - begin) / 1e9, "s");
   }
 
   private void check() throws IOException {
     List<String> onEvm =
-        chain.logs(recorder, "0x" + "00".repeat(32), 0).stream()
+        user.chain().logs(recorder, "0x" + "00".repeat(32), 0).stream()
             .map(log -> text(log.getData()))
             .toList();
     report.checkSame("CometBFT to EVM", sent, onEvm);
     List<String> onComet = new ArrayList<>();
-    for (var log : chain.logs(contracts.outbox(), Outbox.SENT_EVENT, 0)) {
+    for (var log : user.chain().logs(evm.deployed().outbox(), Outbox.SENT_EVENT, 0)) {
       var entry = Outbox.getSentEventFromLog(log);
       if (entry.flags.intValue() == OutboxEntry.RECEIPT) {
         onComet.add(text(get("in", "/" + entry.index).required("payload").stringValue()));
@@ -154,12 +133,11 @@ public final class CometDemo {
     checkReceipts("CometBFT", toComet, 1);
     checkReceipts(
         "the EVM chain",
-        chain.logs(contracts.inbox(), Inbox.RECEIPTRECEIVED_EVENT, 0).stream()
+        user.inboxLogs(Inbox.RECEIPTRECEIVED_EVENT).stream()
             .map(log -> Bytes.wrap(Inbox.getReceiptReceivedEventFromLog(log).outcomes))
             .toList(),
         0);
-    var newest = chain.logs(contracts.inbox(), Inbox.TABLETAKENUP_EVENT, 0).getLast();
-    long epoch = Inbox.getTableTakenUpEventFromLog(newest).epoch.longValue();
+    long epoch = user.trustedEpoch();
     report.check("a change of power is an epoch", epoch == 2, "the Inbox trusts epoch " + epoch);
   }
 

@@ -4,6 +4,8 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.EventLogs;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.demo.StreamEvidence.DeliveryTransaction;
 import dev.mallard.testnet.demo.StreamEvidence.Execution;
 import dev.mallard.testnet.localnet.NetworkState;
@@ -16,14 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
-import org.web3j.abi.EventEncoder;
 import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /** What Outbox and Inbox of one chain have recorded, read from its logs and blocks. */
 final class ContractLogs {
-  private static final String SENT = EventEncoder.encode(Outbox.SENT_EVENT);
 
   private final ChainClient chain;
   private final NetworkState.Contracts contracts;
@@ -40,7 +40,7 @@ final class ContractLogs {
 
   /** Entries that left for a chain. */
   List<Long> sent(long destination) throws IOException {
-    return chain.logs(contracts.outbox(), SENT, firstBlock).stream()
+    return chain.logs(contracts.outbox(), Outbox.SENT_EVENT, firstBlock).stream()
         .map(Outbox::getSentEventFromLog)
         .filter(sent -> sent.destination.longValueExact() == destination)
         .map(sent -> sent.index.longValueExact())
@@ -49,13 +49,13 @@ final class ContractLogs {
 
   /** The entry that a transaction sent. */
   long sentIndex(TransactionReceipt receipt) throws IOException {
-    for (Log log : receipt.getLogs()) {
-      if (log.getAddress().equalsIgnoreCase(contracts.outbox())
-          && log.getTopics().getFirst().equals(SENT)) {
-        return Outbox.getSentEventFromLog(log).index.longValueExact();
-      }
+    List<Log> sent =
+        EventLogs.of(
+            receipt.getLogs(), BridgeAddress.fromHex(contracts.outbox()), Outbox.SENT_EVENT);
+    if (sent.isEmpty()) {
+      throw new IOException("transaction " + receipt.getTransactionHash() + " sent no entry");
     }
-    throw new IOException("transaction " + receipt.getTransactionHash() + " sent no entry");
+    return Outbox.getSentEventFromLog(sent.getFirst()).index.longValueExact();
   }
 
   /** Entries that came from a chain. */

@@ -2,7 +2,9 @@ package dev.mallard.testnet.demo;
 
 import dev.mallard.testnet.demo.DemoTransfer.Phase;
 import dev.mallard.testnet.demo.Settled.Stage;
+import java.util.Collections;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +27,7 @@ public record DemoReport(
   public DemoReport {
     checks = List.copyOf(checks);
     killed = List.copyOf(killed);
-    phaseMillis = java.util.Collections.unmodifiableMap(new java.util.LinkedHashMap<>(phaseMillis));
+    phaseMillis = Collections.unmodifiableMap(new LinkedHashMap<>(phaseMillis));
   }
 
   /** Runs the checks over what was seen. */

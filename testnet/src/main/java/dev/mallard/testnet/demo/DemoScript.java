@@ -1,20 +1,19 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.DemoTransfer.Asset;
 import dev.mallard.testnet.demo.DemoTransfer.Phase;
+import dev.mallard.testnet.localnet.Action;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkState;
-import dev.mallard.testnet.localnet.StartFailedException;
+import dev.mallard.testnet.localnet.Parallel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.FutureTask;
 
 /** The demo on a running network, from the first transfer to the report. */
 public final class DemoScript {
@@ -22,7 +21,7 @@ public final class DemoScript {
    * For one part of the script to settle; it goes on to the report then, which says what is
    * missing.
    */
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** Transfers sent between the begin of a part and the kill, so that something is on its way. */
   private static final int BEFORE_KILL = 2;
@@ -34,12 +33,11 @@ public final class DemoScript {
   private static final Duration LOOK_PAUSE = Duration.ofMillis(300);
 
   private final LocalNetwork network;
-  private final TransferSender teller;
-  private final ChainTruth truth;
+  private final TokenBridgeClient bridge;
   private final ProgressView view;
   private final Duration halt;
   private final NodeWatch watch;
-  private final Outages troubles;
+  private final Outages outages;
   private final TransferBook book;
   private final Dispatch dispatch;
   private final FiguresText figures;
@@ -55,26 +53,24 @@ public final class DemoScript {
    */
   public DemoScript(
       LocalNetwork network,
-      TransferSender teller,
-      ChainTruth truth,
+      TokenBridgeClient bridge,
       ProgressView view,
       Duration halt,
       long startMillis) {
     this.network = network;
-    this.teller = teller;
-    this.truth = truth;
+    this.bridge = bridge;
     this.view = view;
     this.halt = halt;
     this.watch = new NodeWatch(network);
-    this.troubles = new Outages(network, watch, view);
-    this.book = new TransferBook(truth);
-    this.dispatch = new Dispatch(teller, book, this::stream);
+    this.outages = new Outages(network, watch, view);
+    this.book = new TransferBook(bridge);
+    this.dispatch = new Dispatch(bridge, book, bridge::stream);
     this.figures = new FiguresText(book, watch);
     phaseMillis.put("start", startMillis);
   }
 
   /** Sends the orders and plays the faults; what was seen. */
-  public DemoReport run(List<Order> orders) throws IOException, StartFailedException {
+  public DemoReport run(List<Order> orders) throws IOException {
     timed("fault-free", () -> playFaultFree(of(orders, Phase.FAULT_FREE)));
     timed("nodes down", () -> playKill(of(orders, Phase.NODES_DOWN)));
     timed("chain halted", () -> playHalt(of(orders, Phase.CHAIN_HALTED)));
@@ -83,23 +79,12 @@ public final class DemoScript {
     view.onStep("reading both chains for the report");
     Evidence evidence = evidence();
     view.erase();
-    return DemoReport.of(evidence, troubles.killed(), phaseMillis);
+    return DemoReport.of(evidence, outages.killed(), phaseMillis);
   }
 
-  private StreamId stream(Route route) {
-    List<NetworkState.Side> sides = network.state().sides();
-    return new StreamId(
-        new RsmId(sides.get(route.from()).chainId()), new RsmId(sides.get(route.to()).chainId()));
-  }
-
-  @FunctionalInterface
-  private interface Part {
-    void play() throws IOException, StartFailedException;
-  }
-
-  private void timed(String name, Part part) throws IOException, StartFailedException {
+  private void timed(String name, Action part) throws IOException {
     long begin = System.nanoTime();
-    part.play();
+    part.run();
     phaseMillis.put(name, Duration.ofNanos(System.nanoTime() - begin).toMillis());
   }
 
@@ -108,34 +93,34 @@ public final class DemoScript {
   }
 
   private void playFaultFree(List<Order> orders) throws IOException {
-    teller.approve(List.of(Asset.TOKEN));
+    bridge.approve(List.of(Asset.TOKEN));
     view.onStep("sending " + orders.size() + " transfers, all ways, nothing broken");
     dispatch.send(orders, this::show);
     drain("all arrived or came back");
     faultFree = watch.counts();
   }
 
-  private void playKill(List<Order> orders) throws IOException, StartFailedException {
-    teller.approve(List.of(Asset.WRAPPED_NATIVE, Asset.WRAPPED_TOKEN));
+  private void playKill(List<Order> orders) throws IOException {
+    bridge.approve(List.of(Asset.WRAPPED_NATIVE, Asset.WRAPPED_TOKEN));
     int before = Math.min(BEFORE_KILL, orders.size());
     dispatch.send(orders.subList(0, before), this::show);
-    troubles.killValidators();
+    outages.killValidators();
     view.onStep("sending " + (orders.size() - before) + " transfers without them");
     dispatch.send(orders.subList(before, orders.size()), this::show);
     await("traffic went on without them", this::isSettled);
-    troubles.restartValidators();
-    await("they caught up", troubles::isMended);
-    troubles.end();
+    outages.restartValidators();
+    await("they caught up", outages::hasRecovered);
+    outages.end();
   }
 
   /** One chain stands still, and at the other one a node is cut off from its peers. */
-  private void playHalt(List<Order> orders) throws IOException, StartFailedException {
+  private void playHalt(List<Order> orders) throws IOException {
     if (halt.isZero()) {
       dispatch.send(orders, this::show);
       return;
     }
     int halted = DemoTraffic.halted(network.state().sides().size());
-    troubles.cutOff(DemoTraffic.GOING_ON);
+    outages.cutOff(DemoTraffic.GOING_ON);
     view.onStep(
         "halting chain "
             + network.state().sides().get(halted).chainId()
@@ -156,21 +141,22 @@ public final class DemoScript {
     network.resumeChain(halted);
     view.onStep("the chain goes on");
     await("all has arrived", this::isSettled);
-    troubles.heal();
-    await("the node that was cut off caught up, and all are ready", troubles::isMended);
-    troubles.end();
+    outages.heal();
+    await("the node that was cut off caught up, and all are ready", outages::hasRecovered);
+    outages.end();
   }
 
   /** Validators come and go on two chains. */
   private void playChange(List<Order> orders) throws IOException {
     view.onStep("sending " + orders.size() + " transfers while validators come and go");
-    Turnovers turnovers = Turnovers.begin(network, view);
+    var rotation = new FutureTask<>(() -> ValidatorRotation.play(network, view));
+    Thread.startVirtualThread(rotation);
     dispatch.spread(orders, CHANGE, this::show);
     await(
         "all chains know the new validators, and all has arrived",
-        () -> turnovers.isOver() && isSettled());
-    change = turnovers.result();
-    troubles.end(); // who delivers changes with the validators, too
+        () -> rotation.isDone() && isSettled());
+    change = Parallel.result(rotation);
+    outages.end(); // who delivers changes with the validators, too
   }
 
   private void playRecovered(List<Order> orders) throws IOException {
@@ -190,31 +176,27 @@ public final class DemoScript {
   /**
    * Nothing on its way by the nodes' word and by the chains': a receipt may be just about to leave.
    */
-  private boolean isQuiet() {
+  private boolean isQuiet() throws IOException {
     if (!watch.isQuiet()) {
       return false;
     }
-    try {
-      for (StreamId stream : truth.streams()) {
-        if (truth.sent(stream).size() != truth.executions(stream).size()) {
-          return false;
-        }
+    for (StreamId stream : bridge.streams()) {
+      if (bridge.sent(stream).size() != bridge.executions(stream).size()) {
+        return false;
       }
-      return true;
-    } catch (IOException away) {
-      return false;
     }
+    return true;
   }
 
-  private void await(String reached, BooleanSupplier condition) throws IOException {
+  private void await(String reached, Await.Condition condition) throws IOException {
     long begin = System.nanoTime();
     boolean held =
         Await.until(
-            PATIENCE,
+            TIMEOUT,
             LOOK_PAUSE,
             () -> {
               refreshQuietly();
-              return network.isClosed() || condition.getAsBoolean();
+              return network.isClosed() || condition.holds();
             });
     if (network.isClosed()) {
       throw new IOException("stopped");
@@ -226,17 +208,16 @@ public final class DemoScript {
   private void refreshQuietly() {
     try {
       show();
-    } catch (IOException away) {
-      if (network.isClosed()) {
-        return;
+    } catch (IOException unreachable) {
+      if (!network.isClosed()) {
+        view.onStep("a chain does not answer: " + unreachable.getMessage());
       }
-      view.onStep("a chain does not answer: " + away.getMessage());
     }
   }
 
   private void show() throws IOException {
     book.refresh();
-    truth.noteRevertReasons();
+    bridge.noteRevertReasons();
     showNodes();
   }
 
@@ -255,33 +236,31 @@ public final class DemoScript {
             .map(transfer -> new Settled(transfer, book.state(transfer), times.of(transfer)))
             .toList();
     List<StreamEvidence> streams = new ArrayList<>();
-    for (StreamId stream : truth.streams()) {
+    for (StreamId stream : bridge.streams()) {
       streams.add(
           new StreamEvidence(
-              stream, truth.sent(stream), truth.deliveries(stream), truth.executions(stream)));
+              stream, bridge.sent(stream), bridge.deliveries(stream), bridge.executions(stream)));
     }
-    List<NodeEvidence> nodes = watch.nodes().stream().map(this::nodeEvidence).toList();
+    List<NodeEvidence> nodes = new ArrayList<>();
+    for (NodeWatch.Watched watched : watch.nodes()) {
+      nodes.add(nodeEvidence(watched));
+    }
     return new Evidence(
         settled,
         streams,
-        truth.supplies(),
+        bridge.supplies(),
         nodes,
         faultFree,
         watch.counts(),
-        troubles.window(),
+        outages.window(),
         change);
   }
 
-  private NodeEvidence nodeEvidence(NodeWatch.Watched watched) {
-    String name = watched.node().process().name();
-    boolean killed = troubles.killed().contains(name);
-    long pid =
-        network.state().side(watched.chainId()).nodes().stream()
-            .filter(node -> node.process().name().equals(name))
-            .mapToLong(node -> node.process().pid())
-            .findFirst()
-            .orElseThrow();
-    ProcessUsage usage = ProcessUsage.of(pid);
+  private NodeEvidence nodeEvidence(NodeWatch.Watched watched) throws IOException {
+    String name = watched.node().name();
+    boolean killed = outages.killed().contains(name);
+    ProcessUsage usage =
+        ProcessUsage.of(network.state().node(name).process().pid()); // of its last start
     String unready = network.api(watched.node()).unready();
     return new NodeEvidence(
         name,
@@ -290,7 +269,7 @@ public final class DemoScript {
         unready.isEmpty(),
         unready,
         killed,
-        troubles.isCaughtUp(name),
+        outages.isCaughtUp(name),
         usage.rssMiB(),
         usage.cpuSeconds());
   }

@@ -2,13 +2,14 @@ package dev.mallard.testnet.demo;
 
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.DemoTransfer.Purpose;
+import dev.mallard.testnet.localnet.Action;
 import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.Parallel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -29,24 +30,18 @@ final class Dispatch {
 
   private static final long DEADLINE_SECONDS_MAX = 16;
 
-  private final TransferSender teller;
+  private final TransferSender sender;
   private final TransferBook book;
   private final Function<Route, StreamId> streams;
 
-  Dispatch(TransferSender teller, TransferBook book, Function<Route, StreamId> streams) {
-    this.teller = teller;
+  Dispatch(TransferSender sender, TransferBook book, Function<Route, StreamId> streams) {
+    this.sender = sender;
     this.book = book;
     this.streams = streams;
   }
 
-  /** Something to do between transfers, about once a second. */
-  @FunctionalInterface
-  interface Between {
-    void look() throws IOException;
-  }
-
-  /** Returns when all are in blocks. */
-  void send(List<Order> orders, Between between) throws IOException {
+  /** Returns when all are in blocks; runs {@code between} about once a second. */
+  void send(List<Order> orders, Action between) throws IOException {
     send(orders, PACE, between);
   }
 
@@ -55,27 +50,27 @@ final class Dispatch {
    *
    * @param whole from the first to the last, unless there are many
    */
-  void spread(List<Order> orders, Duration whole, Between between) throws IOException {
+  void spread(List<Order> orders, Duration whole, Action between) throws IOException {
     Duration pace = whole.dividedBy(Math.max(1, orders.size()));
     send(orders, pace.compareTo(PACE) < 0 ? PACE : pace, between);
   }
 
-  private void send(List<Order> orders, Duration pace, Between between) throws IOException {
-    List<Future<DemoTransfer>> underWay = new ArrayList<>();
+  private void send(List<Order> orders, Duration pace, Action between) throws IOException {
+    List<Future<DemoTransfer>> pending = new ArrayList<>();
     int sent = 0;
     try (ExecutorService waiting = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Order order : orders) {
         long next = System.nanoTime() + pace.toNanos();
-        underWay.add(waiting.submit(submit(order)));
-        enterDone(underWay);
+        pending.add(waiting.submit(submit(order)));
+        enterDone(pending);
         if (++sent % LOOK_EVERY == 0) {
-          between.look();
+          between.run();
         }
         Await.until(pace, () -> System.nanoTime() >= next);
       }
-      while (!underWay.isEmpty()) {
-        enter(underWay.removeFirst());
-        between.look();
+      while (!pending.isEmpty()) {
+        book.onSent(Parallel.result(pending.removeFirst()));
+        between.run();
       }
     }
   }
@@ -88,10 +83,10 @@ final class Dispatch {
     for (long seconds = DEADLINE_SECONDS; ; seconds *= 2) {
       long sentMillis = System.currentTimeMillis();
       long deadline = order.purpose() == Purpose.EXPIRE ? sentMillis / 1000 + seconds : 0;
-      String transaction = teller.send(order, deadline);
+      String transaction = sender.send(order, deadline);
       if (deadline == 0
           || seconds >= DEADLINE_SECONDS_MAX
-          || !teller.isMinedTooLate(order, transaction, deadline)) {
+          || !sender.isMinedTooLate(order, transaction, deadline)) {
         return () -> transfer(order, transaction, sentMillis, deadline);
       }
     }
@@ -101,7 +96,7 @@ final class Dispatch {
       throws IOException {
     return new DemoTransfer(
         streams.apply(order.route()),
-        teller.awaitIndex(order, transaction),
+        sender.awaitIndex(order.route().from(), transaction),
         transaction,
         order.asset(),
         order.amount(),
@@ -111,22 +106,9 @@ final class Dispatch {
         deadline);
   }
 
-  private void enterDone(List<Future<DemoTransfer>> underWay) throws IOException {
-    while (!underWay.isEmpty() && underWay.getFirst().isDone()) {
-      enter(underWay.removeFirst());
-    }
-  }
-
-  private void enter(Future<DemoTransfer> sent) throws IOException {
-    try {
-      book.onSent(sent.get());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("stopped", e);
-    } catch (ExecutionException failed) {
-      throw failed.getCause() instanceof IOException refused
-          ? refused
-          : new IOException(String.valueOf(failed.getCause()), failed);
+  private void enterDone(List<Future<DemoTransfer>> pending) throws IOException {
+    while (!pending.isEmpty() && pending.getFirst().isDone()) {
+      book.onSent(Parallel.result(pending.removeFirst()));
     }
   }
 }

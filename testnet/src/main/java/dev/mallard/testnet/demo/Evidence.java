@@ -27,8 +27,8 @@ public record Evidence(
    * Seconds since 1970, both included; {@link #NONE} if nothing was killed.
    *
    * @param fromSeconds time of the first kill
-   * @param toSeconds when all was mended, and validators had stopped changing: until then two nodes
-   *     may deliver the same, which costs one of them a fee ([DLV-2])
+   * @param toSeconds when all had recovered, and validators had stopped changing: until then two
+   *     nodes may deliver the same, which costs one of them a fee ([DLV-2])
    */
   public record KillWindow(long fromSeconds, long toSeconds) {
     /** Excuses nothing. */

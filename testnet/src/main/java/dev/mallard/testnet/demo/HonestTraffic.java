@@ -1,16 +1,16 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.contracts.Inbox;
-import dev.mallard.evm.client.ChainClient;
+import dev.mallard.testnet.localnet.Action;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
  * A user who sends small transfers from each chain to the next, one after the other, and looks when
@@ -21,32 +21,20 @@ public final class HonestTraffic implements AutoCloseable {
   private static final Duration BETWEEN_TRANSFERS = Duration.ofSeconds(1);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
 
-  private final NetworkState state;
-  private final TokenBridgeClient desk;
-  private final List<ChainClient> chains = new ArrayList<>();
+  private final TokenBridgeClient bridge;
+  private final List<Route> routes;
   private final List<Sent> sent = new ArrayList<>();
+  private final Map<Sent, Long> arrivedMillis = new HashMap<>();
   private final CountDownLatch over = new CountDownLatch(1);
   private final List<Thread> threads;
 
-  private static final class Sent {
-    private final int side;
-    private final long index;
-    private final long atMillis;
-    private long arrivedMillis;
-
-    private Sent(int side, long index, long atMillis) {
-      this.side = side;
-      this.index = index;
-      this.atMillis = atMillis;
-    }
-  }
+  private record Sent(Route route, long index, long atMillis) {}
 
   private HonestTraffic(NetworkState state) throws IOException {
-    this.state = state;
-    this.desk = TokenBridgeClient.open(state);
-    for (NetworkState.Side side : state.sides()) {
-      chains.add(ChainClient.open(side.chainId(), side.rpcUrl()));
-    }
+
+    this.bridge = TokenBridgeClient.open(state);
+    int chains = state.sides().size();
+    this.routes = Route.all(chains).subList(0, chains);
     // Virtual threads would queue behind the thousands of an attack, and measure that queue.
     threads =
         List.of(
@@ -59,16 +47,11 @@ public final class HonestTraffic implements AutoCloseable {
     return new HonestTraffic(state);
   }
 
-  @FunctionalInterface
-  private interface Step {
-    void take() throws IOException;
-  }
-
-  private void repeat(Step step, Duration pause) {
+  private void repeat(Action step, Duration pause) {
     try {
       do {
         try {
-          step.take();
+          step.run();
         } catch (IOException busy) {
           // The chain is asked again; what is late shows in the times.
         }
@@ -81,88 +64,62 @@ public final class HonestTraffic implements AutoCloseable {
   private void sendFromEach() throws IOException {
     long now = System.currentTimeMillis();
     List<String> transactions = new ArrayList<>();
-    for (int side = 0; side < chains.size(); side++) {
+    for (Route route : routes) {
       transactions.add(
-          desk.send(
-              new DemoSend(
-                  new Route(side, next(side)), DemoSend.NATIVE, AMOUNT, desk.user(), 0, "0x")));
+          bridge.send(new DemoSend(route, DemoSend.NATIVE, AMOUNT, bridge.user(), 0, "0x")));
     }
-    for (int side = 0; side < chains.size(); side++) {
-      Sent transfer = new Sent(side, desk.awaitIndex(side, transactions.get(side)), now);
-      synchronized (sent) {
-        sent.add(transfer);
-      }
+    for (Route route : routes) {
+      onSent(new Sent(route, bridge.awaitIndex(route.from(), transactions.get(route.from())), now));
     }
   }
 
-  private int next(int side) {
-    return (side + 1) % chains.size();
+  private synchronized void onSent(Sent transfer) {
+    sent.add(transfer);
   }
 
   /** Inboxes execute in order: one number says it all. */
   private void look() throws IOException {
-    for (int side = 0; side < chains.size(); side++) {
-      long executed = executed(side);
-      long now = System.currentTimeMillis();
-      synchronized (sent) {
-        for (Sent transfer : sent) {
-          if (transfer.side == side && transfer.arrivedMillis == 0 && transfer.index <= executed) {
-            transfer.arrivedMillis = now;
-          }
-        }
-      }
+    for (Route route : routes) {
+      onExecuted(route, bridge.lastExecuted(route), System.currentTimeMillis());
     }
   }
 
-  private long executed(int from) throws IOException {
-    ChainClient there = chains.get(next(from));
-    String inbox = state.sides().get(next(from)).contracts().orElseThrow().inbox();
-    String answer =
-        there.call(
-            inbox,
-            Inbox.load(inbox, there.web3j(), there.reader(), new DefaultGasProvider()).stream(
-                    BigInteger.valueOf(state.sides().get(from).chainId()))
-                .encodeFunctionCall());
-    return new BigInteger(answer.substring(2, 66), 16).longValueExact();
+  private synchronized void onExecuted(Route route, long lastIndex, long now) {
+    sent.stream()
+        .filter(transfer -> transfer.route().equals(route) && transfer.index() <= lastIndex)
+        .forEach(transfer -> arrivedMillis.putIfAbsent(transfer, now));
   }
 
   /**
    * How long transfers took that were sent in a time; one that has not arrived counts with what it
    * has waited so far.
    */
-  public Latencies times(long fromMillis, long toMillis) {
+  public synchronized Latencies times(long fromMillis, long toMillis) {
     long now = System.currentTimeMillis();
-    synchronized (sent) {
-      return Latencies.of(
-          sent.stream()
-              .filter(transfer -> transfer.atMillis >= fromMillis && transfer.atMillis < toMillis)
-              .mapToLong(transfer ->
-                  (transfer.arrivedMillis == 0 ? now : transfer.arrivedMillis)
-                      - transfer.atMillis));
-    }
+    return Latencies.of(
+        sent.stream()
+            .filter(transfer -> transfer.atMillis() >= fromMillis && transfer.atMillis() < toMillis)
+            .mapToLong(
+                transfer -> arrivedMillis.getOrDefault(transfer, now) - transfer.atMillis()));
   }
 
   /** Whether nothing that was sent before then is still on its way. */
-  public boolean isSettledBefore(long millis) {
-    synchronized (sent) {
-      return sent.stream()
-          .allMatch(transfer -> transfer.atMillis >= millis || transfer.arrivedMillis > 0);
-    }
+  public synchronized boolean isSettledBefore(long millis) {
+    return sent.stream()
+        .filter(transfer -> transfer.atMillis() < millis)
+        .allMatch(arrivedMillis::containsKey);
   }
 
   /**
    * Whether a transfer that was sent since then has arrived, from each chain; so all before it
    * have.
    */
-  public boolean hasCrossedSince(long millis) {
-    synchronized (sent) {
-      return sent.stream()
-              .filter(transfer -> transfer.atMillis >= millis && transfer.arrivedMillis > 0)
-              .mapToInt(transfer -> transfer.side)
-              .distinct()
-              .count()
-          == chains.size();
-    }
+  public synchronized boolean hasCrossedSince(long millis) {
+    return arrivedMillis.keySet().stream()
+        .filter(transfer -> transfer.atMillis() >= millis)
+        .map(Sent::route)
+        .toList()
+        .containsAll(routes);
   }
 
   @Override
@@ -175,7 +132,7 @@ public final class HonestTraffic implements AutoCloseable {
         Thread.currentThread().interrupt();
       }
     }
-    chains.forEach(ChainClient::close);
-    desk.close();
+
+    bridge.close();
   }
 }

@@ -4,10 +4,8 @@ import dev.mallard.client.NodeFigures;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -15,6 +13,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The figures of nodes. Counters of a node start again with its process: what its earlier runs had
@@ -39,10 +39,10 @@ public final class NodeWatch {
 
   private void findNewcomers() {
     Set<String> known = new HashSet<>();
-    nodes.forEach(watched -> known.add(watched.node().process().name()));
+    nodes.forEach(watched -> known.add(watched.node().name()));
     for (NetworkState.Side side : network.state().sides()) {
       for (NetworkState.Node node : side.nodes()) {
-        if (isWatched.test(node) && known.add(node.process().name())) {
+        if (isWatched.test(node) && known.add(node.name())) {
           nodes.add(new Watched(side.chainId(), node));
         }
       }
@@ -53,7 +53,7 @@ public final class NodeWatch {
   public static final class Watched {
     private final long chainId;
     private final NetworkState.Node node;
-    private final Map<String, Counted> earlierRuns = new HashMap<>();
+    private final List<NodeFigures> earlierRuns = new ArrayList<>();
     private Optional<NodeFigures> figures = Optional.empty();
     private boolean answers;
 
@@ -90,30 +90,8 @@ public final class NodeWatch {
       NodeFigures now = answer.get();
       figures
           .filter(before -> before.startedMillis() != now.startedMillis())
-          .ifPresent(before ->
-              before
-                  .sources()
-                  .forEach(source ->
-                      earlierRuns.merge(source.stream(), Counted.of(source), Counted::plus)));
+          .ifPresent(earlierRuns::add);
       figures = answer;
-    }
-
-    private Counted counted(String stream) {
-      Counted now =
-          figures.flatMap(seen -> seen.source(stream)).map(Counted::of).orElse(Counted.NONE);
-      return now.plus(earlierRuns.getOrDefault(stream, Counted.NONE));
-    }
-  }
-
-  private record Counted(long crossings, long resends) {
-    private static final Counted NONE = new Counted(0, 0);
-
-    private static Counted of(NodeFigures.Source source) {
-      return new Counted(source.crossings(), source.resends());
-    }
-
-    private Counted plus(Counted other) {
-      return new Counted(crossings + other.crossings, resends + other.resends);
     }
   }
 
@@ -144,20 +122,40 @@ public final class NodeWatch {
 
   /** Bundles of one stream so far. */
   public synchronized BundleCounts counts(String stream) {
-    long built = 0;
-    Counted counted = Counted.NONE;
-    for (Watched watched : nodes) {
-      counted = counted.plus(watched.counted(stream));
-      built = Math.max(built, source(watched, stream).map(NodeFigures.Source::built).orElse(0L));
-    }
-    return new BundleCounts(built, counted.crossings(), counted.resends());
+    List<NodeFigures.Source> runs =
+        nodes.stream()
+            .flatMap(node -> Stream.concat(node.earlierRuns.stream(), node.figures.stream()))
+            .flatMap(run -> run.source(stream).stream())
+            .toList();
+    return new BundleCounts(
+        furthest(stream, NodeFigures.Source::built),
+        runs.stream().mapToLong(NodeFigures.Source::crossings).sum(),
+        runs.stream().mapToLong(NodeFigures.Source::resends).sum());
+  }
+
+  /** The highest that any node of a stream's source reports of a figure. */
+  long furthest(String stream, ToLongFunction<NodeFigures.Source> figure) {
+    return nodes.stream()
+        .flatMap(node -> source(node, stream).stream())
+        .mapToLong(figure)
+        .max()
+        .orElse(0);
+  }
+
+  /** The most bundles of a stream that any node has seen executed. */
+  long executed(String stream) {
+    return nodes.stream()
+        .flatMap(node -> destination(node, stream).stream())
+        .mapToLong(NodeFigures.Destination::executed)
+        .max()
+        .orElse(0);
   }
 
   /** The names of all streams. */
   public List<String> streams() {
-    List<NetworkState.Side> sides = network.state().sides();
-    return Route.all(sides.size()).stream()
-        .map(route -> sides.get(route.from()).chainId() + "-" + sides.get(route.to()).chainId())
+    NetworkState state = network.state();
+    return Route.all(state.sides().size()).stream()
+        .map(route -> route.stream(state).toString())
         .toList();
   }
 
@@ -197,12 +195,7 @@ public final class NodeWatch {
 
   private boolean isCaughtUp(Watched node, String stream) {
     long built = counts(stream).count();
-    long held =
-        nodes.stream()
-            .flatMap(other -> destination(other, stream).stream())
-            .mapToLong(NodeFigures.Destination::executed)
-            .max()
-            .orElse(0);
+    long held = executed(stream);
     return source(node, stream).map(s -> s.built() == built).orElse(true)
         && destination(node, stream).map(d -> d.held() >= held).orElse(true);
   }

@@ -3,18 +3,16 @@ package dev.mallard.testnet.demo;
 import dev.mallard.testnet.demo.Evidence.KillWindow;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** What the demo breaks, and mends again. */
+/** What the demo breaks, and repairs again. */
 final class Outages {
   private final LocalNetwork network;
   private final NodeWatch watch;
@@ -32,14 +30,14 @@ final class Outages {
 
   private record Victim(int side, int index, NodeWatch.Watched node) {
     String name() {
-      return node.node().process().name();
+      return node.node().name();
     }
   }
 
   /**
    * Kills a validator of each side: its bridge node, and the chain node beside it if it has one.
    */
-  void killValidators() throws StartFailedException {
+  void killValidators() throws IOException {
     for (int side = 0; side < network.state().sides().size(); side++) {
       choose(side).ifPresent(killed::add);
     }
@@ -51,13 +49,9 @@ final class Outages {
         network.killChainNode(victim.side(), victim.index());
       }
       network.killNode(victim.side(), victim.index());
+      String too = hasOwnChainNode(victim) ? " and its chain node" : "";
       view.onStep(
-          "kill -9 "
-              + victim.name()
-              + (hasOwnChainNode(victim) ? " and its chain node" : "")
-              + " (stake "
-              + victim.node().node().stake()
-              + ")");
+          "kill -9 " + victim.name() + too + " (stake " + victim.node().node().stake() + ")");
     }
   }
 
@@ -66,7 +60,7 @@ final class Outages {
   }
 
   /** Starts again what was killed. */
-  void restartValidators() throws StartFailedException, IOException {
+  void restartValidators() throws IOException {
     for (Victim victim : killed) {
       view.onStep("starting " + victim.name() + " again");
       if (hasOwnChainNode(victim)) {
@@ -95,7 +89,7 @@ final class Outages {
   }
 
   /** Whether all nodes are ready again, and whoever was harmed has all that the others have. */
-  boolean isMended() {
+  boolean hasRecovered() {
     return watch.nodes().stream().allMatch(watch::isCaughtUp);
   }
 
@@ -136,15 +130,14 @@ final class Outages {
     OptionalInt index = Victims.choose(stakes);
     if (index.isEmpty()) {
       view.onStep(
-          String.format(
-              Locale.ROOT,
-              "chain %d: every node holds more than u stake, so all are needed and none is harmed",
-              there.chainId()));
+          "chain "
+              + there.chainId()
+              + ": every node holds more than u stake, so all are needed and none is harmed");
       return Optional.empty();
     }
-    String name = there.nodes().get(index.getAsInt()).process().name();
+    String name = there.nodes().get(index.getAsInt()).name();
     return watch.nodes().stream()
-        .filter(watched -> watched.node().process().name().equals(name))
+        .filter(watched -> watched.node().name().equals(name))
         .map(watched -> new Victim(side, index.getAsInt(), watched))
         .findFirst();
   }

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.demo;
 
-import dev.mallard.testnet.epochs.EpochChange;
+import java.util.Locale;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -34,8 +34,7 @@ public final class ReportJson {
         "supplyConserved",
         !evidence.supplies().isEmpty()
             && evidence.supplies().stream().allMatch(SupplyEvidence::isConserved));
-    ArrayNode killed = root.putArray("killed");
-    report.killed().forEach(killed::add);
+    root.putPOJO("killed", report.killed());
     ArrayNode caughtUp = root.putArray("caughtUp");
     evidence.nodes().stream()
         .filter(node -> node.killed() && node.caughtUp())
@@ -48,45 +47,15 @@ public final class ReportJson {
         .put("slowestNodesDown", report.slowest(DemoTransfer.Phase.NODES_DOWN))
         .put("slowestChainHalted", report.slowest(DemoTransfer.Phase.CHAIN_HALTED))
         .put("slowestValidatorsChanging", report.slowest(DemoTransfer.Phase.VALIDATORS_CHANGE));
-    putEpochs(root.putArray("epochs"), evidence);
+    root.putPOJO("epochs", evidence.change().epochs());
     putNodes(root.putArray("nodes"), evidence);
-    ArrayNode checks = root.putArray("checks");
-    for (Check check : report.checks()) {
-      checks
-          .addObject()
-          .put("name", check.name())
-          .put("held", check.held())
-          .put("detail", check.detail());
-    }
-    ObjectNode phases = root.putObject("phasesMs");
-    report.phaseMillis().forEach(phases::put);
+    root.putPOJO("checks", report.checks()).putPOJO("phasesMs", report.phaseMillis());
     putTransfers(root.putArray("table"), evidence);
     return JSON.writeValueAsString(root) + "\n";
   }
 
   private static void put(ObjectNode node, Latencies latencies) {
     node.put("p50", latencies.p50()).put("p99", latencies.p99());
-  }
-
-  private static void putEpochs(ArrayNode epochs, Evidence evidence) {
-    for (EpochChange epoch : evidence.change().epochs()) {
-      ObjectNode row =
-          epochs
-              .addObject()
-              .put("chain", epoch.chain())
-              .put("epoch", epoch.epoch())
-              .put("gas", epoch.gas());
-      ArrayNode changes = row.putArray("changes");
-      epoch.changes().forEach(changes::add);
-      ArrayNode takenUp = row.putArray("takenUp");
-      for (EpochChange.TakenUp other : epoch.takenUp()) {
-        takenUp
-            .addObject()
-            .put("chain", other.chain())
-            .put("seconds", other.seconds())
-            .put("gas", other.gas());
-      }
-    }
   }
 
   private static void putNodes(ArrayNode nodes, Evidence evidence) {
@@ -112,12 +81,12 @@ public final class ReportJson {
               .put("to", transfer.stream().destination().value())
               .put("what", transfer.asset().label())
               .put("amount", transfer.amount().toString())
-              .put("state", settled.state().name().toLowerCase(java.util.Locale.ROOT));
+              .put("state", settled.state().name().toLowerCase(Locale.ROOT));
       ObjectNode stages = row.putObject("stages");
       for (Settled.Stage stage : Settled.Stage.values()) {
         Long reached = settled.stages().get(stage);
         if (reached != null) {
-          stages.put(stage.name().toLowerCase(java.util.Locale.ROOT), reached.longValue());
+          stages.put(stage.name().toLowerCase(Locale.ROOT), reached.longValue());
         }
       }
     }

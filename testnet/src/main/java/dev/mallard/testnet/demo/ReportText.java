@@ -7,25 +7,18 @@ import dev.mallard.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The report as people read it. */
-public final class ReportText {
+record ReportText(DemoReport report) {
   private static final double MILLIS = 1000.0;
 
   /** Those that fit a terminal of 80 columns; the JSON has them all. */
   private static final List<Stage> STAGES =
       List.of(Stage.FINALIZED, Stage.QUACKED, Stage.EXECUTED, Stage.RECEIPT);
 
-  private final DemoReport report;
-
-  private ReportText(DemoReport report) {
-    this.report = report;
-  }
-
   /** The lines. */
-  public static List<String> of(DemoReport report) {
+  static List<String> of(DemoReport report) {
     ReportText text = new ReportText(report);
     List<String> lines = new ArrayList<>();
     lines.add("Transfers (seconds after sent)");
@@ -83,77 +76,52 @@ public final class ReportText {
   private List<String> totals() {
     Evidence evidence = report.evidence();
     BundleCounts bundles = evidence.all();
-    Latencies fromFinal = report.finalizedToExecuted();
-    Latencies fromSent = report.sentToExecuted();
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        String.format(
+
+    List<String> phases = new ArrayList<>();
+    report.phaseMillis().forEach((name, millis) -> phases.add(name + " " + seconds(millis) + " s"));
+    return String.format(
             Locale.ROOT,
-            "  transfers   %d sent, %d executed, %d refunded, %d lost, %d duplicated",
+            """
+              transfers   %d sent, %d executed, %d refunded, %d lost, %d duplicated
+              bundles     %d, %d crossings%s, %d resends
+              deliveries  %d transactions, %d failed
+              latency     without faults: sent to executed %s;
+                          finalized to executed %s
+                          slowest at the start %s s, with nodes down %s s, with a chain halted %s s,
+                          while validators changed %s s
+              time        %s
+            """,
             evidence.transfers().size(),
             report.count(TransferState.EXECUTED),
             report.count(TransferState.REFUNDED),
             Checks.lost(evidence).size(),
-            Checks.duplicated(evidence).size()));
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "  bundles     %d, %d crossings%s, %d resends",
+            Checks.duplicated(evidence).size(),
             bundles.count(),
             bundles.crossings(),
             bundles.crossings() < bundles.count() ? " (the others fell to a killed node)" : "",
-            bundles.resends()));
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "  deliveries  %d transactions, %d failed",
+            bundles.resends(),
             report.deliveries(true),
-            report.deliveries(false)));
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "  latency     without faults: sent to executed p50 %s s, p99 %s s;",
-            seconds(fromSent.p50()),
-            seconds(fromSent.p99())));
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "              finalized to executed p50 %s s, p99 %s s",
-            seconds(fromFinal.p50()),
-            seconds(fromFinal.p99())));
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "              slowest at the start %s s, with nodes down %s s, with a chain halted %s s,",
+            report.deliveries(false),
+            percentiles(report.sentToExecuted()),
+            percentiles(report.finalizedToExecuted()),
             seconds(report.slowestCold()),
             seconds(report.slowest(Phase.NODES_DOWN)),
-            seconds(report.slowest(Phase.CHAIN_HALTED))));
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "              while validators changed %s s",
-            seconds(report.slowest(Phase.VALIDATORS_CHANGE))));
-    StringBuilder phases = new StringBuilder("  time        ");
-    String separator = "";
-    for (Map.Entry<String, Long> phase : report.phaseMillis().entrySet()) {
-      phases.append(separator).append(phase.getKey()).append(' ').append(seconds(phase.getValue()));
-      phases.append(" s");
-      separator = ", ";
-    }
-    lines.add(phases.toString());
-    return lines;
+            seconds(report.slowest(Phase.CHAIN_HALTED)),
+            seconds(report.slowest(Phase.VALIDATORS_CHANGE)),
+            String.join(", ", phases))
+        .lines()
+        .toList();
+  }
+
+  private static String percentiles(Latencies times) {
+    return "p50 " + seconds(times.p50()) + " s, p99 " + seconds(times.p99()) + " s";
   }
 
   private List<String> epochs() {
     TextTable table = new TextTable(List.of("chain", "epoch", "known after", "gas", "who"));
     for (EpochChange epoch : report.evidence().change().epochs()) {
-      table.row(
-          List.of(
-              Long.toString(epoch.chain()),
-              Long.toString(epoch.epoch()),
-              epoch.secondsToAll() + " s",
-              Long.toString(epoch.gasOfAll()),
-              String.join(", ", epoch.changes())));
+      String who = String.join(", ", epoch.changes());
+      table.row(epoch.chain(), epoch.epoch(), epoch.secondsToAll() + " s", epoch.gasOfAll(), who);
     }
     return table.lines();
   }

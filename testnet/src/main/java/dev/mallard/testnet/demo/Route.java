@@ -1,5 +1,7 @@
 package dev.mallard.testnet.demo;
 
+import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.localnet.NetworkState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,5 +23,10 @@ public record Route(int from, int to) {
       }
     }
     return routes;
+  }
+
+  /** Its stream in a network. */
+  StreamId stream(NetworkState state) {
+    return new StreamId(state.sides().get(from).id(), state.sides().get(to).id());
   }
 }

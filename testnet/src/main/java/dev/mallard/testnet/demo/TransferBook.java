@@ -11,13 +11,13 @@ import java.util.Set;
 
 /** The transfers sent so far and their states by the chains' word. */
 public final class TransferBook {
-  private final ChainTruth truth;
+  private final TokenBridgeClient chains;
   private final List<DemoTransfer> transfers = new ArrayList<>();
   private Map<String, TransferState> states = Map.of();
 
   /** An empty book. */
-  public TransferBook(ChainTruth truth) {
-    this.truth = truth;
+  public TransferBook(TokenBridgeClient chains) {
+    this.chains = chains;
   }
 
   /** A transfer is in a block. */
@@ -30,12 +30,12 @@ public final class TransferBook {
     return List.copyOf(transfers);
   }
 
-  /** Reads the states anew. */
+  /** Reads the states again. */
   public void refresh() throws IOException {
     Map<String, TransferState> now = new HashMap<>();
-    for (StreamId stream : truth.streams()) {
-      Set<Long> refunded = truth.refunded(stream);
-      for (StreamEvidence.Execution execution : truth.executions(stream)) {
+    for (StreamId stream : chains.streams()) {
+      Set<Long> refunded = chains.refunded(stream);
+      for (StreamEvidence.Execution execution : chains.executions(stream)) {
         now.put(stream + "-" + execution.index(), state(execution, refunded));
       }
     }

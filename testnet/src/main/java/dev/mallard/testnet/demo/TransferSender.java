@@ -1,7 +1,6 @@
 package dev.mallard.testnet.demo;
 
 import java.io.IOException;
-import java.util.List;
 
 /** Sends the demo's transfers. */
 public interface TransferSender {
@@ -15,11 +14,6 @@ public interface TransferSender {
   /** Waits for its block; true if that came after the deadline, so that the Outbox refused it. */
   boolean isMinedTooLate(Order order, String transaction, long deadlineSeconds) throws IOException;
 
-  /** The entry that a transaction made, once it is in a block. */
-  long awaitIndex(Order order, String transaction) throws IOException;
-
-  /**
-   * Lets the bridge take tokens; once before the first transfer, and once what came has arrived.
-   */
-  void approve(List<DemoTransfer.Asset> assets) throws IOException;
+  /** The entry that a transaction on a side made, once it is in a block. */
+  long awaitIndex(int side, String transaction) throws IOException;
 }

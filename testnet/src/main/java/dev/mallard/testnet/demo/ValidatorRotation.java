@@ -8,8 +8,8 @@ import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState.Node;
 import dev.mallard.testnet.localnet.NetworkState.Side;
+import dev.mallard.testnet.localnet.Parallel;
 import dev.mallard.testnet.localnet.Progress;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -21,23 +21,44 @@ import java.util.OptionalInt;
  * Changes who validates one chain of a running network. Each new key gets a node of its own; nodes
  * of who has left run on.
  */
-final class ValidatorRotation implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+final class ValidatorRotation {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** Between two looks at all validators, which are many questions. */
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  /** Between two polls of all validators, which take many requests. */
+  private static final Duration POLL = Duration.ofSeconds(1);
 
   private final LocalNetwork network;
   private final int side;
   private final Progress progress;
-  private final ValidatorClient desk;
+  private final ValidatorClient validators;
   private final List<String> impossible = new ArrayList<>();
 
-  ValidatorRotation(LocalNetwork network, int side, Progress progress) {
+  private ValidatorRotation(LocalNetwork network, int side, Progress progress) {
     this.network = network;
     this.side = side;
     this.progress = progress;
-    this.desk = new ValidatorClient(network.folder(), side());
+    this.validators = new ValidatorClient(network.folder(), side());
+  }
+
+  /** Changes the validators of the first two chains at once, each in another way. */
+  static ValidatorChange play(LocalNetwork network, Progress progress) throws IOException {
+    List<ValidatorChange> both =
+        Parallel.map(List.of(0, 1), side -> new ValidatorRotation(network, side, progress).run());
+    return both.getFirst().plus(both.getLast());
+  }
+
+  private ValidatorChange run() {
+    try (validators) {
+      if (side == 0) {
+        joinAndLeave();
+      } else {
+        rekeyAndHandOver();
+      }
+      return new ValidatorChange(epochs(), impossible, List.of());
+    } catch (IOException failure) {
+      String failed = "chain " + side().chainId() + ": " + failure.getMessage();
+      return new ValidatorChange(List.of(), impossible, List.of(failed));
+    }
   }
 
   private Side side() {
@@ -49,70 +70,66 @@ final class ValidatorRotation implements AutoCloseable {
   }
 
   /** One validator joins with a node of its own, another leaves and is paid back. */
-  void joinAndLeave() throws IOException, StartFailedException {
+  private void joinAndLeave() throws IOException {
     Side before = side();
     List<BigInteger> stakes = before.stakes();
     BigInteger count = BigInteger.valueOf(stakes.size());
     BigInteger usual =
         stakes.stream().reduce(count, BigInteger::add).subtract(BigInteger.ONE).divide(count);
-    if (before.chainNodes().getFirst().home().isPresent()) {
+    if (before.hasStakingModule()) {
       network.addChainNode(side);
     }
     Node newcomer = start(usual);
     OptionalInt leaver = Victims.choose(stakes);
     if (leaver.isPresent()) {
-      tell(name(before, leaver.getAsInt()) + " leaves, " + newcomer.process().name() + " joins");
-      desk.leave(before.nodes().get(leaver.getAsInt()));
-      desk.endEpoch();
+      tell(before.nodes().get(leaver.getAsInt()).name() + " leaves, " + newcomer.name() + " joins");
+      validators.leave(before.nodes().get(leaver.getAsInt()));
+      validators.endEpoch();
     } else {
-      tell(newcomer.process().name() + " joins");
+      tell(newcomer.name() + " joins");
       impossible.add("nobody can leave chain " + before.chainId() + ": all are needed");
     }
-    desk.fund(newcomer);
-    desk.join(newcomer, usual);
+    validators.fund(newcomer);
+    validators.join(newcomer, usual);
     awaitEpoch();
     if (leaver.isPresent()) {
       Node left = before.nodes().get(leaver.getAsInt());
-      await(left.process().name() + " is free to go", () -> desk.payBack(left));
+      await(left.name() + " is free to go", () -> validators.payBack(left));
     }
   }
 
   /** One validator changes its key, and half of the stake goes to others. */
-  void rekeyAndHandOver() throws IOException, StartFailedException {
+  private void rekeyAndHandOver() throws IOException {
     Side before = side();
     List<BigInteger> stakes = before.stakes();
     Handover handover = Handover.of(stakes);
     Node old = before.nodes().get(handover.newKey());
     Node next = start(new BigInteger(old.stake()));
-    tell(old.process().name() + " changes its key; that of " + next.process().name() + " follows");
-    desk.fund(next);
-    desk.replaceKey(old, next);
-    desk.endEpoch();
-    await(next.process().name() + " runs", () -> network.api(next).isLive());
+    tell(old.name() + " changes its key; that of " + next.name() + " follows");
+    validators.fund(next);
+    validators.replaceKey(old, next);
+    validators.endEpoch();
+    await(next.name() + " runs", () -> network.api(next).isLive());
     if (handover.leaving().isEmpty()) {
       impossible.add(
           "half of chain " + before.chainId() + "'s stake cannot leave: fewer than two would stay");
     } else {
       tell("half of the stake changes hands");
       for (int leaving : handover.leaving()) {
-        desk.leave(before.nodes().get(leaving));
+        validators.leave(before.nodes().get(leaving));
       }
       BigInteger more = handover.more(stakes);
-      desk.add(next, more);
+      validators.add(next, more);
       for (int index = 0; index < stakes.size(); index++) {
         if (index != handover.newKey() && !handover.leaving().contains(index)) {
-          desk.add(before.nodes().get(index), more);
+          validators.add(before.nodes().get(index), more);
         }
       }
     }
     awaitEpoch();
   }
 
-  private static String name(Side side, int index) {
-    return side.nodes().get(index).process().name();
-  }
-
-  private Node start(BigInteger stake) throws IOException, StartFailedException {
+  private Node start(BigInteger stake) throws IOException {
     Node node = network.addNode(side, stake);
     network.restartNode(side, node.index());
     return node;
@@ -123,12 +140,12 @@ final class ValidatorRotation implements AutoCloseable {
     await(
         "an epoch begins with the new validators",
         () -> {
-          EpochOutlook outlook = desk.outlook();
+          EpochOutlook outlook = validators.outlook();
           if (outlook.members().stream().allMatch(ValidatorRotation::isInForce)) {
             return true;
           }
           if (outlook.members().stream().allMatch(member -> counts(member, outlook))) {
-            desk.endEpoch();
+            validators.endEpoch();
           }
           return false;
         });
@@ -143,35 +160,13 @@ final class ValidatorRotation implements AutoCloseable {
     return !member.isListed() || (member.isAwake() && !member.countsFrom().isAfter(outlook.now()));
   }
 
-  @FunctionalInterface
-  private interface Condition {
-    boolean holds() throws IOException;
-  }
-
-  private void await(String what, Condition condition) throws IOException {
-    List<String> trouble = new ArrayList<>();
-    boolean held =
-        Await.until(
-            PATIENCE,
-            LOOK,
-            () -> {
-              trouble.clear();
-              try {
-                return network.isClosed() || condition.holds();
-              } catch (IOException away) {
-                trouble.add(String.valueOf(away.getMessage()));
-                return false;
-              }
-            });
-    if (!held) {
-      throw new IOException(
-          "not in " + PATIENCE.toSeconds() + " s: " + what + String.join("", trouble));
-    }
+  private void await(String what, Await.Condition condition) throws IOException {
+    network.await("this: " + what, TIMEOUT, POLL, condition);
     tell(what);
   }
 
   /** Every epoch but the first, once all other chains have taken it up. */
-  List<EpochChange> epochs() throws IOException {
+  private List<EpochChange> epochs() throws IOException {
     List<EpochChange> epochs = new ArrayList<>();
     try (EpochRecords records = new EpochRecords(side(), network.state().others(side()))) {
       long newest = records.newest();
@@ -181,15 +176,5 @@ final class ValidatorRotation implements AutoCloseable {
       }
     }
     return epochs;
-  }
-
-  /** What the stakes didn't allow. */
-  List<String> impossible() {
-    return impossible;
-  }
-
-  @Override
-  public void close() {
-    desk.close();
   }
 }

@@ -42,13 +42,8 @@ final class ChainChurn implements AutoCloseable {
   /** Changes something; does nothing while a bond is still held. */
   void change() throws IOException {
     if (told < records.newest() && !records.behind(told + 1).isEmpty()) {
-      tell.accept(
-          "chain "
-              + side.chainId()
-              + ", epoch "
-              + (told + 1)
-              + ": not yet adopted by "
-              + records.behind(told + 1));
+      String epoch = "chain " + side.chainId() + ", epoch " + (told + 1);
+      tell.accept(epoch + ": not yet adopted by " + records.behind(told + 1));
     }
     EpochOutlook outlook = desk.outlook();
     for (Node node : side.nodes()) {

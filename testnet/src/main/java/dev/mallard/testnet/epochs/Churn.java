@@ -3,6 +3,7 @@ package dev.mallard.testnet.epochs;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
 import dev.mallard.testnet.localnet.NetworkState.Side;
+import dev.mallard.testnet.localnet.Parallel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,16 +43,11 @@ public final class Churn implements AutoCloseable {
     }
   }
 
-  @FunctionalInterface
-  private interface Act {
-    void on(ChainChurn chain) throws IOException;
-  }
-
-  /** A chain that is away for a while doesn't end the others' epochs. */
-  private void each(Act act) {
+  /** A chain that is unreachable for a while doesn't end the others' epochs. */
+  private void each(Parallel.Job<ChainChurn> job) {
     for (ChainChurn chain : chains) {
       try {
-        act.on(chain);
+        job.accept(chain);
       } catch (IOException trouble) {
         tell.accept(String.valueOf(trouble.getMessage()));
       }

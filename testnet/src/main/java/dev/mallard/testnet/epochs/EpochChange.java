@@ -5,19 +5,19 @@ import java.util.List;
 /**
  * An epoch of one chain, as all chains have it on record.
  *
- * @param changes who came, who left, and whose stake is another, in words
  * @param gas of the transaction that began it
+ * @param changes who came, who left, and whose stake is another, in words
  * @param takenUp by every other chain
  */
 public record EpochChange(
-    long chain, long epoch, List<String> changes, long gas, List<TakenUp> takenUp) {
+    long chain, long epoch, long gas, List<String> changes, List<TakenUp> takenUp) {
   public EpochChange {
     changes = List.copyOf(changes);
     takenUp = List.copyOf(takenUp);
   }
 
   /**
-   * Another chain believes the new validators.
+   * Another chain trusts the new validators.
    *
    * @param seconds after the epoch began, by the clocks of both chains
    * @param gas of the transaction by which it learned of them
@@ -36,20 +36,11 @@ public record EpochChange(
 
   /** All of it in a line. */
   String line() {
-    StringBuilder line =
-        new StringBuilder("chain " + chain + ", epoch " + epoch + ": ")
-            .append(String.join(", ", changes))
-            .append("; ended with ")
-            .append(gas)
-            .append(" gas");
+    StringBuilder line = new StringBuilder("chain " + chain + ", epoch " + epoch + ": ");
+    line.append(String.join(", ", changes) + "; ended with " + gas + " gas");
     for (TakenUp other : takenUp) {
-      line.append("; chain ")
-          .append(other.chain())
-          .append(" adopted it after ")
-          .append(other.seconds())
-          .append(" s with ")
-          .append(other.gas())
-          .append(" gas");
+      line.append("; chain " + other.chain() + " adopted it after " + other.seconds() + " s");
+      line.append(" with " + other.gas() + " gas");
     }
     return line.toString();
   }

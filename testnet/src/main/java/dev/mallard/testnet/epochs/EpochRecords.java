@@ -1,5 +1,7 @@
 package dev.mallard.testnet.epochs;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
@@ -19,7 +21,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
-import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
 /** What the chains of a network have on record of one chain's epochs. */
@@ -36,7 +37,7 @@ public final class EpochRecords implements AutoCloseable {
   /** Another chain, which has to take up each new stake table. */
   private record Other(long id, ChainClient chain, Contracts contracts) {
     Inbox inbox() {
-      return Inbox.load(contracts.inbox(), chain.web3j(), chain.reader(), new DefaultGasProvider());
+      return chain.load(Inbox::load, contracts.inbox());
     }
   }
 
@@ -46,35 +47,27 @@ public final class EpochRecords implements AutoCloseable {
    */
   public EpochRecords(Side side, List<Side> others) {
     this.side = side;
-    this.chain = ChainClient.open(side.chainId(), side.rpcUrl());
-    this.unit =
-        side.chainNodes().getFirst().home().isPresent() ? StakingModule.VOTE : BigInteger.ONE;
-    this.registry =
-        StakeRegistry.load(
-            side.contracts().orElseThrow().registry(),
-            chain.web3j(),
-            chain.reader(),
-            new DefaultGasProvider());
+    this.chain = side.client();
+    this.unit = side.hasStakingModule() ? StakingModule.VOTE : BigInteger.ONE;
+    this.registry = chain.load(StakeRegistry::load, side.deployed().registry());
     for (Side other : others) {
-      ChainClient there = ChainClient.open(other.chainId(), other.rpcUrl());
-      this.others.add(new Other(other.chainId(), there, other.contracts().orElseThrow()));
+      this.others.add(new Other(other.chainId(), other.client(), other.deployed()));
     }
     for (Node node : side.nodes()) {
-      names.put(BridgeAddress.fromHex(node.key()), node.process().name());
+      names.put(BridgeAddress.fromHex(node.key()), node.name());
     }
   }
 
   /** The present epoch. */
   public long newest() throws IOException {
-    return Views.ask(registry.epoch()).longValueExact();
+    return ask(registry.epoch()).longValueExact();
   }
 
   /** The chains that have not taken up an epoch. */
   public List<Long> behind(long epoch) throws IOException {
     List<Long> behind = new ArrayList<>();
     for (Other other : others) {
-      BigInteger known =
-          Views.ask(other.inbox().stream(BigInteger.valueOf(side.chainId()))).component3();
+      BigInteger known = ask(other.inbox().stream(BigInteger.valueOf(side.chainId()))).component3();
       if (known.longValueExact() < epoch) {
         behind.add(other.id());
       }
@@ -87,7 +80,7 @@ public final class EpochRecords implements AutoCloseable {
     Log begun =
         find(
             chain,
-            side.contracts().orElseThrow().registry(),
+            side.deployed().registry(),
             StakeRegistry.ACTIVATED_EVENT,
             List.of(),
             log -> StakeRegistry.getActivatedEventFromLog(log).epoch.longValueExact() == epoch);
@@ -108,7 +101,7 @@ public final class EpochRecords implements AutoCloseable {
               gas(other.chain(), taken)));
     }
     return new EpochChange(
-        side.chainId(), epoch, changes(table(epoch - 1), table(epoch)), gas(chain, begun), takenUp);
+        side.chainId(), epoch, gas(chain, begun), changes(table(epoch - 1), table(epoch)), takenUp);
   }
 
   private List<String> changes(
@@ -157,7 +150,7 @@ public final class EpochRecords implements AutoCloseable {
 
   private Map<BridgeAddress, BigInteger> table(long epoch) throws IOException {
     Map<BridgeAddress, BigInteger> stakes = new TreeMap<>();
-    for (Object row : (List<?>) Views.ask(registry.table(BigInteger.valueOf(epoch))).component1()) {
+    for (Object row : (List<?>) ask(registry.table(BigInteger.valueOf(epoch))).component1()) {
       StakeRegistry.Validator validator = (StakeRegistry.Validator) row;
       stakes.put(BridgeAddress.fromHex(validator.bridgeKey), validator.stake.divide(unit));
     }

@@ -1,5 +1,7 @@
 package dev.mallard.testnet.epochs;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.TransactionPlan;
@@ -7,7 +9,6 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.evm.validator.Registration;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkState.Node;
@@ -20,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
  * Changes who validates on one chain of a running network. All bonds there belong to the test
@@ -29,13 +29,13 @@ import org.web3j.tx.gas.DefaultGasProvider;
  */
 public final class ValidatorClient implements AutoCloseable {
   /** For an epoch to end, all chains to hear of it, and the bond to be free. */
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  private static final Duration LOOK = Duration.ofMillis(500);
+  private static final Duration POLL = Duration.ofMillis(500);
   private static final int OWNER = 0;
 
   /** What the account of a new key gets for its transactions, wei. */
-  private static final BigInteger COINS = BigInteger.TEN.pow(20);
+  private static final BigInteger GAS_FUNDS = BigInteger.TEN.pow(20);
 
   private final NetworkFolder folder;
   private final ChainClient chain;
@@ -48,11 +48,9 @@ public final class ValidatorClient implements AutoCloseable {
   /** Opens the chain of a side. */
   public ValidatorClient(NetworkFolder folder, Side side) {
     this.folder = folder;
-    this.chain = ChainClient.open(side.chainId(), side.rpcUrl());
-    this.address = BridgeAddress.fromHex(side.contracts().orElseThrow().registry());
-    this.registry =
-        StakeRegistry.load(
-            address.toHex(), chain.web3j(), chain.reader(), new DefaultGasProvider());
+    this.chain = side.client();
+    this.address = BridgeAddress.fromHex(side.deployed().registry());
+    this.registry = chain.load(StakeRegistry::load, address.toHex());
     this.homes = side.chainNodes().getFirst().home().map(Path::getParent);
   }
 
@@ -87,29 +85,25 @@ public final class ValidatorClient implements AutoCloseable {
     if (stake.signum() == 0) {
       return;
     }
-    if (leaves && !Await.until(PATIENCE, LOOK, () -> isPaidBack(node))) {
+    if (leaves && !Await.until(TIMEOUT, POLL, () -> isPaidBack(node))) {
       throw new IOException(
-          node.process().name()
+          node.name()
               + " has left, and its bond is not free after "
-              + PATIENCE.toMinutes()
+              + TIMEOUT.toMinutes()
               + " minutes; "
               + outlook().obstacle().orElse("another chain has not adopted the new epoch"));
     }
     join(node, stake);
   }
 
-  private boolean isPaidBack(Node node) {
-    try {
-      endEpoch();
-      return payBack(node);
-    } catch (IOException away) {
-      return false; // looked at again until the time is over
-    }
+  private boolean isPaidBack(Node node) throws IOException {
+    endEpoch();
+    return payBack(node);
   }
 
   /** Fills the account that pays for what a node does. */
   public void fund(Node node) throws IOException {
-    fund(BridgeAddress.fromHex(node.key()), COINS);
+    fund(BridgeAddress.fromHex(node.key()), GAS_FUNDS);
   }
 
   private void fund(BridgeAddress account, BigInteger wei) throws IOException {
@@ -121,9 +115,9 @@ public final class ValidatorClient implements AutoCloseable {
     if (homes.isPresent()) {
       StakingModule operator = operator(node, homes.get());
       BigInteger wei = stake.multiply(StakingModule.VOTE);
-      fund(operator.address(), wei.add(COINS));
+      fund(operator.address(), wei.add(GAS_FUNDS));
       operator.hold(wei);
-      if (!Await.until(PATIENCE, LOOK, () -> isNoted(node, wei))) {
+      if (!Await.until(TIMEOUT, POLL, () -> isNoted(node, wei))) {
         throw new IOException("the StakeRegistry does not note that " + wei + " wei are bonded");
       }
       return;
@@ -132,19 +126,15 @@ public final class ValidatorClient implements AutoCloseable {
   }
 
   private void register(Node node, BigInteger bond) throws IOException {
-    ValidatorKeys keys = ValidatorKeys.load(folder.node(node.process().name()));
-    Endpoint endpoint = new Endpoint("127.0.0.1", node.peerPort());
-    carryOut(registration(node).joining(keys.bridge(), endpoint, bond));
+    ValidatorKeys keys = ValidatorKeys.load(folder.node(node.name()));
+
+    carryOut(registration(node).joining(keys.bridge(), node.endpoint(), bond));
   }
 
   /** More stake is noted only some time after the last that was. */
-  private boolean isNoted(Node node, BigInteger wei) {
-    try {
-      register(node, BigInteger.ZERO);
-      return registration(node).bonded().equals(wei);
-    } catch (IOException away) {
-      return false; // looked at again until the time is over
-    }
+  private boolean isNoted(Node node, BigInteger wei) throws IOException {
+    register(node, BigInteger.ZERO);
+    return registration(node).bonded().equals(wei);
   }
 
   /** Bonds so many units more for a validator. */
@@ -154,7 +144,7 @@ public final class ValidatorClient implements AutoCloseable {
 
   /** Gives the bond of a validator to the key of another node, which has coins. */
   public void replaceKey(Node old, Node next) throws IOException {
-    ValidatorKeys keys = ValidatorKeys.load(folder.node(next.process().name()));
+    ValidatorKeys keys = ValidatorKeys.load(folder.node(next.name()));
     carryOut(registration(old).replacement(keys.bridge()));
     join(next, units(registration(next).bonded()));
   }
@@ -190,7 +180,7 @@ public final class ValidatorClient implements AutoCloseable {
     }
   }
 
-  /** Anew each time: others may send from the account too. */
+  /** Opened each time: others may send from the account too. */
   private Registration registration(Node node) throws IOException {
     Wallet owner =
         homes.isPresent() ? operator(node, homes.get()).wallet() : Wallet.open(chain, OWNER);
@@ -199,7 +189,7 @@ public final class ValidatorClient implements AutoCloseable {
 
   /** Who has registered a key, or else operates the chain node with the bridge node's number. */
   private StakingModule operator(Node node, Path among) throws IOException {
-    BridgeAddress owner = BridgeAddress.fromHex(Views.ask(registry.ownerOf(node.key())));
+    BridgeAddress owner = BridgeAddress.fromHex(ask(registry.ownerOf(node.key())));
     if (owner.equals(BridgeAddress.ZERO)) {
       return StakingModule.open(chain, among.resolve("node" + node.index()));
     }
@@ -209,7 +199,7 @@ public final class ValidatorClient implements AutoCloseable {
         return operator;
       }
     }
-    throw new IOException("nobody here has registered the key of " + node.process().name());
+    throw new IOException("nobody here has registered the key of " + node.name());
   }
 
   private static void carryOut(TransactionPlan work) throws IOException {

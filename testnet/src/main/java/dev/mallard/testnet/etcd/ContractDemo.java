@@ -1,28 +1,20 @@
 package dev.mallard.testnet.etcd;
 
 import dev.mallard.certify.Protection;
-import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.SharedKeys;
-import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.Wallet;
-import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.demo.ChainUser;
 import dev.mallard.testnet.demo.ProgressView;
 import dev.mallard.testnet.demo.Report;
 import dev.mallard.testnet.demo.Scorecard;
 import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkState;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,70 +24,50 @@ import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Bool;
 import org.web3j.abi.datatypes.DynamicBytes;
 import org.web3j.abi.datatypes.generated.Uint64;
-import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
- * An etcd cluster, whose members may crash, and an EVM chain, whose validators may lie: writes are
- * messages to a contract, and back.
+ * An etcd cluster, whose members may crash, and an EVM chain, whose validators may be Byzantine:
+ * writes are messages to a contract, and back.
  */
 public final class ContractDemo {
   private static final int WRITES = 15;
-  private static final BigInteger FEE_MAX = BigInteger.TEN.pow(17);
-  private static final long GAS = 500_000;
 
   private final LocalNetwork network;
   private final ProgressView view;
   private final EtcdCluster cluster;
-  private final BigInteger clusterId;
-  private final ChainClient chain;
-  private final ChainFile chainFile;
-  private final Wallet user;
-  private final Outbox outbox;
+  private final ChainUser user;
   private final SharedKeys keys;
   private final List<History.Write> sentBack = new ArrayList<>();
   private final Scorecard report = new Scorecard();
 
   /** Deploys the contract. */
-  private ContractDemo(
-      LocalNetwork network,
-      ProgressView view,
-      EtcdCluster cluster,
-      ChainFile chainFile,
-      ChainClient chain)
+  private ContractDemo(LocalNetwork network, ProgressView view, EtcdCluster cluster, ChainUser user)
       throws IOException {
     this.network = network;
     this.view = view;
     this.cluster = cluster;
-    this.clusterId = BigInteger.valueOf(cluster.id());
-    this.chainFile = chainFile;
-    this.chain = chain;
-    this.user = Wallet.open(chain, NetworkPlan.USER);
-    this.outbox =
-        Outbox.load(
-            chainFile.outbox().toHex(), chain.web3j(), chain.reader(), new DefaultGasProvider());
+    this.user = user;
+    Address outbox = new Address(user.side().deployed().outbox());
     String contract =
-        chain.deploy(
-            user,
-            SharedKeys.BINARY,
-            List.of(new Address(outbox.getContractAddress()), new Uint64(clusterId)));
-    this.keys = SharedKeys.load(contract, chain.web3j(), chain.reader(), new DefaultGasProvider());
+        user.chain()
+            .deploy(user.wallet(), SharedKeys.BINARY, List.of(outbox, new Uint64(cluster.id())));
+    this.keys = user.chain().load(SharedKeys::load, contract);
   }
 
   /** Plays it on a network of a cluster and a chain, in either order. */
-  public static Report play(LocalNetwork network, ProgressView view)
-      throws IOException, StartFailedException {
+  public static Report play(LocalNetwork network, ProgressView view) throws IOException {
     List<NetworkState.Side> sides = network.state().sides();
     int side = sides.indexOf(network.state().ledgers().getFirst());
-    ChainFile file = ChainFile.read(network.folder().chainFile(sides.get(1 - side).chainId()));
+
     try (EtcdCluster cluster = new EtcdCluster(network, side);
-        ChainClient chain = ChainClient.connect(file)) {
-      return new ContractDemo(network, view, cluster, file, chain).run();
+        ChainUser user = new ChainUser(sides.get(1 - side))) {
+      return new ContractDemo(network, view, cluster, user).run();
     }
   }
 
-  private Report run() throws IOException, StartFailedException {
+  private Report run() throws IOException {
     view.onCommand(
-        "ledger publish " + clusterId + " --contract SharedKeys --out out/ --in in/",
+        "ledger publish " + cluster.id() + " --contract SharedKeys --out out/ --in in/",
         CommandResult.mallard(
                 "ledger",
                 "publish",
@@ -109,34 +81,17 @@ public final class ContractDemo {
     network.await("the first key on chain", () -> changes().size() == 1);
     exchange("in calm");
     int lost = cluster.machines().getLast();
-    view.onStep(
-        "kill -9: member and node "
-            + cluster.name(lost)
-            + ", and a validator of chain "
-            + chainFile.id());
+    String validator = "a validator of chain " + user.side().chainId();
+    view.onStep("kill -9: member and node " + cluster.name(lost) + ", and " + validator);
     cluster.kill(lost);
     network.killNode(1 - cluster.side(), 0);
     view.onStep("a new member replaces it; a third party on chain sends a key too");
-    byte[] forged =
-        Bytes.fromHexString(
-                FunctionEncoder.encodeConstructor(
-                    List.of(
-                        new DynamicBytes(bytes("forged")),
-                        new DynamicBytes(bytes("x")),
-                        new Bool(false))))
-            .toArray();
-    String call =
-        outbox
-            .send(
-                clusterId,
-                new RsmId(cluster.id()).asAddress().toHex(),
-                BigInteger.valueOf(10_000),
-                BigInteger.valueOf(OutboxEntry.RECEIPT),
-                BigInteger.ZERO,
-                forged,
-                FEE_MAX)
-            .encodeFunctionCall();
-    chain.send(user, outbox.getContractAddress(), FEE_MAX, call, GAS);
+    String forged =
+        FunctionEncoder.encodeConstructor(
+            List.of(
+                new DynamicBytes(bytes("forged")), new DynamicBytes(bytes("x")), new Bool(false)));
+    String ledger = cluster.state().id().asAddress().toHex();
+    user.sendMessage(cluster.id(), ledger, 10_000, Bytes.fromHexString(forged).toArray());
     network.replaceMember(cluster.side(), lost, cluster.machines().getFirst(), Protection.SIGNED);
     exchange("after the deaths");
     report.checkSame("etcd to chain", History.of(cluster, "out/", 1).writes(), changes());
@@ -157,12 +112,7 @@ public final class ContractDemo {
     report.figure("lag from etcd to the contract, " + when, (System.nanoTime() - begin) / 1e9, "s");
     begin = System.nanoTime();
     for (int i = 1; i <= WRITES; i++) {
-      chain.send(
-          user,
-          keys.getContractAddress(),
-          FEE_MAX,
-          keys.put(bytes("order"), bytes(when + i), FEE_MAX).encodeFunctionCall(),
-          GAS);
+      user.sendWithFee(keys, keys.put(bytes("order"), bytes(when + i), ChainUser.FEE_MAX));
       sentBack.add(
           History.Write.of(Key.of("order"), Bytes.wrap(bytes(when + i)), /* isDeleted= */ false));
     }
@@ -172,17 +122,9 @@ public final class ContractDemo {
   }
 
   private void checkReceipts() throws IOException {
-    network.await(
-        "receipts for all fees",
-        () ->
-            Bytes.fromHexString(
-                    chain.call(
-                        outbox.getContractAddress(),
-                        outbox.feesHeld(clusterId).encodeFunctionCall()))
-                .isZero());
-    String inbox = chainFile.inbox().toHex();
+    network.await("receipts for all fees", () -> user.hasAllReceipts(cluster.id()));
     long written =
-        chain.logs(keys.getContractAddress(), SharedKeys.WRITTEN_EVENT, 0).stream()
+        user.chain().logs(keys.getContractAddress(), SharedKeys.WRITTEN_EVENT, 0).stream()
             .filter(log ->
                 SharedKeys.getWrittenEventFromLog(log).outcome.intValue()
                     == Outcome.EXECUTED.code())
@@ -190,7 +132,7 @@ public final class ContractDemo {
     report.check(
         "the contract hears of each write", written == sentBack.size(), written + " receipts");
     long failed =
-        chain.logs(inbox, Inbox.ANSWERRECEIVED_EVENT, 0).stream()
+        user.inboxLogs(Inbox.ANSWERRECEIVED_EVENT).stream()
             .filter(log ->
                 Inbox.getAnswerReceivedEventFromLog(log).outcome.intValue()
                     == Outcome.FAILED.code())
@@ -199,10 +141,7 @@ public final class ContractDemo {
         "a third party can't write to the cluster",
         failed == 1 && cluster.get("in/forged").isEmpty(),
         failed + " message failed");
-    long epoch =
-        Inbox.getTableTakenUpEventFromLog(chain.logs(inbox, Inbox.TABLETAKENUP_EVENT, 0).getLast())
-            .epoch
-            .longValue();
+    long epoch = user.trustedEpoch();
     report.check(
         "a change of members is an epoch",
         epoch > 1 && epoch == cluster.desk().table().table().epoch().number(),
@@ -210,7 +149,7 @@ public final class ContractDemo {
   }
 
   private List<History.Write> changes() throws IOException {
-    return chain.logs(keys.getContractAddress(), SharedKeys.CHANGED_EVENT, 0).stream()
+    return user.chain().logs(keys.getContractAddress(), SharedKeys.CHANGED_EVENT, 0).stream()
         .map(SharedKeys::getChangedEventFromLog)
         .map(event ->
             History.Write.of(

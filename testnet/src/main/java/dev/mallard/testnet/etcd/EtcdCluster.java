@@ -8,14 +8,12 @@ import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.etcd.share.Sharing;
 import dev.mallard.chain.etcd.share.SharingStatus;
 import dev.mallard.chain.ledger.LedgerDesk;
-import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.EtcdChain;
 import dev.mallard.testnet.localnet.JavaCommand;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -100,7 +98,7 @@ final class EtcdCluster implements AutoCloseable {
   }
 
   /** With kill -9, the member first. */
-  void kill(int machine) throws StartFailedException {
+  void kill(int machine) throws IOException {
     network.killChainNode(side, machine);
     network.killNode(side, machine);
   }
@@ -110,7 +108,7 @@ final class EtcdCluster implements AutoCloseable {
   }
 
   /** Starts its nodes with the JVM options of an operator's. */
-  void startInstalledNodes() throws IOException, StartFailedException {
+  void startInstalledNodes() throws IOException {
     for (int machine : machines) {
       network.restartNode(side, machine, JavaCommand.INSTALLED);
     }
@@ -156,7 +154,7 @@ final class EtcdCluster implements AutoCloseable {
   void awaitReady() throws IOException {
     for (NetworkState.Node node : state().nodes()) {
       network.await(
-          node.process().name(),
+          node.name(),
           () -> {
             String unready = network.api(node).unready();
             if (!unready.isEmpty()) {
@@ -169,7 +167,7 @@ final class EtcdCluster implements AutoCloseable {
 
   /** Whether it holds a consistent and recent revision of another cluster. */
   boolean isCopyOf(EtcdCluster other) throws IOException {
-    Sharing sharing = new Sharing((EtcdLedger) desk.ledger(), desk, new RsmId(other.id()));
+    Sharing sharing = new Sharing((EtcdLedger) desk.ledger(), desk, other.state().id());
     return SharingStatus.of(sharing, 1).trouble().isEmpty();
   }
 

@@ -6,11 +6,9 @@ import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.demo.ProgressView;
-import dev.mallard.testnet.demo.Report;
 import dev.mallard.testnet.demo.Scorecard;
 import dev.mallard.testnet.localnet.ChildProcess;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +20,7 @@ import java.util.stream.Stream;
  * takes from clients, with values of 1 KB. Clients, members and nodes share this machine; the nodes
  * run only while Mallard is measured.
  */
-public final class MirrorBench {
+public final class MirrorBench extends TwoClusterScenario {
   private static final int VALUE_BYTES = 1_000;
   private static final int TOGETHER = 100;
   private static final int CLIENTS = 32;
@@ -37,38 +35,17 @@ public final class MirrorBench {
 
   private static final Map<Integer, String> NODES = Map.of(1, "both", 3, "all six", 5, "all ten");
 
-  private final LocalNetwork network;
-  private final ProgressView view;
-  private final EtcdCluster primary;
-  private final EtcdCluster copy;
-  private final Scorecard report;
-
-  private MirrorBench(
-      LocalNetwork network,
-      ProgressView view,
-      EtcdCluster primary,
-      EtcdCluster copy,
-      Scorecard report) {
-    this.network = network;
-    this.view = view;
-    this.primary = primary;
-    this.copy = copy;
-    this.report = report;
-  }
+  private final Duration each;
 
   /**
-   * Measures on a network of two clusters, and adds to a report.
+   * Adds its figures to a report.
    *
    * @param each how long one rate is measured, after a warm-up of half as long
    */
-  public static Report play(
-      LocalNetwork network, ProgressView view, Scorecard report, Duration each)
-      throws IOException, StartFailedException {
-    try (EtcdCluster primary = new EtcdCluster(network, 0);
-        EtcdCluster copy = new EtcdCluster(network, 1)) {
-      new MirrorBench(network, view, primary, copy, report).run(each);
-      return report;
-    }
+  public MirrorBench(LocalNetwork network, ProgressView view, Scorecard report, Duration each)
+      throws IOException {
+    super(network, view, report);
+    this.each = each;
   }
 
   /** Records a second, and the primary's WAL bytes for each. */
@@ -77,7 +54,8 @@ public final class MirrorBench {
   /** Where clients write one record at a time, and many together. */
   private record Loads(Load single, Load bulk) {}
 
-  private void run(Duration each) throws IOException, StartFailedException {
+  @Override
+  void run() throws IOException {
     report.section("Throughput, " + primary.size());
     primary.killNodes();
     copy.killNodes();
@@ -95,7 +73,7 @@ public final class MirrorBench {
     Loads theirs = loads("make-mirror", copy, "theirs/records/", each);
     makeMirror.killNow();
     erase("theirs/");
-    warmUp(each);
+    warmUp();
     Loads ours = loads("Mallard", copy, "ours/records/", each);
     compare("Mallard / make-mirror", ours, theirs);
     compare("Mallard / one cluster alone", ours, alone);
@@ -106,15 +84,11 @@ public final class MirrorBench {
         "primary's WAL, with Mallard / alone",
         ours.bulk().walBytes() / alone.bulk().walBytes(),
         "");
-    strain(ours.bulk().rate(), each);
+    strain(ours.bulk().rate());
   }
 
-  private void warmUp(Duration each) throws IOException, StartFailedException {
-    view.onStep("starting the nodes as `mallard run` does, and warming them up");
-    primary.startInstalledNodes();
-    copy.startInstalledNodes();
-    primary.awaitReady();
-    copy.awaitReady();
+  private void warmUp() throws IOException {
+    startInstalledNodes();
     primary.mirror("ours/", copy);
     primary.flush("ours/", copy, "ours/");
     try (Traffic traffic = new Traffic(primary, "ours/warm/", copy, "ours/warm/")) {
@@ -144,11 +118,11 @@ public final class MirrorBench {
     report.figure(what + ", transactions", ours.bulk().rate() / other.bulk().rate(), "");
   }
 
-  private Loads loads(String who, EtcdCluster to, String prefix, Duration each) throws IOException {
+  private Loads loads(String who, EtcdCluster to, String prefix, Duration time) throws IOException {
     view.onStep(who);
     try (Traffic traffic = new Traffic(primary, prefix, to, prefix)) {
-      Load single = flatOut(traffic, 1, each);
-      Load bulk = flatOut(traffic, TOGETHER, each);
+      Load single = flatOut(traffic, 1, time);
+      Load bulk = flatOut(traffic, TOGETHER, time);
       report.figure(who + ": " + CLIENTS + " clients, single writes", single.rate(), "records/s");
       report.figure(who + ": transactions of " + TOGETHER, bulk.rate(), "records/s");
       return new Loads(single, bulk);
@@ -168,7 +142,7 @@ public final class MirrorBench {
     return new Load(rate, (primary.walBytes() - walBefore) / (traffic.written() - before));
   }
 
-  private void strain(double full, Duration each) throws IOException, StartFailedException {
+  private void strain(double full) throws IOException {
     long primaryFrom = primary.revision();
     long copyFrom = copy.revision();
     int members = primary.machines().size();

@@ -9,14 +9,11 @@ import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.client.NodeFigures;
 import dev.mallard.stake.Epoch;
-import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.ProgressView;
-import dev.mallard.testnet.demo.Report;
 import dev.mallard.testnet.demo.Scorecard;
 import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkPlan;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -29,7 +26,7 @@ import org.apache.tuweni.bytes.Bytes;
  * A mirror while machines die, then a disaster, the switch to the copy, and the old primary's
  * return.
  */
-public final class MirrorDemo {
+public final class MirrorDemo extends TwoClusterScenario {
   /** Its network has authentication, so that the copy can be fenced. */
   public static final NetworkPlan.LedgerOptions LEDGERS =
       new NetworkPlan.LedgerOptions(Protection.ENCRYPTED, /* hasLogin= */ true);
@@ -40,45 +37,18 @@ public final class MirrorDemo {
   private static final int MANY_KEYS = 3_000;
   private static final long LEASE_SECONDS = 3_600;
 
-  private final LocalNetwork network;
-  private final ProgressView view;
-  private final EtcdCluster primary;
-  private final EtcdCluster copy;
-  private final Scorecard report = new Scorecard();
-
-  private MirrorDemo(
-      LocalNetwork network, ProgressView view, EtcdCluster primary, EtcdCluster copy) {
-    this.network = network;
-    this.view = view;
-    this.primary = primary;
-    this.copy = copy;
+  /** On a network that was started with {@link #LEDGERS}. */
+  public MirrorDemo(LocalNetwork network, ProgressView view) throws IOException {
+    super(network, view, new Scorecard());
   }
 
-  /** Plays it on a network of two clusters. */
-  public static Report play(LocalNetwork network, ProgressView view)
-      throws IOException, StartFailedException {
-    try (EtcdCluster primary = new EtcdCluster(network, 0);
-        EtcdCluster copy = new EtcdCluster(network, 1)) {
-      return new MirrorDemo(network, view, primary, copy).run();
-    }
-  }
-
-  private Report run() throws IOException, StartFailedException {
+  @Override
+  void run() throws IOException {
     addUser(primary, HERE);
     addUser(copy, THERE);
     primary.client().commit(many("old/"));
-    view.onCommand(
-        "mirror start --primary 1 --copy 2 --prefix " + HERE + "=" + THERE,
-        CommandResult.mallard(
-                "mirror",
-                "start",
-                "--primary",
-                primary.ledger(),
-                "--copy",
-                copy.ledger(),
-                "--prefix",
-                HERE + "=" + THERE)
-            .orThrow());
+    mallard("mirror", "start", "--primary", primary, "--copy", copy, "--prefix", HERE + "=" + THERE)
+        .orThrow();
     primary.awaitReady();
     copy.awaitReady();
     network.await("a whole snapshot", () -> copy.isCopyOf(primary));
@@ -109,7 +79,6 @@ public final class MirrorDemo {
     promote(lease);
     checkHistories(primaryFrom, copyFrom);
     failBack();
-    return report;
   }
 
   /** User {@code app} may read and write below a prefix. */
@@ -157,7 +126,7 @@ public final class MirrorDemo {
    * With three members, in the end nothing crosses without the newcomer, which has never seen the
    * first blocks.
    */
-  private void killMachines(Traffic traffic) throws IOException, StartFailedException {
+  private void killMachines(Traffic traffic) throws IOException {
     int lost = primary.machines().getLast();
     int down = copy.machines().getLast();
     view.onStep("kill -9: members " + primary.name(lost) + " and " + copy.name(down));
@@ -181,7 +150,7 @@ public final class MirrorDemo {
     report.check(
         "a change of members is an epoch",
         epoch.number() > 1
-            && copy.desk().link(new RsmId(primary.id())).believed().epoch().equals(epoch),
+            && copy.desk().link(primary.state().id()).believed().epoch().equals(epoch),
         "the copy trusts epoch " + epoch);
     view.onStep("kill -9: member and node " + primary.name(primary.machines().get(1)));
     primary.kill(primary.machines().get(1));
@@ -192,14 +161,14 @@ public final class MirrorDemo {
 
   private void promote(long lease) throws IOException {
     long begin = System.nanoTime();
-    String said = CommandResult.mallard("mirror", "promote", copy.ledger()).orThrow();
+    mallard("mirror", "promote", copy).orThrow();
     report.check("the promoted copy takes writes", mayWrite(copy, THERE), "of user app");
     report.figure(
         "recovery time: from the command to the first write",
         (System.nanoTime() - begin) / 1e9,
         "s");
-    view.onCommand("mirror promote 2", said);
-    long applied = copy.desk().link(new RsmId(primary.id())).accepted().bundles();
+
+    long applied = copy.desk().link(primary.state().id()).accepted().bundles();
     long held =
         copy.state().nodes().stream()
             .flatMap(node -> network.api(node).figures().stream())
@@ -219,8 +188,7 @@ public final class MirrorDemo {
   }
 
   /** The last two writes of the copy are its own: the lease's, and the first of a client. */
-  private void checkHistories(long primaryFrom, long copyFrom)
-      throws IOException, StartFailedException {
+  private void checkHistories(long primaryFrom, long copyFrom) throws IOException {
     view.onStep("the primary's disks are found: comparing both histories");
     network.resumeChain(primary.side());
     History made = History.of(primary, HERE, primaryFrom);
@@ -242,21 +210,11 @@ public final class MirrorDemo {
     report.figure("recovery point: lost with the primary", lost, "records");
   }
 
-  private void failBack() throws IOException, StartFailedException {
+  private void failBack() throws IOException {
     for (int machine : primary.machines()) {
       network.restartNode(primary.side(), machine);
     }
-    view.onCommand(
-        "mirror start --primary 2 --copy 1 --overwrite",
-        CommandResult.mallard(
-                "mirror",
-                "start",
-                "--primary",
-                copy.ledger(),
-                "--copy",
-                primary.ledger(),
-                "--overwrite")
-            .orThrow());
+    mallard("mirror", "start", "--primary", copy, "--copy", primary, "--overwrite").orThrow();
     primary.awaitReady();
     network.await("a whole snapshot", () -> primary.isCopyOf(copy));
     copy.flush(THERE, primary, HERE);
@@ -265,10 +223,7 @@ public final class MirrorDemo {
   }
 
   private String status() {
-    String said =
-        CommandResult.mallard("mirror", "status", primary.ledger(), copy.ledger()).output();
-    view.onCommand("mirror status 1 2", said);
-    return said;
+    return mallard("mirror", "status", primary, copy).output();
   }
 
   private void checkSameKeys(String name) throws IOException {

@@ -4,12 +4,9 @@ import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.testnet.demo.ProgressView;
-import dev.mallard.testnet.demo.Report;
 import dev.mallard.testnet.demo.Scorecard;
 import dev.mallard.testnet.localnet.Await;
-import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +16,7 @@ import java.util.SplittableRandom;
  * Two organisations share keys: some have an owner, and some both write. Neither has access to the
  * other's cluster.
  */
-public final class ReconcileDemo {
+public final class ReconcileDemo extends TwoClusterScenario {
   /** As in Picsou's evaluation. */
   private static final List<Integer> RECORD_BYTES = List.of(245, 1_000, 4_000, 14_000);
 
@@ -27,29 +24,18 @@ public final class ReconcileDemo {
   private static final int IN_FLIGHT_MAX = 6_000;
   private static final int IN_FLIGHT_BYTES_MAX = 6 << 20;
 
-  private final LocalNetwork network;
-  private final ProgressView view;
-  private final EtcdCluster one;
-  private final EtcdCluster two;
-  private final Scorecard report = new Scorecard();
+  /** Neither cluster is a copy here. */
+  private final EtcdCluster one = primary;
 
-  private ReconcileDemo(LocalNetwork network, ProgressView view, EtcdCluster one, EtcdCluster two) {
-    this.network = network;
-    this.view = view;
-    this.one = one;
-    this.two = two;
+  private final EtcdCluster two = copy;
+
+  /** On a network of two clusters. */
+  public ReconcileDemo(LocalNetwork network, ProgressView view) throws IOException {
+    super(network, view, new Scorecard());
   }
 
-  /** Plays it on a network of two clusters. */
-  public static Report play(LocalNetwork network, ProgressView view)
-      throws IOException, StartFailedException {
-    try (EtcdCluster one = new EtcdCluster(network, 0);
-        EtcdCluster two = new EtcdCluster(network, 1)) {
-      return new ReconcileDemo(network, view, one, two).run();
-    }
-  }
-
-  private Report run() throws IOException, StartFailedException {
+  @Override
+  void run() throws IOException {
     view.onStep("both have key both/price already, with different values");
     one.put("both/price", "10");
     two.put("both/price", "12");
@@ -78,19 +64,15 @@ public final class ReconcileDemo {
         "a write against the rules is reported, and not sent",
         status(two).contains("1/forged") && one.get("1/forged").isEmpty(),
         "1/forged");
-    return report;
   }
 
   private void declare(EtcdCluster here, EtcdCluster there) throws IOException {
     String ours = "--ours=" + here.id() + "/";
     String theirs = "--theirs=" + there.id() + "/";
-    view.onCommand(
-        "reconcile start " + here.id() + " " + ours + " " + theirs + " --both=both/",
-        CommandResult.mallard("reconcile", "start", here.ledger(), ours, theirs, "--both=both/")
-            .orThrow());
+    mallard("reconcile", "start", here, ours, theirs, "--both=both/").orThrow();
   }
 
-  private void exchange() throws IOException, StartFailedException {
+  private void exchange() throws IOException {
     try (Traffic out = new Traffic(one, "1/records/", two, "1/records/");
         Traffic back = new Traffic(two, "2/records/", one, "2/records/")) {
       List<Traffic> both = List.of(out, back);
@@ -154,9 +136,6 @@ public final class ReconcileDemo {
   }
 
   private String status(EtcdCluster cluster) {
-    String said =
-        CommandResult.mallard("reconcile", "status", cluster.ledger(), "--dismiss").output();
-    view.onCommand("reconcile status " + cluster.id() + " --dismiss", said);
-    return said;
+    return mallard("reconcile", "status", cluster, "--dismiss").output();
   }
 }

@@ -6,11 +6,10 @@ import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.demo.ProgressView;
-import dev.mallard.testnet.demo.Report;
 import dev.mallard.testnet.demo.Scorecard;
+import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -21,7 +20,7 @@ import java.util.concurrent.atomic.LongAccumulator;
 import org.apache.tuweni.bytes.Bytes;
 
 /** How a mirror's first snapshot scales with the number of keys, in time and in memory. */
-public final class SnapshotBench {
+public final class SnapshotBench extends TwoClusterScenario {
   private static final int VALUE_BYTES = 32;
   private static final int TOGETHER = 1_000;
 
@@ -30,36 +29,25 @@ public final class SnapshotBench {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
-  private final LocalNetwork network;
-  private final EtcdCluster primary;
-  private final EtcdCluster copy;
-
-  private SnapshotBench(LocalNetwork network, EtcdCluster primary, EtcdCluster copy) {
-    this.network = network;
-    this.primary = primary;
-    this.copy = copy;
-  }
+  private final List<Integer> sizes;
 
   /**
-   * Measures on a network of two clusters, and adds to a report.
+   * Adds its figures to a report.
    *
    * @param sizes numbers of keys; the later ones are compared with the first
    */
-  public static Report play(
+  public SnapshotBench(
       LocalNetwork network, ProgressView view, Scorecard report, List<Integer> sizes)
-      throws IOException, StartFailedException {
-    try (EtcdCluster primary = new EtcdCluster(network, 0);
-        EtcdCluster copy = new EtcdCluster(network, 1)) {
-      new SnapshotBench(network, primary, copy).run(view, report, sizes);
-      return report;
-    }
+      throws IOException {
+    super(network, view, report);
+    this.sizes = List.copyOf(sizes);
   }
 
   /** From {@code mirror start} until the copy is whole, with each side's largest resident node. */
   private record Snapshot(double seconds, long primaryMiB, long copyMiB) {}
 
-  private void run(ProgressView view, Scorecard report, List<Integer> sizes)
-      throws IOException, StartFailedException {
+  @Override
+  void run() throws IOException {
     report.section("Snapshot, " + primary.size());
     primary.killNodes();
     copy.killNodes();
@@ -67,11 +55,7 @@ public final class SnapshotBench {
     for (int round = -WARM_UPS; round < sizes.size(); round++) {
       fill(round, sizes.get(Math.max(0, round)));
     }
-    view.onStep("starting the nodes as `mallard run` does, and warming them up");
-    primary.startInstalledNodes();
-    copy.startInstalledNodes();
-    primary.awaitReady();
-    copy.awaitReady();
+    startInstalledNodes();
     for (int round = -WARM_UPS; round < 0; round++) {
       snapshot(round, sizes.getFirst());
     }
@@ -118,6 +102,7 @@ public final class SnapshotBench {
     network.await(
         "a snapshot of " + keys(keys),
         TIMEOUT,
+        Await.POLL,
         () -> {
           primary.nodeUsage().mapToLong(ProcessUsage::rssMiB).forEach(primaryMiB::accumulate);
           copy.nodeUsage().mapToLong(ProcessUsage::rssMiB).forEach(copyMiB::accumulate);

@@ -8,7 +8,6 @@ import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.testnet.demo.Latencies;
 import dev.mallard.testnet.localnet.Await;
-import dev.mallard.testnet.localnet.LocalNetwork;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -177,7 +176,7 @@ final class Traffic implements AutoCloseable {
   }
 
   /** Holds when all has arrived that is written by now, and so many records more. */
-  LocalNetwork.Condition caughtUp(int more) {
+  Await.Condition caughtUp(int more) {
     long wanted = written() + more;
     return () -> arrived() >= wanted;
   }

@@ -30,7 +30,7 @@ record AvalanchePrograms(Path node, Path plugin, Path setup) {
 
   /** Builds the programs that are not in the cache, which takes minutes. */
   static AvalanchePrograms ready(Progress progress, LocalChain.OnStarted onStarted)
-      throws IOException, StartFailedException {
+      throws IOException {
     return new AvalanchePrograms(
         GoProgram.ofCheckout(NODE).ready(progress, onStarted),
         GoProgram.ofCheckout(PLUGIN).ready(progress, onStarted),

@@ -2,23 +2,22 @@ package dev.mallard.testnet.localnet;
 
 import dev.mallard.testnet.localnet.NetworkState.ChainNode;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * One more node for a BFT chain that runs. It follows the blocks; its operator can make it a
  * validator.
  */
 final class BftNewcomer {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final Pattern NODE_ID = Pattern.compile("\"id\":\\s*\"([0-9a-f]{40})\"");
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** The chain's node offers consensus RPC and connections beside JSON-RPC. */
   private static final int CONSENSUS_RPC = 2;
@@ -34,66 +33,44 @@ final class BftNewcomer {
    */
   static ChainNode start(
       NetworkState.Side side, NetworkFolder folder, LocalChain.OnStarted onStarted)
-      throws IOException, StartFailedException {
+      throws IOException {
     ChainNode first = side.chainNodes().getFirst();
     Path known = first.home().orElseThrow();
     int index = side.chainNodes().size();
     Path home = known.resolveSibling("node" + index);
-    String program = first.command().getFirst();
+    Path program = Path.of(first.command().getFirst());
+    BftChain alone = new BftChain(program, side.id(), List.of(BigInteger.ONE), folder, onStarted);
     int port = FreePorts.range(BftChain.PORTS_PER_NODE);
-    writeFolder(program, side.chainId(), home, port);
+    // It takes the keys of a chain of its own, which never begins.
+    Path draft = home.resolveSibling(home.getFileName() + "-new");
+    alone.writeFolders(draft, port);
+    Files.move(draft.resolve("node0"), home);
+    Files.delete(draft);
+
     Path genesis = Path.of("config", "genesis.json");
     Files.copy(known.resolve(genesis), home.resolve(genesis), StandardCopyOption.REPLACE_EXISTING);
     Path config = home.resolve("config/config.toml");
+    String peers = "persistent_peers = \"" + peer(first) + "\"";
     Files.writeString(
-        config,
-        Files.readString(config, StandardCharsets.UTF_8)
-            .replaceFirst(
-                "(?m)^persistent_peers = .*$", "persistent_peers = \"" + peer(first) + "\""),
-        StandardCharsets.UTF_8);
-    String name = "chain-" + side.chainId() + "-" + index;
-    List<String> command = List.of(program, "start", "--home", home.toString());
-    ChildProcess process = ChildProcess.start(name, command, folder.chains(), folder.log(name));
-    onStarted.onStarted(process);
-    ChainNode node = BftChain.node(port, command, process);
+        config, Files.readString(config).replaceFirst("(?m)^persistent_peers = .*$", peers));
+
+    ChainNode node = alone.startNode(index, port);
     if (!Await.until(
-        PATIENCE, () -> node.blockNumber().orElse(-1) >= first.blockNumber().orElse(0))) {
-      throw new StartFailedException(
-          name + " does not get the chain's blocks; its log is " + process.log());
+        TIMEOUT, () -> node.blockNumber().orElse(-1) >= first.blockNumber().orElse(0))) {
+      throw StartFailedException.of(node.process(), "does not get the chain's blocks");
     }
     return node;
-  }
-
-  /** With the keys of a chain of its own, which never begins. */
-  private static void writeFolder(String program, long chainId, Path home, int port)
-      throws IOException {
-    Path alone = home.resolveSibling(home.getFileName() + "-new");
-    CommandResult.must(
-        program,
-        "init",
-        "--chain-id",
-        Long.toString(chainId),
-        "--validators",
-        "1",
-        "--power",
-        "1",
-        "--base-port",
-        Integer.toString(port),
-        "--dir",
-        alone.toString());
-    Files.move(alone.resolve("node0"), home);
-    Files.delete(alone);
   }
 
   private static String peer(ChainNode node) throws IOException {
     URI rpc = URI.create(node.rpcUrl());
     URI status = URI.create("http://127.0.0.1:" + (rpc.getPort() + CONSENSUS_RPC) + "/status");
     try (var answer = status.toURL().openStream()) {
-      Matcher id = NODE_ID.matcher(new String(answer.readAllBytes(), StandardCharsets.UTF_8));
-      if (!id.find()) {
+      JsonNode id = JsonMapper.shared().readTree(answer.readAllBytes()).at("/result/node_info/id");
+      if (!id.isString()) {
         throw new IOException(status + " does not tell the node's id");
       }
-      return id.group(1) + "@127.0.0.1:" + (rpc.getPort() + CONNECTIONS);
+      return id.stringValue() + "@127.0.0.1:" + (rpc.getPort() + CONNECTIONS);
     }
   }
 }

@@ -1,11 +1,16 @@
 package dev.mallard.testnet.localnet;
 
 import dev.mallard.client.NodeApi;
+import dev.mallard.testnet.localnet.NetworkState.Node;
+import dev.mallard.testnet.localnet.NetworkState.Running;
+import dev.mallard.testnet.localnet.NetworkState.Side;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /**
  * Starts the node processes of a network: a few at a time until each answers, since starting a
@@ -18,106 +23,85 @@ final class BridgeNodeStarter {
 
   private final LocalNetwork network;
   private final Progress progress;
-  private final Duration patience;
-  private final List<Started> started = new ArrayList<>();
+  private final Duration timeout;
+  private final List<Node> started = new ArrayList<>();
+  private int shownReady = -1;
 
   BridgeNodeStarter(LocalNetwork network, Progress progress) {
     this.network = network;
     this.progress = progress;
-    int nodes = network.state().sides().stream().mapToInt(side -> side.nodes().size()).sum();
-    this.patience = Duration.ofSeconds(60 + 5L * nodes);
+    this.timeout = Duration.ofSeconds(60 + 5L * network.state().nodes().size());
   }
 
-  private record Started(ChildProcess process, NodeApi api) {}
-
   /** Starts the nodes of some sides, whose folders are written, and returns when all answer. */
-  void start(List<NetworkState.Side> sides) throws StartFailedException, IOException {
+  void start(List<Side> sides) throws IOException {
     if (sides.isEmpty()) {
       return;
     }
     progress.onStep(
         "starting " + sides.stream().mapToInt(side -> side.nodes().size()).sum() + " bridge nodes");
-    for (NetworkState.Side side : sides) {
+    for (Side side : sides) {
       int place = network.state().sides().indexOf(side);
-      for (NetworkState.Node node : side.nodes()) {
-        awaitFewerStarting(STARTING_MAX);
+      for (Node node : side.nodes()) {
+        await(NodeApi::isLive, late -> late < STARTING_MAX);
         network.restartNode(place, node.index());
-        started.add(new Started(network.process(place, node.index()), network.api(node)));
+        started.add(network.state().node(node.name()));
       }
     }
-    awaitFewerStarting(1);
+    await(NodeApi::isLive, late -> late == 0);
   }
 
-  private void awaitFewerStarting(int limit) throws StartFailedException {
-    boolean room =
+  void awaitReady() throws IOException {
+    await(
+        NodeApi::isReady,
+        late -> {
+          if (shownReady != started.size() - late) {
+            shownReady = started.size() - late;
+            progress.onStep("nodes ready: " + shownReady + " of " + started.size());
+          }
+          return late == 0;
+        });
+  }
+
+  /** Waits until few enough of the started nodes lack a state; fails at once if one exits. */
+  private void await(Predicate<NodeApi> state, IntPredicate areFewEnough) throws IOException {
+    boolean held =
         Await.until(
-            patience, () -> anyDead() || started.stream().filter(this::isStarting).count() < limit);
-    refuseDead();
-    if (!room) {
-      throw late(started.stream().filter(this::isStarting).toList());
-    }
-  }
-
-  private boolean isStarting(Started node) {
-    return !node.api().isLive();
-  }
-
-  void awaitReady() throws StartFailedException {
-    int[] shown = {-1};
-    boolean ready =
-        Await.until(
-            patience,
-            () -> {
-              int count = (int) started.stream().filter(node -> node.api().isReady()).count();
-              if (count != shown[0]) {
-                shown[0] = count;
-                progress.onStep("nodes ready: " + count + " of " + started.size());
-              }
-              return count == started.size() || anyDead() || network.isClosed();
-            });
-    refuseDead();
-    if (!ready) {
-      throw late(started.stream().filter(node -> !node.api().isReady()).toList());
-    }
-  }
-
-  private boolean anyDead() {
-    return started.stream().anyMatch(node -> !node.process().isAlive());
-  }
-
-  private void refuseDead() throws StartFailedException {
+            timeout,
+            () ->
+                areFewEnough.test(lacking(state).size())
+                    || dead().isPresent()
+                    || network.isClosed());
     if (network.isClosed()) {
       throw new StartFailedException("stopped");
     }
-    for (Started node : started) {
-      if (!node.process().isAlive()) {
-        throw new StartFailedException(
-            String.format(
-                Locale.ROOT,
-                "%s ended while starting; its log is %s, which ends:\n%s",
-                node.process().name(),
-                node.process().log(),
-                node.process().logTail()));
-      }
+    if (dead().isPresent()) {
+      throw StartFailedException.of(dead().get(), "ended while starting");
+    }
+    if (!held) {
+      throw late(lacking(state));
     }
   }
 
-  private StartFailedException late(List<Started> nodes) {
+  private List<Node> lacking(Predicate<NodeApi> state) {
+    return started.stream().filter(node -> !state.test(network.api(node))).toList();
+  }
+
+  private Optional<Running> dead() {
+    return started.stream()
+        .map(Node::process)
+        .filter(process -> process.attach().isEmpty())
+        .findFirst();
+  }
+
+  private StartFailedException late(List<Node> nodes) {
     StringBuilder message = new StringBuilder();
-    for (Started node : nodes) {
-      message.append(
-          String.format(
-              Locale.ROOT,
-              "%s is not ready after %d s: %s; its log is %s%n",
-              node.process().name(),
-              patience.toSeconds(),
-              node.api().unready(),
-              node.process().log()));
+    for (Node node : nodes) {
+      message.append(node.name() + " is not ready after " + timeout.toSeconds() + " s: ");
+      message.append(network.api(node).unready() + "; its log is " + node.process().log() + "\n");
     }
     if (!nodes.isEmpty()) {
-      message
-          .append("the first of these logs ends:\n")
-          .append(nodes.getFirst().process().logTail());
+      message.append("the first of these logs ends:\n" + nodes.getFirst().process().logTail());
     }
     return new StartFailedException(message.toString());
   }

@@ -1,8 +1,9 @@
 package dev.mallard.testnet.localnet;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.contracts.RevertingReceiver;
 import dev.mallard.contracts.TestToken;
-import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.ChainConnection;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.FirstEpoch;
@@ -26,16 +27,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import org.web3j.abi.FunctionReturnDecoder;
 import org.web3j.abi.datatypes.Utf8String;
-import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
  * Sets up a network's chains as administrators and validators do it ({@code mallard deploy}, {@code
  * validator join}, {@code connect}), with a test token each.
  */
-final class BridgeSetup implements Deployment {
+final class BridgeSetup {
   /** Test accounts that are given tokens. */
   private static final int RICH_ACCOUNTS = 5;
 
@@ -65,10 +63,6 @@ final class BridgeSetup implements Deployment {
   private final Progress progress;
   private final Safeguards safeguards;
 
-  BridgeSetup(Progress progress) {
-    this(progress, Safeguards.DEFAULT.notice());
-  }
-
   /**
    * @param notice before a validator set is replaced
    */
@@ -77,44 +71,29 @@ final class BridgeSetup implements Deployment {
     this.progress = progress;
   }
 
-  @Override
-  public List<NetworkState.Contracts> deploy(List<Place> places)
-      throws IOException, StartFailedException {
-    return deploy(places, /* isHandedOver= */ true);
-  }
-
   /**
+   * Deploys and registers everything, and connects all chains; the contracts of each.
+   *
    * @param isHandedOver false if the administrator has further chains to connect
    */
-  List<NetworkState.Contracts> deploy(List<Place> places, boolean isHandedOver)
-      throws IOException, StartFailedException {
+  List<NetworkState.Contracts> deploy(List<Deployment> places, boolean isHandedOver)
+      throws IOException {
     progress.onStep("deploying contracts");
-    List<Callable<ChainEnd>> deployments = new ArrayList<>();
-    places.forEach(place -> deployments.add(() -> deploy(place)));
-    List<ChainEnd> ends = Parallel.run(deployments);
+    List<ChainEnd> ends = Parallel.map(places, this::deploy);
     progress.onStep("registering validators");
-    List<Callable<Boolean>> registrations = new ArrayList<>();
-    for (int i = 0; i < places.size(); i++) {
-      Place place = places.get(i);
-      ChainEnd end = ends.get(i);
-      registrations.add(() -> {
-        register(place, end);
-        for (ChainEnd there : others(end, ends)) {
-          carryOut(new ChainConnection(end, there.file().id()).opening(there));
-        }
-        place.makeFinal().run();
-        return true;
-      });
-    }
-    Parallel.run(registrations);
-    List<Callable<Boolean>> validatorSets = new ArrayList<>();
-    ends.forEach(here -> validatorSets.add(() -> advance(here, others(here, ends))));
-    Parallel.run(validatorSets);
-    List<Callable<NetworkState.Contracts>> connections = new ArrayList<>();
-    for (ChainEnd here : ends) {
-      connections.add(() -> connect(here, others(here, ends)));
-    }
-    List<NetworkState.Contracts> connected = Parallel.run(connections);
+    Parallel.forEach(
+        places,
+        place -> {
+          ChainEnd end = ends.get(places.indexOf(place));
+          register(place, end);
+          for (ChainEnd there : others(end, ends)) {
+            carryOut(new ChainConnection(end, there.file().id()).opening(there));
+          }
+          place.chain().makeFinal();
+        });
+    Parallel.forEach(ends, here -> advance(here, others(here, ends)));
+    List<NetworkState.Contracts> connected =
+        Parallel.map(ends, here -> connect(here, others(here, ends)));
     if (isHandedOver) {
       for (ChainEnd end : ends) {
         carryOut(CouncilClient.handOver(end));
@@ -123,8 +102,8 @@ final class BridgeSetup implements Deployment {
     return connected;
   }
 
-  private ChainEnd deploy(Place place) throws IOException {
-    ChainClient chain = place.chain();
+  private ChainEnd deploy(Deployment place) throws IOException {
+    ChainClient chain = place.client();
     Wallet admin = Wallet.open(chain, 0);
     String token =
         chain.deploy(
@@ -133,8 +112,7 @@ final class BridgeSetup implements Deployment {
             List.of(
                 new Utf8String("Token of " + chain.chainId()),
                 new Utf8String("T" + chain.chainId())));
-    TestToken contract =
-        TestToken.load(token, chain.web3j(), chain.reader(), new DefaultGasProvider());
+    TestToken contract = chain.load(TestToken::load, token);
     List<String> mints = new ArrayList<>();
     for (int account = 1; account <= RICH_ACCOUNTS; account++) {
       String owner = Wallet.testCredentials(account).getAddress();
@@ -145,7 +123,8 @@ final class BridgeSetup implements Deployment {
       chain.awaitReceipt(mint);
     }
     ChainFile file =
-        ContractDeployment.plan(chain, place.rpc(), admin, List.of(BridgeAddress.fromHex(token)))
+        ContractDeployment.plan(
+                chain, place.chain().rpcUrl(), admin, List.of(BridgeAddress.fromHex(token)))
             .with(ChainFamily.listing(chain.chainId()));
     RegistryRules rules =
         rules(
@@ -158,7 +137,7 @@ final class BridgeSetup implements Deployment {
     return new ChainEnd(GatewayContract.install(new ChainEnd(file, chain, admin)), chain, admin);
   }
 
-  private static void register(Place place, ChainEnd end) throws IOException, StartFailedException {
+  private static void register(Deployment place, ChainEnd end) throws IOException {
     for (int i = 0; i < place.validators().size(); i++) {
       Deployment.Member validator = place.validators().get(i);
       ValidatorKeys keys = validator.keys();
@@ -178,11 +157,10 @@ final class BridgeSetup implements Deployment {
   }
 
   /** One stage of all connections of a chain. */
-  private static boolean advance(ChainEnd here, List<ChainEnd> others) throws IOException {
+  private static void advance(ChainEnd here, List<ChainEnd> others) throws IOException {
     for (ChainEnd there : others) {
       carryOut(new ChainConnection(here, there.file().id()).work(there, WEI_PER_GAS));
     }
-    return true;
   }
 
   private static NetworkState.Contracts connect(ChainEnd here, List<ChainEnd> others)
@@ -220,13 +198,7 @@ final class BridgeSetup implements Deployment {
   }
 
   private static String bridged(ChainEnd here, ChainEnd there, String token) throws IOException {
-    ChainClient chain = here.chain();
-    String bridge = here.file().bridge().toHex();
-    TokenBridge contract =
-        TokenBridge.load(bridge, chain.web3j(), chain.reader(), new DefaultGasProvider());
-    BigInteger remote = BigInteger.valueOf(there.file().id().value());
-    return FunctionReturnDecoder.decodeAddress(
-        chain.call(bridge, contract.bridged(remote, token).encodeFunctionCall()));
+    return ask(here.bridge().bridged(there.number(), token));
   }
 
   /** What an earlier connection of the same chain has done is left out. */

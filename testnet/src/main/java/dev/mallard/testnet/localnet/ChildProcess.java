@@ -5,8 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -18,7 +20,7 @@ public final class ChildProcess implements AutoCloseable {
   /** Linux works out start times from the wall clock, which is set now and then. */
   private static final long CLOCK_SKEW_MILLIS = 5_000;
 
-  private static final Duration STOP_PATIENCE = Duration.ofSeconds(8);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(8);
   private static final int TAIL_LINES = 12;
 
   private final String name;
@@ -37,13 +39,13 @@ public final class ChildProcess implements AutoCloseable {
    * @throws StartFailedException when there is no such program or it may not run
    */
   public static ChildProcess start(String name, List<String> command, Path folder, Path log)
-      throws StartFailedException {
+      throws IOException {
     return new ChildProcess(name, log, launch(name, command, folder, log).toHandle());
   }
 
   /** The same for who needs its exit code. */
   static Process launch(String name, List<String> command, Path folder, Path log)
-      throws StartFailedException {
+      throws IOException {
     try {
       Process process =
           new ProcessBuilder(command)
@@ -62,8 +64,7 @@ public final class ChildProcess implements AutoCloseable {
   /**
    * A program that another process started, by its id; its start time guards against a reused id.
    */
-  public static java.util.Optional<ChildProcess> attach(
-      String name, long pid, long startMillis, Path log) {
+  public static Optional<ChildProcess> attach(String name, long pid, long startMillis, Path log) {
     return ProcessHandle.of(pid)
         .filter(h -> Math.abs(startMillisOf(h) - startMillis) <= CLOCK_SKEW_MILLIS)
         .map(h -> new ChildProcess(name, log, h));
@@ -106,16 +107,16 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /** Halts it where it stands (SIGSTOP): it does nothing and keeps all it has. */
-  void pause() throws StartFailedException {
+  void pause() throws IOException {
     signal("STOP");
   }
 
   /** Lets it go on after {@link #pause}. */
-  void resume() throws StartFailedException {
+  void resume() throws IOException {
     signal("CONT");
   }
 
-  private void signal(String signal) throws StartFailedException {
+  private void signal(String signal) throws IOException {
     CommandResult kill = CommandResult.run(List.of("sh", "-c", "kill -" + signal + " " + pid()));
     if (!kill.isDone()) {
       throw new StartFailedException(name + " does not take a signal: " + kill.output());
@@ -137,14 +138,14 @@ public final class ChildProcess implements AutoCloseable {
   /** Ends it as a crash would (SIGKILL) and waits until it is gone. */
   public void killNow() {
     handle.destroyForcibly();
-    awaitExit(STOP_PATIENCE);
+    awaitExit();
   }
 
   /** Asks it to end, and kills it if it does not in time. */
   @Override
   public void close() {
     requestStop();
-    if (!awaitExit(STOP_PATIENCE)) {
+    if (!awaitExit()) {
       killNow();
     }
   }
@@ -163,22 +164,19 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  private boolean awaitExit(Duration limit) {
-    CompletableFuture<ProcessHandle> exit = handle.onExit();
+  private boolean awaitExit() {
     try {
-      exit.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      handle.onExit().get(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       return true;
-    } catch (TimeoutException e) {
+    } catch (TimeoutException | ExecutionException e) {
       return !handle.isAlive();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return !handle.isAlive();
-    } catch (java.util.concurrent.ExecutionException e) {
       return !handle.isAlive();
     }
   }
 
   private static long startMillisOf(ProcessHandle handle) {
-    return handle.info().startInstant().map(java.time.Instant::toEpochMilli).orElse(0L);
+    return handle.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
   }
 }

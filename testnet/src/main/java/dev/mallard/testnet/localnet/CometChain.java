@@ -10,17 +10,25 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 
 /** CometBFT with the application of docs/COMETBFT.md: a chain node for each validator. */
-public record CometChain(RsmId id, List<ChainNode> nodes, NetworkFolder folder)
-    implements LocalChain {
+public final class CometChain extends LocalChain {
   /** The application, which is also its own client. */
   public static final GoProgram.Recipe PROGRAM =
       new GoProgram.Recipe("abci", "the ABCI chain", "up to 4 minutes");
 
   /** The application takes twice as much, so that a validator's power can still grow. */
   private static final BigInteger POWER_MAX = BigInteger.TWO.pow(39);
+
+  private final Path program;
+  private final List<BigInteger> stakes;
+
+  CometChain(
+      Path program, RsmId id, List<BigInteger> stakes, NetworkFolder folder, OnStarted onStarted) {
+    super(id, folder, onStarted);
+    this.program = program;
+    this.stakes = List.copyOf(stakes);
+  }
 
   /** IllegalArgumentException says what fits. */
   static void checkStakes(List<BigInteger> stakes) {
@@ -32,31 +40,22 @@ public record CometChain(RsmId id, List<ChainNode> nodes, NetworkFolder folder)
     }
   }
 
-  /** Starts the validators and does not wait for them. */
-  static CometChain launch(Path program, NetworkPlan plan, int side, OnStarted onStarted)
-      throws IOException, StartFailedException {
-    List<BigInteger> stakes = plan.stakes(side);
-    NetworkFolder folder = plan.folder();
-    String stem = "chain-" + plan.id(side);
-    Path homes = folder.chains().resolve(stem).toAbsolutePath();
+  @Override
+  void launch() throws IOException {
+    Path homes = folder.chains().resolve("chain-" + id());
     int port = FreePorts.range(BftChain.PORTS_PER_NODE * stakes.size());
     CommandResult.must(
         program.toString(),
         "init",
         homes.toString(),
-        "--chain=" + plan.id(side),
-        stakes.stream().map(String::valueOf).collect(Collectors.joining(",", "--powers=", "")),
+        "--chain=" + id(),
+        "--powers=" + StakeSpec.text(stakes),
         "--base-port=" + port);
-    List<ChainNode> nodes = new ArrayList<>();
     for (int i = 0; i < stakes.size(); i++, port += BftChain.PORTS_PER_NODE) {
-      String name = stem + "-" + i;
       List<String> command = List.of(program.toString(), "start", homes + "/node" + i);
-      ChildProcess process = ChildProcess.start(name, command, homes, folder.log(name));
-      onStarted.onStarted(process);
       nodes.add(
-          new ChainNode("http://127.0.0.1:" + port, "", command, NetworkState.Running.of(process)));
+          new ChainNode("http://" + LOOPBACK + port, "", command, start(name(i), command, homes)));
     }
-    return new CometChain(plan.id(side), List.copyOf(nodes), folder);
   }
 
   /** A validator's folder, with its keys and its {@code member.json}. */
@@ -103,11 +102,7 @@ public record CometChain(RsmId id, List<ChainNode> nodes, NetworkFolder folder)
   }
 
   @Override
-  public void awaitUp() throws StartFailedException {
-    StartupWait.until(
-        this,
-        folder,
-        "commits no block",
-        () -> nodes.stream().allMatch(node -> height(node).isPresent()));
+  void awaitUp() throws IOException {
+    await("commits no block", node -> height(node).isPresent());
   }
 }

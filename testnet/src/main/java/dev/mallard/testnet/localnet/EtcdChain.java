@@ -5,7 +5,6 @@ import dev.mallard.testnet.localnet.NetworkState.ChainNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,29 +12,32 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A real etcd cluster on this machine. Each member is a chain node, whose URL names the ledger. */
-public final class EtcdChain implements LocalChain {
-  private static final GoProgram.Recipe PROGRAM =
+public final class EtcdChain extends LocalChain {
+  /** The server, and with {@code ctl} in front its etcdctl. */
+  public static final GoProgram.Recipe PROGRAM =
       new GoProgram.Recipe("etcd", "etcd", "1 to 3 minutes");
-
-  private static final String HOST = "127.0.0.1:";
 
   /** A benchmark writes more than the default of 2 GiB. */
   private static final long QUOTA_BYTES = 8L << 30;
 
-  private final RsmId id;
-  private final List<ChainNode> nodes;
-  private final NetworkFolder folder;
+  private final Path program;
+  private final int size;
+  private final Optional<String> login;
 
-  private EtcdChain(RsmId id, List<ChainNode> nodes, NetworkFolder folder) {
-    this.id = id;
-    this.nodes = List.copyOf(nodes);
-    this.folder = folder;
-  }
-
-  /** The server, and with {@code ctl} in front its etcdctl; built on first use. */
-  public static Path program(Progress progress, OnStarted onStarted)
-      throws IOException, StartFailedException {
-    return GoProgram.ofCheckout(PROGRAM).ready(progress, onStarted);
+  /**
+   * @param login as {@code user:password}, if clients must authenticate
+   */
+  EtcdChain(
+      Path program,
+      RsmId id,
+      int size,
+      Optional<String> login,
+      NetworkFolder folder,
+      OnStarted onStarted) {
+    super(id, folder, onStarted);
+    this.program = program;
+    this.size = size;
+    this.login = login;
   }
 
   /** A member's command line, in a list that the caller may extend. */
@@ -58,7 +60,7 @@ public final class EtcdChain implements LocalChain {
     URI url = URI.create(member.rpcUrl());
     List<String> command =
         new ArrayList<>(
-            List.of(member.command().getFirst(), "ctl", "--endpoints=" + HOST + url.getPort()));
+            List.of(member.command().getFirst(), "ctl", "--endpoints=" + LOOPBACK + url.getPort()));
     login(member).ifPresent(login -> command.add("--user=" + login));
     command.addAll(List.of(words.split(" ", -1)));
     return command;
@@ -68,25 +70,16 @@ public final class EtcdChain implements LocalChain {
     return Optional.ofNullable(URI.create(member.rpcUrl()).getUserInfo());
   }
 
-  /** Starts the members and does not wait for them. */
-  static EtcdChain launch(Path program, NetworkPlan plan, int side, OnStarted onStarted)
-      throws IOException, StartFailedException {
-    int size = plan.stakes(side).size();
+  @Override
+  void launch() throws IOException {
     int port = FreePorts.range(2 * size);
-    String stem = "chain-" + plan.id(side) + "-";
     String all =
         IntStream.range(0, size)
-            .mapToObj(i -> stem + i + "=" + peerUrl(port + 2 * i))
+            .mapToObj(i -> name(i) + "=" + peerUrl(port + 2 * i))
             .collect(Collectors.joining(","));
-    Optional<String> login =
-        Optional.of("root:" + Long.toHexString(new SecureRandom().nextLong()))
-            .filter(any -> plan.ledgers().hasLogin());
-    Launcher launcher = new Launcher(program, login, "new", plan.folder(), onStarted);
-    List<ChainNode> nodes = new ArrayList<>();
     for (int i = 0; i < size; i++) {
-      nodes.add(launcher.start(stem + i, port + 2 * i, all));
+      nodes.add(startMember(name(i), port + 2 * i, all, "new"));
     }
-    return new EtcdChain(plan.id(side), nodes, plan.folder());
   }
 
   /**
@@ -95,8 +88,8 @@ public final class EtcdChain implements LocalChain {
    *
    * @param living a member that runs
    */
-  static ChainNode replace(LocalNetwork network, ChainNode dead, ChainNode living)
-      throws IOException, StartFailedException {
+  static ChainNode replace(LocalNetwork network, RsmId id, ChainNode dead, ChainNode living)
+      throws IOException {
     String name = dead.process().name();
     // etcd refuses changes of membership for some seconds after any fault.
     network.await(
@@ -117,58 +110,38 @@ public final class EtcdChain implements LocalChain {
     String all = said.toString().replaceFirst("(?s).*ETCD_INITIAL_CLUSTER=\"([^\"]*)\".*", "$1");
     NetworkFolder.deleteTree(network.folder().chains().resolve(name + ".etcd"));
     Path program = Path.of(dead.command().getFirst());
-    return new Launcher(program, login(dead), "existing", network.folder(), network::onStarted)
-        .start(name, port, all);
+    return new EtcdChain(program, id, 1, login(dead), network.folder(), network::onStarted)
+        .startMember(name, port, all, "existing");
   }
 
   /** A member has two ports in a row: for clients, and for peers. */
   private static String peerUrl(int port) {
-    return "http://" + HOST + (port + 1);
+    return "http://" + LOOPBACK + (port + 1);
   }
 
-  private record Launcher(
-      Path program,
-      Optional<String> login,
-      String clusterState,
-      NetworkFolder folder,
-      OnStarted onStarted) {
-    ChainNode start(String name, int port, String all) throws StartFailedException {
-      List<String> command =
-          memberCommand(program, name, "http://" + HOST + port, peerUrl(port), all);
-      command.add("--initial-cluster-state=" + clusterState);
-      command.add("--auto-compaction-retention=1h");
-      command.add("--quota-backend-bytes=" + QUOTA_BYTES);
-      ChildProcess process = ChildProcess.start(name, command, folder.chains(), folder.log(name));
-      onStarted.onStarted(process);
-      String url = "http://" + login.map(user -> user + "@").orElse("") + HOST + port + "/mallard/";
-      return new ChainNode(url, "", command, NetworkState.Running.of(process));
-    }
-  }
-
-  @Override
-  public RsmId id() {
-    return id;
-  }
-
-  @Override
-  public List<ChainNode> nodes() {
-    return nodes;
+  private ChainNode startMember(String name, int port, String all, String clusterState)
+      throws IOException {
+    List<String> command =
+        memberCommand(program, name, "http://" + LOOPBACK + port, peerUrl(port), all);
+    command.add("--initial-cluster-state=" + clusterState);
+    command.add("--auto-compaction-retention=1h");
+    command.add("--quota-backend-bytes=" + QUOTA_BYTES);
+    String url =
+        "http://" + login.map(user -> user + "@").orElse("") + LOOPBACK + port + "/mallard/";
+    return new ChainNode(url, "", command, start(name, command, folder.chains()));
   }
 
   /** Also enables authentication, if the members' URLs have credentials. */
   @Override
-  public void awaitUp() throws StartFailedException {
-    StartupWait.until(
-        this,
-        folder,
-        "elects no leader",
-        () -> nodes.stream().allMatch(node -> node.ledgerHeight().isPresent()));
+  void awaitUp() throws IOException {
+    await("elects no leader", node -> node.ledgerHeight().isPresent());
     ChainNode first = nodes.getFirst();
     for (String words :
-        login(first).map(root -> List.of("user add " + root, "auth enable")).orElse(List.of())) {
-      CommandResult errand = CommandResult.run(ctl(first, words));
-      if (!errand.isDone()) {
-        throw BftChain.failure(first.process(), "enables no authentication: " + errand.output());
+        login.map(root -> List.of("user add " + root, "auth enable")).orElse(List.of())) {
+      CommandResult result = CommandResult.run(ctl(first, words));
+      if (!result.isDone()) {
+        throw StartFailedException.of(
+            first.process(), "enables no authentication: " + result.output());
       }
     }
   }

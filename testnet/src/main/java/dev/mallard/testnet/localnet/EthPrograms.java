@@ -22,8 +22,7 @@ record EthPrograms(Path geth, List<String> lodestar) {
   }
 
   /** Makes what is not there yet, which takes minutes. */
-  static EthPrograms ready(Progress progress, LocalChain.OnStarted onStarted)
-      throws IOException, StartFailedException {
+  static EthPrograms ready(Progress progress, LocalChain.OnStarted onStarted) throws IOException {
     Path geth = GoProgram.ofCheckout(GETH).ready(progress, onStarted);
     Path cache = GoProgram.cacheFolder(System.getenv());
     Path sources = Checkout.find(LODESTAR).orElseThrow();

@@ -1,29 +1,25 @@
 package dev.mallard.testnet.localnet;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.web3j.crypto.Hash;
 
 /**
  * A program that chain nodes are. It is built from the repository's Go sources on first use, and
  * then kept in the user's cache folder under the hash of these sources.
  */
 public final class GoProgram {
-  private static final Duration HEARTBEAT = Duration.ofSeconds(15);
+
   private static final int HASH_BYTES_SHOWN = 8;
   private static final int KEPT_MAX = 3;
 
@@ -70,18 +66,14 @@ public final class GoProgram {
   }
 
   /** That of this repository, for this user. */
-  public static GoProgram ofCheckout(Recipe recipe) throws StartFailedException {
+  public static GoProgram ofCheckout(Recipe recipe) throws IOException {
+    String absent =
+        "the sources of " + recipe.title() + ", " + recipe.sources() + ", are not below ";
     Path sources =
         Checkout.find(recipe.sources())
             .orElseThrow(() ->
                 new StartFailedException(
-                    "the sources of "
-                        + recipe.title()
-                        + ", "
-                        + recipe.sources()
-                        + ", are not below "
-                        + Checkout.home()
-                        + "; run ./mallard from the repository"));
+                    absent + Checkout.home() + "; run ./mallard from the repository"));
     return new GoProgram(recipe, sources, cacheFolder(System.getenv()), CommandResult::run);
   }
 
@@ -97,8 +89,7 @@ public final class GoProgram {
   }
 
   /** The program's file; builds it if it is not there, which takes minutes. */
-  public Path ready(Progress progress, LocalChain.OnStarted onStarted)
-      throws IOException, StartFailedException {
+  public Path ready(Progress progress, LocalChain.OnStarted onStarted) throws IOException {
     Path program = program();
     if (isBuilt()) {
       return program;
@@ -112,46 +103,24 @@ public final class GoProgram {
               + "\nWithout it there is --chains evm.");
     }
     Files.createDirectories(program.resolveSibling(""));
-    try (FileChannel door =
-        FileChannel.open(
-            cache.resolve(recipe.folder() + ".lock"),
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE)) {
-      FileLock lock = lock(door, progress);
-      try {
-        if (!isBuilt()) {
-          build(program, progress, onStarted);
-        }
-      } finally {
-        lock.release();
-      }
-    }
+    Build build = new Build("building " + recipe.title(), progress, onStarted);
+    build.exclusively(
+        cache.resolve(recipe.folder() + ".lock"),
+        () -> {
+          if (!isBuilt()) {
+            compile(program, build);
+          }
+        });
     return program;
   }
 
-  private FileLock lock(FileChannel door, Progress progress) throws IOException {
-    FileLock free = door.tryLock();
-    if (free != null) {
-      return free;
-    }
-    progress.onStep("another program is building " + recipe.title() + ", waiting for it");
-    return door.lock();
-  }
-
-  private void build(Path program, Progress progress, LocalChain.OnStarted onStarted)
-      throws IOException, StartFailedException {
+  private void compile(Path program, Build build) throws IOException {
     Path draft = program.resolveSibling(recipe.name() + ".new");
     Path log = program.resolveSibling("build.log");
     Files.deleteIfExists(draft);
     Files.deleteIfExists(log);
-    progress.onStep(
-        "building "
-            + recipe.title()
-            + " from its Go sources: "
-            + recipe.takes()
-            + ", only this once (log: "
-            + log
-            + ")");
+    String duration = recipe.takes() + ", only this once (log: " + log + ")";
+    build.progress().onStep(build.work() + " from its Go sources: " + duration);
     List<String> command =
         List.of(
             "env",
@@ -165,17 +134,7 @@ public final class GoProgram {
             "-o",
             draft.toString(),
             recipe.main());
-    long begin = System.nanoTime();
-    try (ChildProcess go =
-        ChildProcess.start("the build of " + recipe.title(), command, sources, log)) {
-      onStarted.onStarted(go);
-      while (!Await.until(HEARTBEAT, () -> !go.isAlive())
-          && !Thread.currentThread().isInterrupted()) {
-        long seconds = Duration.ofNanos(System.nanoTime() - begin).toSeconds();
-        progress.onStep("  ... " + seconds + " s, " + lines(log) + " packages");
-      }
-    }
-    if (!Files.exists(draft)) {
+    if (!build.run(command, sources, log, written -> ", " + lines(written) + " packages")) {
       throw new StartFailedException(
           recipe.title() + " could not be built; " + log + " ends:\n" + ChildProcess.tail(log));
     }
@@ -217,14 +176,14 @@ public final class GoProgram {
 
   /** Of their names and contents; short enough for a folder's name. */
   static String hash(List<Path> files) throws IOException {
-    MessageDigest digest = sha256();
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
     for (Path file : files) {
       byte[] content = Files.readAllBytes(file);
       String head = file.getFileName() + " " + content.length + "\n";
-      digest.update(head.getBytes(StandardCharsets.UTF_8));
-      digest.update(content);
+      all.writeBytes(head.getBytes(StandardCharsets.UTF_8));
+      all.writeBytes(content);
     }
-    return HexFormat.of().formatHex(digest.digest(), 0, HASH_BYTES_SHOWN);
+    return HexFormat.of().formatHex(Hash.sha256(all.toByteArray()), 0, HASH_BYTES_SHOWN);
   }
 
   private static boolean isSource(Path file) {
@@ -232,13 +191,5 @@ public final class GoProgram {
     return name.equals("go.mod")
         || name.equals("go.sum")
         || (name.endsWith(".go") && !name.endsWith("_test.go"));
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException never) {
-      throw new IllegalStateException(never);
-    }
   }
 }

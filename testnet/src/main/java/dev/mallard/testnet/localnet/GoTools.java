@@ -1,18 +1,17 @@
 package dev.mallard.testnet.localnet;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What it takes to build Go sources that use C. */
 final class GoTools {
-  private static final int MAJOR = 1;
-  private static final int MINOR = 25;
-  private static final int PATCH = 9;
-  private static final Pattern VERSION = Pattern.compile("go(\\d+)\\.(\\d+)(?:\\.(\\d+))?");
+  private static final String OLDEST = "1.25.9";
+  private static final Pattern VERSION = Pattern.compile("go(\\d+(?:\\.\\d+)+)");
 
   private GoTools() {}
 
@@ -25,14 +24,12 @@ final class GoTools {
     List<String> missing = new ArrayList<>();
     CommandResult version = shell.apply(List.of("go", "version"));
     if (!version.isDone() || !isNewEnough(version.output())) {
+      String found = version.isDone() ? " (found: " + version.output() + ")" : "";
       missing.add(
-          String.format(
-              java.util.Locale.ROOT,
-              "Go %d.%d.%d or newer on PATH: https://go.dev/dl, or your system's package golang%s",
-              MAJOR,
-              MINOR,
-              PATCH,
-              version.isDone() ? " (found: " + version.output() + ")" : ""));
+          "Go "
+              + OLDEST
+              + " or newer on PATH: https://go.dev/dl, or your system's package golang"
+              + found);
     }
     CommandResult chosen = shell.apply(List.of("go", "env", "CC"));
     String compiler = chosen.isDone() && !chosen.output().isEmpty() ? chosen.output() : "gcc";
@@ -43,16 +40,11 @@ final class GoTools {
   }
 
   private static boolean isNewEnough(String version) {
-    Optional<MatchResult> found = VERSION.matcher(version).results().findFirst();
-    if (found.isEmpty()) {
-      return false;
-    }
-    int major = Integer.parseInt(found.get().group(1));
-    int minor = Integer.parseInt(found.get().group(2));
-    int patch = found.get().group(3) == null ? 0 : Integer.parseInt(found.get().group(3));
-    if (major != MAJOR) {
-      return major > MAJOR;
-    }
-    return minor == MINOR ? patch >= PATCH : minor > MINOR;
+    Matcher found = VERSION.matcher(version);
+    return found.find() && Arrays.compare(numbers(found.group(1)), numbers(OLDEST)) >= 0;
+  }
+
+  private static int[] numbers(String version) {
+    return Stream.of(version.split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
   }
 }

@@ -1,15 +1,13 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.SignatureSchemes;
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.setup.LedgerFile;
-import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.NetworkState.Side;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -17,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import org.apache.tuweni.bytes.Bytes;
-import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
 /**
@@ -53,7 +50,7 @@ record LedgerSetup(LocalNetwork network) {
     Bytes update = Bytes.fromHexString(CometChain.run(comet.chainNodeOf(0), "table"));
     LedgerFile described =
         new LedgerFile(
-            NamedTable.read(new RsmId(comet.chainId()), update).orElseThrow(),
+            NamedTable.read(comet.id(), update).orElseThrow(),
             comet.nodes().stream().map(NetworkState.Node::endpoint).toList());
     Files.writeString(file(comet), described.toToml());
     register(comet, evm);
@@ -68,27 +65,18 @@ record LedgerSetup(LocalNetwork network) {
 
   /** The validator set that certifies the first entries from one chain to another. */
   private static String firstSet(Side from, Side to) throws IOException {
-    NetworkState.Contracts contracts = from.contracts().orElseThrow();
-    try (ChainClient chain = ChainClient.open(from.chainId(), from.rpcUrl())) {
-      var gas = new DefaultGasProvider();
-      var epoch =
-          Outbox.load(contracts.outbox(), chain.web3j(), chain.reader(), gas)
-              .firstEpoch(BigInteger.valueOf(to.chainId()));
-      var update =
-          StakeRegistry.load(contracts.registry(), chain.web3j(), chain.reader(), gas)
-              .tableUpdate(
-                  Numeric.toBigInt(chain.call(contracts.outbox(), epoch.encodeFunctionCall())));
-      String encoded = chain.call(contracts.registry(), update.encodeFunctionCall());
-      return Numeric.toHexString(
-          (byte[]) update.decodeFunctionResponse(encoded).getFirst().getValue());
+    try (ChainClient chain = from.client()) {
+      Outbox outbox = chain.load(Outbox::load, from.deployed().outbox());
+      StakeRegistry registry = chain.load(StakeRegistry::load, from.deployed().registry());
+      BigInteger epoch = ask(outbox.firstEpoch(BigInteger.valueOf(to.chainId())));
+      return Numeric.toHexString(ask(registry.tableUpdate(epoch)));
     }
   }
 
   /** As the first test account, which stays the chain's administrator. */
   private void register(Side ledger, Side chain) throws IOException {
     Path admin = network.folder().chains();
-    new ValidatorKeys(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0)))
-        .save(admin, new SecureRandom());
+    ValidatorKeys.ofTestAccount(0).save(admin, new SecureRandom());
     CommandResult.mallard(
             "connect",
             file(chain),

@@ -13,7 +13,6 @@ import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * ends every process by its id.
  */
 public final class LocalNetwork implements AutoCloseable {
-  private static final Duration RESUME_PATIENCE = Duration.ofMinutes(1);
+  private static final Duration RESUME_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(3);
 
   private final NetworkFolder folder;
@@ -49,14 +48,11 @@ public final class LocalNetwork implements AutoCloseable {
    * @throws IOException if there is none in the folder
    */
   public static LocalNetwork view(NetworkFolder folder) throws IOException {
-    return new LocalNetwork(
-        folder,
+    String remedy = "start one with `mallard testnet up` or name its folder with --dir";
+    NetworkState state =
         NetworkStateFile.read(folder)
-            .orElseThrow(() ->
-                new IOException(
-                    "no network in "
-                        + folder.root()
-                        + "; start one with `mallard testnet up` or name its folder with --dir")));
+            .orElseThrow(() -> new IOException("no network in " + folder.root() + "; " + remedy));
+    return new LocalNetwork(folder, state);
   }
 
   /**
@@ -68,13 +64,9 @@ public final class LocalNetwork implements AutoCloseable {
     LocalNetwork network = view(folder);
     for (Running process : network.state.processes()) {
       if (process.attach().isEmpty()) {
+        String remedy = "start it with `mallard testnet restart " + process.name() + "`";
         throw new IOException(
-            process.name()
-                + " has ended, its log is "
-                + process.log()
-                + "; start it with `mallard testnet restart "
-                + process.name()
-                + "`");
+            process.name() + " has ended, its log is " + process.log() + "; " + remedy);
       }
     }
     return network;
@@ -109,35 +101,20 @@ public final class LocalNetwork implements AutoCloseable {
     return state.sides().get(side);
   }
 
-  /** Something that is asked of a network; it does not hold while the request fails. */
-  @FunctionalInterface
-  public interface Condition {
-    /** Asks once. */
-    boolean holds() throws IOException;
-  }
-
   /** Waits for up to three minutes; the exception names what for, and the last failure. */
-  public void await(String what, Condition condition) throws IOException {
-    await(what, WAIT_TIMEOUT, condition);
+  public void await(String what, Await.Condition condition) throws IOException {
+    await(what, WAIT_TIMEOUT, Await.POLL, condition);
   }
 
-  /** The same with another timeout. */
-  public void await(String what, Duration timeout, Condition condition) throws IOException {
-    StringBuilder failure = new StringBuilder();
-    boolean isMet =
-        Await.until(
-            timeout,
-            () -> {
-              failure.setLength(0);
-              try {
-                return isClosed() || condition.holds();
-              } catch (IOException notYet) {
-                failure.append(": ").append(notYet.getMessage());
-                return false;
-              }
-            });
-    if (!isMet || isClosed()) {
-      throw new IOException(isClosed() ? "stopped" : "timed out waiting for " + what + failure);
+  /** The same with another timeout, and another pause between polls. */
+  public void await(String what, Duration timeout, Duration poll, Await.Condition condition)
+      throws IOException {
+    Optional<String> failure = Await.failure(timeout, poll, () -> isClosed() || condition.holds());
+    if (isClosed()) {
+      throw new IOException("stopped");
+    }
+    if (failure.isPresent()) {
+      throw new IOException("timed out waiting for " + what + failure.get());
     }
   }
 
@@ -157,17 +134,17 @@ public final class LocalNetwork implements AutoCloseable {
 
   /** Ends a node as a power cut would. */
   public void killNode(int side, int index) {
-    kill(side(side).nodes().get(index).process());
+    side(side).nodes().get(index).process().kill();
   }
 
   /** Cuts a running node off from all its peers; its chain and REST stay with it. */
   public void partition(int side, int index) throws IOException {
-    new NodeCut(this, state().sides().get(side).nodes().get(index)).begin();
+    new NodeCut(this, side(side).nodes().get(index)).begin();
   }
 
   /** Ends a partition; the node's peers are back within some seconds. */
   public void heal(int side, int index) throws IOException {
-    new NodeCut(this, state().sides().get(side).nodes().get(index)).heal();
+    new NodeCut(this, side(side).nodes().get(index)).heal();
   }
 
   /**
@@ -188,7 +165,7 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /** Starts a node again; one that runs is ended first. Does not wait until it is ready. */
-  public void restartNode(int side, int index) throws StartFailedException, IOException {
+  public void restartNode(int side, int index) throws IOException {
     restartNode(side, index, JavaCommand.MAIN);
   }
 
@@ -197,12 +174,10 @@ public final class LocalNetwork implements AutoCloseable {
    *
    * @param main its class, on the class path of this one; its arguments are a node's
    */
-  public synchronized void restartNode(int side, int index, String main)
-      throws StartFailedException, IOException {
+  public synchronized void restartNode(int side, int index, String main) throws IOException {
     Node node = side(side).nodes().get(index);
-    end(node.process());
-    ChildProcess process =
-        NodeStart.process(main, node.process().name(), Path.of(node.config()), folder);
+    node.process().stop();
+    ChildProcess process = NodeStart.process(main, node.name(), Path.of(node.config()), folder);
     onStarted(process);
     saveSide(side, side(side).withNode(index, node.withProcess(process)));
   }
@@ -214,21 +189,20 @@ public final class LocalNetwork implements AutoCloseable {
    *
    * @throws StartFailedException if it could not be started again
    */
-  public void killChainNode(int side, int index) throws StartFailedException {
-    kill(restartable(side, index).process());
+  public void killChainNode(int side, int index) throws IOException {
+    restartable(side, index).process().kill();
   }
 
   /** Starts a chain's process again; one that runs is ended first. Does not wait for it. */
-  public synchronized void restartChainNode(int side, int index)
-      throws StartFailedException, IOException {
+  public synchronized void restartChainNode(int side, int index) throws IOException {
     ChainNode node = restartable(side, index);
-    end(node.process());
+    node.process().stop();
     ChildProcess process = launch(node.process().name(), node.command());
     saveSide(side, side(side).withChainNode(index, node.withProcess(process)));
   }
 
   /** Gives a BFT chain one more node, of which its operator can make a validator. */
-  public synchronized void addChainNode(int side) throws StartFailedException, IOException {
+  public synchronized void addChainNode(int side) throws IOException {
     Side here = side(side);
     ChainNode added = BftNewcomer.start(here, folder, this::onStarted);
     saveSide(side, here.withChainNode(here.chainNodes().size(), added));
@@ -241,28 +215,28 @@ public final class LocalNetwork implements AutoCloseable {
    * @param living index of a member that runs
    */
   public void replaceMember(int side, int index, int living, Protection protection)
-      throws StartFailedException, IOException {
+      throws IOException {
     Side before = side(side);
     ChainNode member =
-        EtcdChain.replace(this, before.chainNodeOf(index), before.chainNodeOf(living));
+        EtcdChain.replace(this, before.id(), before.chainNodeOf(index), before.chainNodeOf(living));
     NodeFiles files = new NodeFiles(folder, new SecureRandom());
     ValidatorKeys keys = ValidatorKeys.generate(files.random());
     Node node = files.plan(before, index, BigInteger.ONE, keys, FreePorts.pick(2));
     Side after = before.withChainNode(index, member).withNode(index, node);
     saveSide(side, after);
-    NetworkFolder.deleteTree(folder.node(node.process().name()));
+    NetworkFolder.deleteTree(folder.node(node.name()));
     files.write(after, state().others(after), node, keys, protection);
     restartNode(side, index);
     try (LedgerDesk desk = after.openLedger(living)) {
       await(
-          "an epoch with the new " + node.process().name(),
+          "an epoch with the new " + node.name(),
           () ->
               desk.validators().read().entries().stream()
                   .anyMatch(entry -> entry.endpoint().equals(node.endpoint().toString())));
     }
   }
 
-  private ChainNode restartable(int side, int index) throws StartFailedException {
+  private ChainNode restartable(int side, int index) throws IOException {
     ChainNode node = side(side).chainNodes().get(index);
     if (node.command().isEmpty()) {
       throw new StartFailedException(
@@ -275,13 +249,13 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /** Stops a whole chain: no blocks, and no node of it answers. It keeps its blocks. */
-  public void haltChain(int side) throws StartFailedException {
+  public void haltChain(int side) throws IOException {
     for (ChainNode node : side(side).chainNodes()) {
       Optional<ChildProcess> process = node.process().attach();
       if (process.isPresent() && node.command().isEmpty()) {
         process.get().pause();
       } else {
-        kill(node.process());
+        node.process().kill();
       }
     }
   }
@@ -290,7 +264,7 @@ public final class LocalNetwork implements AutoCloseable {
    * Lets a chain go on that was halted, and starts what has ended of it. Returns when all its nodes
    * answer.
    */
-  public void resumeChain(int side) throws StartFailedException, IOException {
+  public void resumeChain(int side) throws IOException {
     List<ChainNode> nodes = side(side).chainNodes();
     for (int index = 0; index < nodes.size(); index++) {
       Optional<ChildProcess> process = nodes.get(index).process().attach();
@@ -302,12 +276,12 @@ public final class LocalNetwork implements AutoCloseable {
     }
     Side resumed = side(side);
     if (!Await.until(
-        RESUME_PATIENCE, () -> nodes.stream().allMatch(node -> resumed.height(node).isPresent()))) {
+        RESUME_TIMEOUT, () -> nodes.stream().allMatch(node -> resumed.height(node).isPresent()))) {
       throw new StartFailedException(
           "chain "
               + side(side).chainId()
               + " does not answer "
-              + RESUME_PATIENCE.toSeconds()
+              + RESUME_TIMEOUT.toSeconds()
               + " s after it was resumed; its logs are in "
               + folder.logs());
     }
@@ -316,22 +290,14 @@ public final class LocalNetwork implements AutoCloseable {
   // --- processes ---
 
   /** Starts a program that ends with the network at the latest. */
-  public ChildProcess launch(String name, List<String> command) throws StartFailedException {
+  public ChildProcess launch(String name, List<String> command) throws IOException {
     ChildProcess process = ChildProcess.start(name, command, folder.chains(), folder.log(name));
     onStarted(process);
     return process;
   }
 
-  private static void kill(Running process) {
-    process.attach().ifPresent(ChildProcess::killNow);
-  }
-
-  private static void end(Running process) {
-    process.attach().ifPresent(ChildProcess::close);
-  }
-
   /** A process of the network runs; it may not answer yet. */
-  synchronized void onStarted(ChildProcess process) throws StartFailedException {
+  synchronized void onStarted(ChildProcess process) throws IOException {
     started.put(process.name(), process);
     if (closed.get()) { // what starts while all is being stopped would outlive it
       process.close();
@@ -340,13 +306,7 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   synchronized void saveSide(int side, Side changed) throws IOException {
-    List<Side> sides = new ArrayList<>(state.sides());
-    if (side == sides.size()) {
-      sides.add(changed);
-    } else {
-      sides.set(side, changed);
-    }
-    save(new NetworkState(state.format(), state.ready(), state.stakes(), sides));
+    save(state.withSide(side, changed));
   }
 
   synchronized void saveReady() throws IOException {

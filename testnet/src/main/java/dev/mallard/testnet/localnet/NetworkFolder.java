@@ -2,15 +2,12 @@ package dev.mallard.testnet.localnet;
 
 import java.io.IOException;
 import java.nio.file.FileSystems;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Where a network keeps everything it has: state file, logs, and a folder for each node. Removing
@@ -47,13 +44,14 @@ public record NetworkFolder(Path root) {
 
   /** Whether there is nothing yet that a network could take for its own. */
   public boolean isAbsentOrEmpty() throws IOException {
-    if (!Files.exists(root)) {
-      return true;
-    }
-    if (!Files.isDirectory(root)) {
+    return !Files.exists(root) || isEmptyFolder(root);
+  }
+
+  private static boolean isEmptyFolder(Path path) throws IOException {
+    if (!Files.isDirectory(path)) {
       return false;
     }
-    try (var entries = Files.newDirectoryStream(root)) {
+    try (var entries = Files.newDirectoryStream(path)) {
       return !entries.iterator().hasNext();
     }
   }
@@ -134,42 +132,20 @@ public record NetworkFolder(Path root) {
   }
 
   private static void deleteIfEmpty(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return;
-    }
-    boolean empty;
-    try (var entries = Files.newDirectoryStream(folder)) {
-      empty = !entries.iterator().hasNext();
-    }
-    if (empty) {
+    if (isEmptyFolder(folder)) {
       Files.delete(folder);
     }
   }
 
-  /** Removes a folder with all that is in it, if it is there. */
+  /** Removes a folder with all that is in it, if it is there; follows no links. */
   public static void deleteTree(Path tree) throws IOException {
-    if (!Files.exists(tree)) {
-      return;
+    if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
+      try (var entries = Files.newDirectoryStream(tree)) {
+        for (Path entry : entries) {
+          deleteTree(entry);
+        }
+      }
     }
-    Files.walkFileTree(
-        tree,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            Files.deleteIfExists(file);
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failure)
-              throws IOException {
-            if (failure != null) {
-              throw failure;
-            }
-            Files.deleteIfExists(folder);
-            return FileVisitResult.CONTINUE;
-          }
-        });
+    Files.deleteIfExists(tree);
   }
 }

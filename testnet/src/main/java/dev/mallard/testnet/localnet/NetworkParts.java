@@ -1,6 +1,5 @@
 package dev.mallard.testnet.localnet;
 
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,7 @@ public final class NetworkParts {
       for (int j = 0; j < sides.get(side).nodes().size(); j++) {
         int index = j;
         parts.put(
-            sides.get(side).nodes().get(index).process().name(),
+            sides.get(side).nodes().get(index).name(),
             new Part(() -> network.killNode(side, index), () -> network.restartNode(side, index)));
       }
       for (int j = 0; j < sides.get(side).chainNodes().size(); j++) {
@@ -37,14 +36,7 @@ public final class NetworkParts {
    * @param kill ends it as a power cut would
    * @param restart starts it again
    */
-  public record Part(Act kill, Act restart) {}
-
-  /** Does it. */
-  @FunctionalInterface
-  public interface Act {
-    /** The message of an exception says what to do instead. */
-    void run() throws IOException, StartFailedException;
-  }
+  public record Part(Action kill, Action restart) {}
 
   /** The one of that name; IllegalArgumentException names all there are. */
   public Part find(String name) {

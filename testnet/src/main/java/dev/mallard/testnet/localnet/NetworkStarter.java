@@ -1,30 +1,19 @@
 package dev.mallard.testnet.localnet;
 
-import dev.mallard.certify.BridgeKey;
-import dev.mallard.certify.BridgeKeystore;
-import dev.mallard.certify.SignatureSchemes;
-import dev.mallard.config.SecretFile;
+import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.NetworkState.Node;
 import dev.mallard.testnet.localnet.NetworkState.Side;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -34,12 +23,14 @@ public final class NetworkStarter {
   private final Progress progress;
   private final SecureRandom random = new SecureRandom();
   private final LocalNetwork network;
+  private final NodeFiles files;
   private final List<LocalChain> chains = new ArrayList<>();
   private final List<List<Deployment.Member>> validators = new ArrayList<>();
 
   private NetworkStarter(NetworkPlan plan, Progress progress) {
     this.plan = plan;
     this.progress = progress;
+    this.files = new NodeFiles(plan.folder(), random);
     String stakes = plan.stakes().toString();
     this.network =
         new LocalNetwork(
@@ -53,20 +44,19 @@ public final class NetworkStarter {
    *     can end it
    */
   public static LocalNetwork start(
-      NetworkPlan plan, Progress progress, Consumer<LocalNetwork> onBegun)
-      throws StartFailedException, IOException {
+      NetworkPlan plan, Progress progress, Consumer<LocalNetwork> onBegun) throws IOException {
     NetworkStarter starter = new NetworkStarter(plan, progress);
     onBegun.accept(starter.network);
     try {
       starter.run();
       return starter.network;
-    } catch (StartFailedException | IOException | RuntimeException failure) {
+    } catch (IOException | RuntimeException failure) {
       starter.network.close();
       throw failure;
     }
   }
 
-  private void run() throws StartFailedException, IOException {
+  private void run() throws IOException {
     refuseSecond();
     refuseForeign();
     plan.folder().create();
@@ -88,7 +78,7 @@ public final class NetworkStarter {
   }
 
   /** What is not a network's would be lost when the network is removed. */
-  private void refuseForeign() throws StartFailedException, IOException {
+  private void refuseForeign() throws IOException {
     if (!plan.folder().isAbsentOrEmpty()) {
       throw new StartFailedException(
           "the folder "
@@ -97,7 +87,7 @@ public final class NetworkStarter {
     }
   }
 
-  private void refuseSecond() throws StartFailedException, IOException {
+  private void refuseSecond() throws IOException {
     Optional<NetworkState> old = NetworkStateFile.read(plan.folder());
     if (old.isEmpty()) {
       return;
@@ -109,10 +99,6 @@ public final class NetworkStarter {
               + "; stop it with `mallard testnet down`, or start another with --dir FOLDER");
     }
     plan.folder().remove();
-  }
-
-  private List<Side> withContracts() {
-    return network.state().sides().stream().filter(Side::hasContracts).toList();
   }
 
   private void prepareValidators() throws IOException {
@@ -131,7 +117,7 @@ public final class NetworkStarter {
           own = ValidatorKeys.load(CometChain.home(side.chainNodeOf(i)));
           ownPorts = CometChain.bridgePorts(side.chainNodeOf(i));
         }
-        Node node = files().plan(side, i, stakes.get(i), own, ownPorts);
+        Node node = files.plan(side, i, stakes.get(i), own, ownPorts);
         side = side.withNode(i, node);
         members.add(new Deployment.Member(own, stakes.get(i), node.endpoint()));
       }
@@ -140,111 +126,81 @@ public final class NetworkStarter {
     }
   }
 
-  private void deploy() throws StartFailedException, IOException {
-    Map<Integer, ContractChain> targets = new TreeMap<>();
-    List<Deployment.Place> places = new ArrayList<>();
+  private void deploy() throws IOException {
+    List<Deployment> places = new ArrayList<>();
     try {
       for (int side = 0; side < chains.size(); side++) {
         if (chains.get(side) instanceof ContractChain chain) {
-          targets.put(side, chain);
-          chain.fund(
-              validators.get(side).stream().map(validator -> validator.keys().address()).toList());
-          places.add(
-              new Deployment.Place(
-                  chain.client(),
-                  chain.rpcUrl(),
-                  chain::makeFinal,
-                  validators.get(side),
-                  chain.nodes().stream().flatMap(node -> node.home().stream()).toList()));
+          List<Deployment.Member> members = validators.get(side);
+          chain.fund(members.stream().map(member -> member.keys().address()).toList());
+          places.add(new Deployment(chain, chain.client(), members));
         }
       }
       if (places.isEmpty()) {
         return;
       }
-      Iterator<NetworkState.Contracts> contracts =
-          new BridgeSetup(progress, plan.notice())
-              .deploy(places, /* isHandedOver= */ places.size() == chains.size())
-              .iterator();
-      for (Map.Entry<Integer, ContractChain> target : targets.entrySet()) {
-        int side = target.getKey();
-        network.saveSide(side, network.state().sides().get(side).withContracts(contracts.next()));
-        target.getValue().startClock();
+      boolean isHandedOver = places.size() == chains.size();
+      var contracts = new BridgeSetup(progress, plan.notice()).deploy(places, isHandedOver);
+      for (int i = 0; i < places.size(); i++) {
+        int side = chains.indexOf(places.get(i).chain());
+        network.saveSide(side, network.state().sides().get(side).withContracts(contracts.get(i)));
+        places.get(i).chain().startClock();
       }
+    } catch (StartFailedException explained) {
+      throw explained;
     } catch (IOException e) {
+      String logs = "the chains' logs are in " + plan.folder().logs();
       throw new StartFailedException(
-          String.format(
-              Locale.ROOT,
-              "deploying the contracts failed: %s; the chains' logs are in %s",
-              e.getMessage(),
-              plan.folder().logs()),
-          e);
+          "deploying the contracts failed: " + e.getMessage() + "; " + logs, e);
     } finally {
-      places.forEach(place -> place.chain().close());
+      places.forEach(place -> place.client().close());
     }
   }
 
-  private void writeNodeFolders() throws IOException, StartFailedException {
+  private void writeNodeFolders() throws IOException {
     List<Side> sides = network.state().sides();
-    List<Callable<Boolean>> writes = new ArrayList<>();
+    progress.onStep(
+        "writing keys and configuration of " + network.state().nodes().size() + " nodes");
     for (Side side : sides) {
       List<Side> others = sides.stream().filter(other -> !other.equals(side)).toList();
-      for (Node node : side.nodes()) {
-        ValidatorKeys keys = validators.get(sides.indexOf(side)).get(node.index()).keys();
-        writes.add(() -> {
-          if (side.hasContracts() || side.isComet()) {
-            files().write(side, others, node, keys, node.index());
-          } else {
-            files().write(side, others, node, keys, plan.ledgers().protection());
-          }
-          return true;
-        });
-      }
+      Parallel.forEach(
+          side.nodes(),
+          node -> {
+            ValidatorKeys keys = validators.get(sides.indexOf(side)).get(node.index()).keys();
+            if (side.hasContracts() || side.isComet()) {
+              files.write(side, others, node, keys, node.index());
+            } else {
+              files.write(side, others, node, keys, plan.ledgers().protection());
+            }
+          });
     }
-    progress.onStep("writing keys and configuration of " + writes.size() + " nodes");
-    Parallel.run(writes);
   }
 
   /** What users' commands need: the chains' files, and an account that owns something. */
   private void writeForUsers() throws IOException {
-    for (Side side : withContracts()) {
-      Files.writeString(
-          plan.folder().chainFile(side.chainId()),
-          chainFile(side).toToml(),
-          StandardCharsets.UTF_8);
+    NetworkFolder folder = plan.folder();
+    for (Side side : network.state().sides()) {
+      if (side.hasContracts()) {
+        Files.writeString(folder.chainFile(side.chainId()), chainFile(side).toToml());
+      }
     }
-    BridgeKey user = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(NetworkPlan.USER));
-    Path password = plan.folder().userPassword();
-    SecretFile.writePassword(password, random);
-    SecretFile.write(
-        plan.folder().userKey(),
-        BridgeKeystore.encrypt(user, password, ValidatorKeys.KEYSTORE_WORK, random));
+    ValidatorKeys.ofTestAccount(NetworkPlan.USER)
+        .save(folder.userKey(), folder.userPassword(), random);
   }
 
   static ChainFile chainFile(Side side) {
-    ChainFile file = withoutGateway(side);
-    return side.contracts()
-        .orElseThrow()
-        .gateway()
-        .map(BridgeAddress::fromHex)
-        .map(file::withGateway)
-        .orElse(file);
-  }
-
-  private static ChainFile withoutGateway(Side side) {
-    NetworkState.Contracts contracts = side.contracts().orElseThrow();
+    NetworkState.Contracts contracts = side.deployed();
     return new ChainFile(
-            new RsmId(side.chainId()),
-            URI.create(side.rpcUrl()),
-            BridgeAddress.fromHex(contracts.outbox()),
-            BridgeAddress.fromHex(contracts.inbox()),
-            BridgeAddress.fromHex(contracts.registry()),
-            BridgeAddress.fromHex(contracts.bridge()),
-            contracts.deploymentBlock(),
-            List.of(BridgeAddress.fromHex(contracts.token())))
-        .with(ChainFamily.listing(side.chainId()));
-  }
-
-  private NodeFiles files() {
-    return new NodeFiles(plan.folder(), random);
+        side.id(),
+        URI.create(side.rpcUrl()),
+        BridgeAddress.fromHex(contracts.outbox()),
+        BridgeAddress.fromHex(contracts.inbox()),
+        BridgeAddress.fromHex(contracts.registry()),
+        BridgeAddress.fromHex(contracts.bridge()),
+        contracts.deploymentBlock(),
+        List.of(BridgeAddress.fromHex(contracts.token())),
+        ChainProfile.NONE,
+        ChainFamily.listing(side.chainId()),
+        contracts.gateway().map(BridgeAddress::fromHex));
   }
 }

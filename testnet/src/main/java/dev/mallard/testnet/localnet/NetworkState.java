@@ -3,6 +3,7 @@ package dev.mallard.testnet.localnet;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.ledger.Ledger;
 import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.evm.client.ChainClient;
 import dev.mallard.provider.Ledgers;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
@@ -48,6 +49,26 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       nodes = List.copyOf(nodes);
     }
 
+    /** The chain's id. */
+    public RsmId id() {
+      return new RsmId(chainId);
+    }
+
+    /** The contracts of a chain that has them. */
+    public Contracts deployed() {
+      return contracts.orElseThrow();
+    }
+
+    /** A new connection to an EVM chain, to be closed. */
+    public ChainClient client() {
+      return ChainClient.open(chainId, rpcUrl());
+    }
+
+    /** Whether a staking module holds its validators' stake. */
+    public boolean hasStakingModule() {
+      return chainNodes.getFirst().home().isPresent();
+    }
+
     /** Where the chain is reached by who has no node of its own. */
     public String rpcUrl() {
       return chainNodes.getFirst().rpcUrl();
@@ -71,7 +92,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     /** The ledger of an etcd cluster, through one chain node; to be closed. */
     public LedgerDesk openLedger(int index) throws IOException {
       URI url = URI.create(chainNodes.get(index).rpcUrl());
-      return new LedgerDesk(new RsmId(chainId), Ledgers.open(url), InstantSource.system());
+      return new LedgerDesk(id(), Ledgers.open(url), InstantSource.system());
     }
 
     /** The newest block of one of its chain nodes; empty if that does not answer. */
@@ -108,17 +129,6 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     Side withNode(int index, Node changed) {
       return new Side(chainId, chainNodes, contracts, with(nodes, index, changed));
     }
-
-    /** The list with one place changed, or one more at its end. */
-    private static <T> List<T> with(List<T> list, int index, T changed) {
-      List<T> copy = new ArrayList<>(list);
-      if (index == copy.size()) {
-        copy.add(changed);
-      } else {
-        copy.set(index, changed);
-      }
-      return copy;
-    }
   }
 
   /**
@@ -145,7 +155,7 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     public OptionalLong blockNumber() {
       try {
         return OptionalLong.of(new EvmNode(URI.create(rpcUrl)).blockNumber());
-      } catch (IOException away) {
+      } catch (IOException unreachable) {
         return OptionalLong.empty();
       }
     }
@@ -183,6 +193,20 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     /** The process, unless it has ended. */
     public Optional<ChildProcess> attach() {
       return ChildProcess.attach(name, pid, startMillis, Path.of(log));
+    }
+
+    /** Ends it as a power cut would, unless it has ended. */
+    void kill() {
+      attach().ifPresent(ChildProcess::killNow);
+    }
+
+    /** Shuts it down gracefully, unless it has ended. */
+    void stop() {
+      attach().ifPresent(ChildProcess::close);
+    }
+
+    String logTail() {
+      return ChildProcess.tail(Path.of(log));
     }
   }
 
@@ -231,6 +255,11 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
       int peerPort,
       String config,
       Running process) {
+    /** As {@code mallard testnet status} shows it. */
+    public String name() {
+      return process.name();
+    }
+
     /** Where its REST interface answers. */
     public String restUrl() {
       return "http://127.0.0.1:" + restPort;
@@ -246,10 +275,15 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     }
   }
 
+  /** The bridge nodes of all sides. */
+  public List<Node> nodes() {
+    return sides.stream().flatMap(side -> side.nodes().stream()).toList();
+  }
+
   /** Every process, nodes first: the order to stop them in. */
   public List<Running> processes() {
     return Stream.concat(
-            sides.stream().flatMap(side -> side.nodes().stream()).map(Node::process),
+            nodes().stream().map(Node::process),
             sides.stream().flatMap(side -> side.chainNodes().stream()).map(ChainNode::process))
         .toList();
   }
@@ -278,17 +312,12 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
    * @throws IOException that names the nodes there are, if there is no such one
    */
   public Node node(String name) throws IOException {
-    List<Node> nodes = sides.stream().flatMap(side -> side.nodes().stream()).toList();
-    return nodes.stream()
-        .filter(node -> node.process().name().equals(name))
-        .findFirst()
-        .orElseThrow(() ->
-            new IOException(
-                "there is no node "
-                    + name
-                    + " in this network; it has "
-                    + String.join(
-                        ", ", nodes.stream().map(node -> node.process().name()).toList())));
+    List<String> names = nodes().stream().map(Node::name).toList();
+    if (!names.contains(name)) {
+      throw new IOException(
+          "there is no node " + name + " in this network; it has " + String.join(", ", names));
+    }
+    return nodes().get(names.indexOf(name));
   }
 
   /** All sides but one, the next one first. */
@@ -297,5 +326,20 @@ public record NetworkState(int format, boolean ready, String stakes, List<Side> 
     List<Side> others = new ArrayList<>(sides.subList(at + 1, sides.size()));
     others.addAll(sides.subList(0, at));
     return others;
+  }
+
+  NetworkState withSide(int index, Side changed) {
+    return new NetworkState(format, ready, stakes, with(sides, index, changed));
+  }
+
+  /** The list with one place changed, or one more at its end. */
+  private static <T> List<T> with(List<T> list, int index, T changed) {
+    List<T> copy = new ArrayList<>(list);
+    if (index == copy.size()) {
+      copy.add(changed);
+    } else {
+      copy.set(index, changed);
+    }
+    return copy;
   }
 }

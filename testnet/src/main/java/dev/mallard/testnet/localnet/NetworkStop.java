@@ -21,7 +21,7 @@ public final class NetworkStop {
   static void stop(NetworkState state, List<ChildProcess> processes) {
     state.ledgers().stream()
         .flatMap(side -> side.chainNodes().stream())
-        .forEach(member -> member.process().attach().ifPresent(ChildProcess::killNow));
+        .forEach(member -> member.process().kill());
     stop(processes);
   }
 

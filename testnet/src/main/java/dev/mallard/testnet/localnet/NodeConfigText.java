@@ -1,7 +1,6 @@
 package dev.mallard.testnet.localnet;
 
 import dev.mallard.setup.NodeFolder;
-import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -78,7 +77,7 @@ public final class NodeConfigText {
           + CometChain.run(beside, "head")
           + '"';
     }
-    NetworkState.Contracts here = local.contracts().orElseThrow();
+    NetworkState.Contracts here = local.deployed();
     return String.format(
         Locale.ROOT,
         """
@@ -116,10 +115,10 @@ public final class NodeConfigText {
   private static String of(Remote remote) {
     if (!remote.chain().hasContracts()) {
       return NodeFolder.remoteOf(
-          new RsmId(remote.chain().chainId()),
+          remote.chain().id(),
           remote.chain().nodes().stream().map(NetworkState.Node::endpoint).toList());
     }
-    NetworkState.Contracts there = remote.chain().contracts().orElseThrow();
+    NetworkState.Contracts there = remote.chain().deployed();
     return String.format(
         Locale.ROOT,
         """

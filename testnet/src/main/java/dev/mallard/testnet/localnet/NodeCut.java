@@ -7,14 +7,14 @@ import java.time.Duration;
 /** Cuts one running node of a network off from its peers, and heals it. */
 public final class NodeCut {
   /** A node looks several times a second whether it is to be cut off. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final String name;
   private final NodeApi api;
   private final Partition partition;
 
   NodeCut(LocalNetwork network, NetworkState.Node node) {
-    this.name = node.process().name();
+    this.name = node.name();
     this.api = network.api(node);
     this.partition = Partition.in(network.folder().node(name));
   }
@@ -41,7 +41,7 @@ public final class NodeCut {
   }
 
   private void awaitAlone() throws IOException {
-    if (!Await.until(PATIENCE, () -> api.peersConnected().stream().allMatch(count -> count == 0))) {
+    if (!Await.until(TIMEOUT, () -> api.peersConnected().stream().allMatch(count -> count == 0))) {
       partition.end();
       throw new IOException(
           name

@@ -5,7 +5,6 @@ import dev.mallard.testnet.localnet.NetworkState.Node;
 import dev.mallard.testnet.localnet.NetworkState.Side;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -54,11 +53,10 @@ record NodeFiles(NetworkFolder folder, SecureRandom random) {
                 .map(each -> folder.chainFile(each.chainId()))
                 .toList()
             : List.of();
-    Files.writeString(
-        Path.of(node.config()),
+    String text =
         NodeConfigText.of(
-            side, node.index(), remotes, chainFiles, node.peerPort(), node.restPort()),
-        StandardCharsets.UTF_8);
+            side, node.index(), remotes, chainFiles, node.peerPort(), node.restPort());
+    Files.writeString(Path.of(node.config()), text);
   }
 
   /** The same beside a ledger, by {@code mallard ledger init}. */
@@ -88,7 +86,7 @@ record NodeFiles(NetworkFolder folder, SecureRandom random) {
   }
 
   private Path save(Node node, ValidatorKeys keys) throws IOException {
-    Path home = Files.createDirectories(folder.node(node.process().name()));
+    Path home = Files.createDirectories(folder.node(node.name()));
     keys.save(home, random);
     return home;
   }

@@ -3,7 +3,7 @@ package dev.mallard.testnet.localnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
 
 /** Starts node processes. */
 public final class NodeStart {
@@ -11,20 +11,14 @@ public final class NodeStart {
 
   /** Starts one, in the folder of its configuration. */
   public static ChildProcess process(String name, Path config, NetworkFolder folder)
-      throws StartFailedException {
+      throws IOException {
     return process(JavaCommand.MAIN, name, config, folder);
   }
 
   static ChildProcess process(String main, String name, Path config, NetworkFolder folder)
-      throws StartFailedException {
-    Path nodeFolder = Optional.ofNullable(config.getParent()).orElseThrow();
-    Path temporary = folder.temporaryFiles(name);
-    try {
-      Files.createDirectories(temporary);
-    } catch (IOException refused) {
-      throw new StartFailedException(name + " has no folder for temporary files: " + refused);
-    }
-    return ChildProcess.start(
-        name, JavaCommand.node(main, config, temporary), nodeFolder, folder.log(name));
+      throws IOException {
+    Path temporary = Files.createDirectories(folder.temporaryFiles(name));
+    List<String> command = JavaCommand.node(main, config, temporary);
+    return ChildProcess.start(name, command, config.resolveSibling(""), folder.log(name));
   }
 }

@@ -3,7 +3,6 @@ package dev.mallard.testnet.localnet;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -23,20 +22,12 @@ public final class PracticeNode {
     ValidatorKeys keys = ValidatorKeys.generate(random);
     Path home = Files.createDirectories(folder.node("practice"));
     keys.save(home, random);
-    Path config = home.resolve("node.toml");
-    Files.writeString(
-        config,
-        NodeConfigText.of(
-            side(ChainFamily.EVM.id(0), rpcPort),
-            0,
-            List.of(
-                new NodeConfigText.Remote(
-                    side(ChainFamily.EVM.id(1), rpcPort), new Endpoint("127.0.0.1", peerPort))),
-            List.of(),
-            peerPort,
-            restPort),
-        StandardCharsets.UTF_8);
-    return config;
+    Endpoint contact = new Endpoint("127.0.0.1", peerPort);
+    var remotes = List.of(new NodeConfigText.Remote(side(ChainFamily.EVM.id(1), rpcPort), contact));
+    NetworkState.Side local = side(ChainFamily.EVM.id(0), rpcPort);
+    return Files.writeString(
+        home.resolve("node.toml"),
+        NodeConfigText.of(local, 0, remotes, List.of(), peerPort, restPort));
   }
 
   private static NetworkState.Side side(RsmId chain, int rpcPort) {

@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The stakes of all chains' validators as people write them: {@code 40,30,20,10/25,25,25,25}.
@@ -52,11 +53,7 @@ public record StakeSpec(List<List<BigInteger>> chains) {
               + "; write "
               + usual(chains));
     }
-    List<List<BigInteger>> stakes = new ArrayList<>();
-    for (String part : parts) {
-      stakes.add(chain(part));
-    }
-    return new StakeSpec(stakes);
+    return new StakeSpec(Stream.of(parts).map(StakeSpec::chain).toList());
   }
 
   private static List<BigInteger> chain(String text) {
@@ -87,8 +84,11 @@ public record StakeSpec(List<List<BigInteger>> chains) {
   /** The form that {@link #parse} reads. */
   @Override
   public String toString() {
-    return chains.stream()
-        .map(stakes -> stakes.stream().map(BigInteger::toString).collect(Collectors.joining(",")))
-        .collect(Collectors.joining("/"));
+    return chains.stream().map(StakeSpec::text).collect(Collectors.joining("/"));
+  }
+
+  /** One chain's part of it. */
+  static String text(List<BigInteger> stakes) {
+    return stakes.stream().map(BigInteger::toString).collect(Collectors.joining(","));
   }
 }

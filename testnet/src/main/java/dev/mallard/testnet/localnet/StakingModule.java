@@ -8,12 +8,9 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.FunctionReturnDecoder;
 import org.web3j.abi.TypeReference;
@@ -23,6 +20,8 @@ import org.web3j.abi.datatypes.Function;
 import org.web3j.abi.datatypes.StaticStruct;
 import org.web3j.abi.datatypes.Utf8String;
 import org.web3j.abi.datatypes.generated.Uint256;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The staking module of a BFT chain, as the operator of one of its validators uses it. */
 public final class StakingModule {
@@ -37,9 +36,6 @@ public final class StakingModule {
 
   /** Where the module's answer about a validator has its stake, in hexadecimal digits. */
   private static final int TOKENS_FROM = 2 + 5 * 64;
-
-  private static final Pattern PUBLIC_KEY =
-      Pattern.compile("\"pub_key\":\\s*\\{[^}]*\"value\":\\s*\"([^\"]+)\"");
 
   private final ChainClient chain;
   private final Path home;
@@ -109,8 +105,8 @@ public final class StakingModule {
 
   private void create(BigInteger wei) throws IOException {
     Path file = home.resolve("config/priv_validator_key.json");
-    Matcher key = PUBLIC_KEY.matcher(Files.readString(file, StandardCharsets.UTF_8));
-    if (!key.find()) {
+    JsonNode key = JsonMapper.shared().readTree(Files.readString(file)).at("/pub_key/value");
+    if (!key.isString()) {
       throw new IOException(file + " has no public key");
     }
     Utf8String none = new Utf8String("");
@@ -124,7 +120,7 @@ public final class StakingModule {
                 new StaticStruct(zero, zero, zero),
                 new Uint256(1),
                 account(),
-                new Utf8String(key.group(1)),
+                new Utf8String(key.stringValue()),
                 new Uint256(wei)),
             List.of()));
   }

@@ -4,6 +4,7 @@ import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.config.SecretFile;
+import dev.mallard.evm.client.Wallet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  */
 public record ValidatorKeys(BridgeKey bridge) {
   /** scrypt's cost: these keys guard nothing but a test. */
-  static final int KEYSTORE_WORK = 1 << 12;
+  private static final int KEYSTORE_WORK = 1 << 12;
 
   static final String KEYSTORE = "bridge-key.json";
   static final String PASSWORD = "bridge-key.password";
@@ -36,6 +37,11 @@ public record ValidatorKeys(BridgeKey bridge) {
         .toList();
   }
 
+  /** The well-known key of a test account. */
+  static ValidatorKeys ofTestAccount(int index) {
+    return new ValidatorKeys(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(index)));
+  }
+
   /** Address of the bridge key. */
   public String address() {
     return bridge.address().toHex();
@@ -50,10 +56,12 @@ public record ValidatorKeys(BridgeKey bridge) {
 
   /** Writes the keystore with its password file into a node's folder, for the owner alone. */
   public void save(Path folder, SecureRandom random) throws IOException {
-    Path password = folder.resolve(PASSWORD);
+    save(folder.resolve(KEYSTORE), folder.resolve(PASSWORD), random);
+  }
+
+  void save(Path keystore, Path password, SecureRandom random) throws IOException {
     SecretFile.writePassword(password, random);
-    SecretFile.write(
-        folder.resolve(KEYSTORE), BridgeKeystore.encrypt(bridge, password, KEYSTORE_WORK, random));
+    SecretFile.write(keystore, BridgeKeystore.encrypt(bridge, password, KEYSTORE_WORK, random));
   }
 
   /** Names the address; the keys stay out of logs. */

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.localnet.NodelessNetwork;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +20,7 @@ final class CouncilCommandsTest {
   @TempDir private Path temp = Path.of("");
 
   @Test
-  void twoThirdsDecideAndTheNextOneCarriesItOut() throws IOException, StartFailedException {
+  void twoThirdsDecideAndTheNextOneCarriesItOut() throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 91, 30, 30, 30, 30)) {
       network.sayAwake();
       assertTrue(council(network, 0, "show").contains("Nothing was proposed"));

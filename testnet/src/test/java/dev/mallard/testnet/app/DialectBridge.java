@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
@@ -234,7 +233,7 @@ final class DialectBridge implements AutoCloseable {
         Stream.of(A, B, A).map(this::count).allMatch(count -> count.sent() == count.arrived()));
   }
 
-  void await(BooleanSupplier condition) {
+  void await(Await.Condition condition) {
     assertTrue(
         Await.until(TIMEOUT, Duration.ofMillis(200), condition),
         () -> count(A) + " " + count(B) + "\nA: " + api(A).unready() + "\nB: " + api(B).unready());

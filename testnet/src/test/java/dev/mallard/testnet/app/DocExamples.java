@@ -85,7 +85,7 @@ final class DocExamples {
   }
 
   /** Unmodified, over the gateways that {@code deploy} and {@code connect} have left. */
-  private void runOpenZeppelinsContracts() throws IOException, StartFailedException {
+  private void runOpenZeppelinsContracts() throws IOException {
     Typed.assertSays(
         run("node", "standard.mjs", chains.get(0), chains.get(1))
             .replaceAll(" on (chain )?[0-9]+", ""),
@@ -123,7 +123,7 @@ final class DocExamples {
     assertTrue(new OperationsApi(client).live().getLive());
   }
 
-  private String run(String... command) throws IOException, StartFailedException {
+  private String run(String... command) throws IOException {
     Path log = folder.resolve("log");
     Files.deleteIfExists(log);
     try (ChildProcess example = ChildProcess.start("example", List.of(command), folder, log)) {

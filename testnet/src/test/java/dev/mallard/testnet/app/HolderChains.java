@@ -47,9 +47,8 @@ final class HolderChains implements AutoCloseable {
     final BigInteger id;
     private String snapshot = "";
 
-    private Chain(long id, int port, Path folder) throws StartFailedException {
-      this.anvil =
-          AnvilChain.start(new RsmId(id), port, 1, 6, folder, folder.resolve(id + ".log"), p -> {});
+    private Chain(long id, int port, Path folder) throws IOException {
+      this.anvil = AnvilChain.start(new RsmId(id), port, 1, 6, folder);
       this.client = ChainClient.open(id, anvil.rpcUrl().toString());
       this.rpc = new EvmNode(anvil.rpcUrl());
       this.id = BigInteger.valueOf(id);
@@ -103,7 +102,7 @@ final class HolderChains implements AutoCloseable {
     }
   }
 
-  HolderChains(Path folder) throws IOException, StartFailedException {
+  HolderChains(Path folder) throws IOException {
     this.folder = folder;
     this.key = Typed.account(folder, "holder", HOLDER);
     List<Integer> ports = FreePorts.pick(2);

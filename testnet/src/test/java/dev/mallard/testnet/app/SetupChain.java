@@ -21,7 +21,6 @@ import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.AnvilChain;
 import dev.mallard.testnet.localnet.FreePorts;
 import dev.mallard.testnet.localnet.ReleasedContracts;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -45,14 +44,13 @@ final class SetupChain implements AutoCloseable {
   final Path path;
   final String key;
 
-  SetupChain(Path folder, long id, int account) throws IOException, StartFailedException {
+  SetupChain(Path folder, long id, int account) throws IOException {
     this.id = BigInteger.valueOf(id);
     this.account = account;
     this.path = folder.resolve(id + ".toml");
     this.key = Typed.account(folder, "admin" + id, account);
     int port = FreePorts.pick(1).getFirst();
-    this.anvil =
-        AnvilChain.start(new RsmId(id), port, 0, 2, folder, folder.resolve(id + ".log"), any -> {});
+    this.anvil = AnvilChain.start(new RsmId(id), port, 0, 2, folder);
     this.rpc = new EvmNode(anvil.rpcUrl());
     this.client = ChainClient.connect(anvil.rpcUrl());
   }

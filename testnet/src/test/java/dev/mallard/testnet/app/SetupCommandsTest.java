@@ -15,7 +15,6 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.AnvilChain;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.FreePorts;
-import dev.mallard.testnet.localnet.StartFailedException;
 import dev.mallard.testnet.signer.FakeSigner;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -174,10 +173,8 @@ final class SetupCommandsTest {
     return BridgeAddress.fromHex("0x" + keystore.getString("address")).toHex();
   }
 
-  private AnvilChain chain(long id, int port) throws StartFailedException {
-    AnvilChain chain =
-        AnvilChain.start(
-            new RsmId(id), port, 1, 6, folder, folder.resolve(id + ".log"), process -> {});
+  private AnvilChain chain(long id, int port) throws IOException {
+    AnvilChain chain = AnvilChain.start(new RsmId(id), port, 1, 6, folder);
     chain.startClock();
     return chain;
   }

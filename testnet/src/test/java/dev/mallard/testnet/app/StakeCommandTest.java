@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.localnet.NodelessNetwork;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -22,7 +21,7 @@ final class StakeCommandTest {
   }
 
   @Test
-  void stakeCountsFromTheNextEpochOn() throws IOException, StartFailedException {
+  void stakeCountsFromTheNextEpochOn() throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 83, 30, 30, 30, 30)) {
       network.sayAwake();
       assertTrue(stake("node-83-1", "45").contains("has a stake of 45"));

@@ -10,7 +10,6 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.Checkout;
 import dev.mallard.testnet.localnet.ChildProcess;
-import dev.mallard.testnet.localnet.StartFailedException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -38,8 +37,7 @@ final class TokenFixtures {
 
   private TokenFixtures() {}
 
-  private static synchronized JsonObject compile(Path folder)
-      throws IOException, StartFailedException {
+  private static synchronized JsonObject compile(Path folder) throws IOException {
     if (compiled == null) {
       Path source = Checkout.find("testnet/src/test/solidity/TokenFixtures.sol").orElseThrow();
       Path output = folder.resolve("solc.json");
@@ -60,8 +58,7 @@ final class TokenFixtures {
   }
 
   /** Deploys one as test account 0; its address. */
-  static String deploy(Path folder, ChainClient chain, String name)
-      throws IOException, StartFailedException {
+  static String deploy(Path folder, ChainClient chain, String name) throws IOException {
     JsonObject code = compile(folder).getJsonObject(name).getJsonObject("evm");
     String creation = "0x" + code.getJsonObject("bytecode").getString("object");
     return chain

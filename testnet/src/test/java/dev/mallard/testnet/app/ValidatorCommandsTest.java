@@ -14,7 +14,6 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.AnvilChain;
 import dev.mallard.testnet.localnet.FreePorts;
-import dev.mallard.testnet.localnet.StartFailedException;
 import dev.mallard.testnet.localnet.ValidatorKeys;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -45,9 +44,9 @@ final class ValidatorCommandsTest {
   private String owner = "";
 
   @BeforeEach
-  void deploy() throws IOException, StartFailedException {
+  void deploy() throws IOException {
     int port = FreePorts.pick(1).getFirst();
-    chain = AnvilChain.start(CHAIN, port, 1, 6, folder, folder.resolve("log"), process -> {});
+    chain = AnvilChain.start(CHAIN, port, 1, 6, folder);
     client = ChainClient.connect(chain.rpcUrl());
     String file = folder.resolve("a.toml").toString();
     String admin = Typed.account(folder, "admin", 0);

@@ -57,7 +57,7 @@ final class ValidatorFeesTest {
   @BeforeAll
   static void start() throws Exception {
     int port = FreePorts.pick(1).getFirst();
-    chain = AnvilChain.start(REMOTE, port, 1, 2, folder, folder.resolve("log"), process -> {});
+    chain = AnvilChain.start(REMOTE, port, 1, 2, folder);
     client = ChainClient.connect(chain.rpcUrl());
     payer = Typed.account(folder, "payer", 1);
   }

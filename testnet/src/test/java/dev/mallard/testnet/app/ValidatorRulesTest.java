@@ -47,7 +47,7 @@ final class ValidatorRulesTest {
   @BeforeAll
   static void start() throws Exception {
     int port = FreePorts.pick(1).getFirst();
-    chain = AnvilChain.start(CHAIN, port, 1, 2, folder, folder.resolve("log"), process -> {});
+    chain = AnvilChain.start(CHAIN, port, 1, 2, folder);
     client = ChainClient.connect(chain.rpcUrl());
     owner = Typed.account(folder, "owner", 1);
     account = Wallet.open(client, 1).address();

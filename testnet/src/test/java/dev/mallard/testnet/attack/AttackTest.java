@@ -8,7 +8,6 @@ import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkStarter;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +27,7 @@ final class AttackTest {
 
   @Test
   @Tag("G-4")
-  void nodesOutliveEverybodyWhoAttacksThemAtOnce() throws IOException, StartFailedException {
+  void nodesOutliveEverybodyWhoAttacksThemAtOnce() throws IOException {
     List<Attack> attacks =
         Attack.all().stream().filter(attack -> attack.attacker() != Attacker.ACCOUNT).toList();
     NetworkPlan plan = NetworkPlan.of(new NetworkFolder(temp.resolve("network")), "1,1,1,1/1");

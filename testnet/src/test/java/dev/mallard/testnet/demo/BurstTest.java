@@ -7,7 +7,6 @@ import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkStarter;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,8 +20,7 @@ final class BurstTest {
 
   @Test
   @Tag("system")
-  void chainsRepeatWithoutABridgeWhatABurstBroughtThem(@TempDir Path temp)
-      throws IOException, StartFailedException {
+  void chainsRepeatWithoutABridgeWhatABurstBroughtThem(@TempDir Path temp) throws IOException {
     NetworkPlan plan = NetworkPlan.of(new NetworkFolder(temp.resolve("net")), "1/1");
     try (LocalNetwork network = NetworkStarter.start(plan, step -> {}, begun -> {})) {
       ChainsAlone alone = ChainsAlone.before(network);

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -68,7 +67,7 @@ final class CutOffNode {
     await("it caught up", () -> figures(index).quacked() >= missed);
   }
 
-  private void await(String what, BooleanSupplier condition) {
+  private void await(String what, Await.Condition condition) {
     assertTrue(Await.until(PATIENCE, condition), () -> story.get() + "\nnot in time: " + what);
   }
 

@@ -26,11 +26,11 @@ final class DispatchTest {
     assertThrows(IOException.class, () -> sendExpiring(new SlowChain(100)));
   }
 
-  private static List<DemoTransfer> sendExpiring(TransferSender teller) throws IOException {
+  private static List<DemoTransfer> sendExpiring(TransferSender sender) throws IOException {
     TransferBook book = new TransferBook(null);
     Order order =
         new Order(new Route(0, 1), Asset.NATIVE, BigInteger.ONE, Purpose.EXPIRE, Phase.FAULT_FREE);
-    new Dispatch(teller, book, route -> new StreamId(new RsmId(1), new RsmId(2)))
+    new Dispatch(sender, book, route -> new StreamId(new RsmId(1), new RsmId(2)))
         .send(List.of(order), () -> {});
     return book.transfers();
   }
@@ -55,14 +55,11 @@ final class DispatchTest {
     }
 
     @Override
-    public long awaitIndex(Order order, String transaction) throws IOException {
+    public long awaitIndex(int side, String transaction) throws IOException {
       if (sent <= late) {
         throw new IOException("reverted");
       }
       return 1;
     }
-
-    @Override
-    public void approve(List<Asset> assets) {}
   }
 }

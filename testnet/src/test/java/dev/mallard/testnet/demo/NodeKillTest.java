@@ -15,7 +15,6 @@ import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkStarter;
 import dev.mallard.testnet.localnet.NetworkState;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,7 +76,7 @@ final class NodeKillTest {
   @Tag("RECV-2")
   @Tag("ACK-1")
   @Tag("CATCH-1")
-  void whatLeftANodeOutlivesIt() throws IOException, StartFailedException, InterruptedException {
+  void whatLeftANodeOutlivesIt() throws IOException, InterruptedException {
     NetworkPlan plan = NetworkPlan.of(new NetworkFolder(temp.resolve("net")), STAKES);
     try (LocalNetwork network = NetworkStarter.start(plan, this::tell, begun -> {});
         TokenBridgeClient desk = TokenBridgeClient.open(network.state());
@@ -129,7 +128,7 @@ final class NodeKillTest {
 
   /** At a random instant, then on news, then on news with a slow disk. */
   private void killThrice(Scene scene, List<Victim> pair, int round)
-      throws IOException, StartFailedException, InterruptedException {
+      throws IOException, InterruptedException {
     killAtAnInstant(scene, pair);
     killOnNews(scene, pair, round, "");
     restart(scene, pair, Optional.of(SlowDiskNode.class));
@@ -140,8 +139,7 @@ final class NodeKillTest {
     }
   }
 
-  private void killAtAnInstant(Scene scene, List<Victim> pair)
-      throws IOException, StartFailedException {
+  private void killAtAnInstant(Scene scene, List<Victim> pair) throws IOException {
     awaitInstant();
     for (Victim victim : pair) {
       kill(scene, victim, "at a random instant");
@@ -156,7 +154,7 @@ final class NodeKillTest {
   }
 
   private static void restart(Scene scene, List<Victim> pair, Optional<Class<?>> program)
-      throws IOException, StartFailedException {
+      throws IOException {
     for (Victim victim : pair) {
       if (program.isPresent()) {
         scene.network().restartNode(victim.side(), victim.index(), program.get().getName());

@@ -71,4 +71,37 @@ final class ReportTest {
     assertTrue(
         ReportText.of(bad).stream().anyMatch(line -> line.contains("NOT HELD  total supply")));
   }
+
+  @Test
+  void totalsAreAligned() {
+    String totals =
+        """
+        Totals
+          transfers   3 sent, 2 executed, 1 refunded, 0 lost, 0 duplicated
+          bundles     4, 5 crossings, 1 resends
+          deliveries  3 transactions, 0 failed
+          latency     without faults: sent to executed p50 3.5 s, p99 3.5 s;
+                      finalized to executed p50 1.5 s, p99 1.5 s
+                      slowest at the start 3.5 s, with nodes down 0.0 s, with a chain halted 0.0 s,
+                      while validators changed 0.0 s
+          time        start 12.3 s
+
+        """;
+    String text = String.join("\n", GOOD.lines());
+    assertTrue(text.contains(totals), text);
+  }
+
+  @Test
+  void jsonFieldsKeepTheirOrder() {
+    JsonNode json = JsonMapper.shared().readTree(GOOD.toJson());
+    assertEquals(
+        "[chain, epoch, gas, changes, takenUp]",
+        List.copyOf(json.at("/epochs/0").propertyNames()).toString());
+    assertEquals(
+        "[chain, seconds, gas]",
+        List.copyOf(json.at("/epochs/0/takenUp/0").propertyNames()).toString());
+    assertEquals(
+        "[name, held, detail]", List.copyOf(json.at("/checks/0").propertyNames()).toString());
+    assertEquals(12_300, json.at("/phasesMs/start").asInt());
+  }
 }

@@ -29,8 +29,8 @@ final class Runs {
       new EpochChange(
           31_337,
           2,
-          List.of("node-31337-1 left", "node-31337-4 came with 25"),
           220_000,
+          List.of("node-31337-1 left", "node-31337-4 came with 25"),
           List.of(new EpochChange.TakenUp(31_338, 4, 180_000)));
 
   private Runs() {}

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.localnet.NetworkState.Side;
 import dev.mallard.testnet.localnet.NodelessNetwork;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,8 +19,7 @@ final class ChainChurnTest {
   private static final Duration EPOCH = Duration.ofSeconds(11);
 
   @Test
-  void whoLeftComesBackWithAnotherStakeOnceItsBondIsFree(@TempDir Path temp)
-      throws IOException, StartFailedException {
+  void whoLeftComesBackWithAnotherStakeOnceItsBondIsFree(@TempDir Path temp) throws IOException {
     List<String> told = new ArrayList<>();
     try (NodelessNetwork network = new NodelessNetwork(temp, 81, Duration.ZERO, 40, 30, 30)) {
       Side side = network.state().sides().getFirst();

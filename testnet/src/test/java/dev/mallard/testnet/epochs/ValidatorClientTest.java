@@ -7,7 +7,6 @@ import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState.Node;
 import dev.mallard.testnet.localnet.NetworkState.Side;
 import dev.mallard.testnet.localnet.NodelessNetwork;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -23,8 +22,7 @@ final class ValidatorClientTest {
 
   /** A bond is paid back whole, so less stake is a new bond. */
   @Test
-  void whoIsToHaveLessLeavesAndComesBack(@TempDir Path temp)
-      throws IOException, StartFailedException {
+  void whoIsToHaveLessLeavesAndComesBack(@TempDir Path temp) throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 85, Duration.ZERO, 30, 30, 30, 30)) {
       Side side = network.state().sides().getFirst();
       Node node = side.nodes().get(2);
@@ -48,8 +46,7 @@ final class ValidatorClientTest {
 
   /** A network that runs gets one more node for it. */
   @Test
-  void anotherKeyTakesTheBondAndThePlace(@TempDir Path temp)
-      throws IOException, StartFailedException {
+  void anotherKeyTakesTheBondAndThePlace(@TempDir Path temp) throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 87, Duration.ZERO, 30, 30, 30, 30)) {
       LocalNetwork running = LocalNetwork.view(network.folder());
       Node next = running.addNode(0, BigInteger.valueOf(30));

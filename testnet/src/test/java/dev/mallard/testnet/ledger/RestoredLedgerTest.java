@@ -20,7 +20,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterEach;
@@ -217,7 +216,7 @@ final class RestoredLedgerTest {
     });
   }
 
-  private void await(BooleanSupplier condition) {
+  private void await(Await.Condition condition) {
     assertTrue(
         Await.until(TIMEOUT, condition),
         () -> primary.view().unhealthy() + " and " + copy.view().unhealthy());

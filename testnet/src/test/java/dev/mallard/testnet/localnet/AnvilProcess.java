@@ -11,8 +11,7 @@ import java.util.List;
 /** An anvil with chosen flags. It mines a block for each transaction, which is final at once. */
 public record AnvilProcess(URI url, EvmNode rpc, ChildProcess process) implements AutoCloseable {
   /** Returns when it responds. */
-  public static AnvilProcess start(Path folder, long id, List<String> flags)
-      throws IOException, StartFailedException {
+  public static AnvilProcess start(Path folder, long id, List<String> flags) throws IOException {
     URI url = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
     List<String> command =
         new ArrayList<>(

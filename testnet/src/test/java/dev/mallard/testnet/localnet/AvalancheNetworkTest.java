@@ -30,7 +30,7 @@ final class AvalancheNetworkTest {
   }
 
   @Test
-  void transfersSurviveAKilledValidatorAndAHalt() throws IOException, StartFailedException {
+  void transfersSurviveAKilledValidatorAndAHalt() throws IOException {
     NetworkPlan plan =
         new NetworkPlan(
             new NetworkFolder(temp.resolve("net")),

@@ -32,13 +32,13 @@ final class BftChainTest {
     System.out.println(line);
   }
 
-  private static Path program() throws IOException, StartFailedException {
+  private static Path program() throws IOException {
     return GoProgram.ofCheckout(BftChain.PROGRAM).ready(BftChainTest::tell, process -> {});
   }
 
   /** Those that are written in Go, beside what they test. */
   @Test
-  void itsOwnTestsHold() throws IOException, StartFailedException {
+  void itsOwnTestsHold() throws IOException {
     program(); // shows its progress, where this takes minutes
     String sources = Checkout.find(BftChain.PROGRAM.sources()).orElseThrow().toString();
     CommandResult tests =
@@ -48,13 +48,14 @@ final class BftChainTest {
 
   /** As deliveries are that no block takes for a while, with those behind them. */
   @Test
-  void aTransactionThatIsReplacedDoesNotHaltIt() throws IOException, StartFailedException {
+  void aTransactionThatIsReplacedDoesNotHaltIt() throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     folder.create();
     List<ChildProcess> started = new ArrayList<>();
     try {
       BftChain chain =
-          BftChain.launch(program(), new RsmId(ID), List.of(BigInteger.ONE), folder, started::add);
+          new BftChain(program(), new RsmId(ID), List.of(BigInteger.ONE), folder, started::add);
+      chain.launch();
       chain.awaitUp();
       try (ChainClient client = ChainClient.open(ID, chain.rpcUrl().toString())) {
         Credentials sender = Wallet.testCredentials(1);

@@ -31,7 +31,7 @@ final class BftNetworkTest {
   @Test
   @Tag("G-2")
   @Tag("DLV-2")
-  void transfersOutliveWhatHappensToAChain() throws IOException, StartFailedException {
+  void transfersOutliveWhatHappensToAChain() throws IOException {
     NetworkPlan plan =
         new NetworkPlan(
             new NetworkFolder(temp.resolve("net")),

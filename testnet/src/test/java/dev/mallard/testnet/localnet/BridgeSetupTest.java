@@ -27,7 +27,7 @@ final class BridgeSetupTest {
   @TempDir private Path temp = Path.of("");
 
   @Test
-  void contractsAreDeployedConnectedAndTakeTransfers() throws IOException, StartFailedException {
+  void contractsAreDeployedConnectedAndTakeTransfers() throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 71, 10, 11, 12)) {
       NetworkState state = network.state();
       network.startClocks();
@@ -49,7 +49,7 @@ final class BridgeSetupTest {
   }
 
   @Test
-  void theClockOfAChainIsThatOfTheMachine() throws IOException, StartFailedException {
+  void theClockOfAChainIsThatOfTheMachine() throws IOException {
     try (AnvilChain chain = chain(73, FreePorts.pick(1).getFirst());
         ChainClient client = ChainClient.open(73, chain.rpcUrl().toString())) {
       chain.startClock();
@@ -76,8 +76,7 @@ final class BridgeSetupTest {
     return desk.awaitIndex(request.route().from(), desk.send(request));
   }
 
-  private AnvilChain chain(long id, int port) throws StartFailedException {
-    return AnvilChain.start(
-        new RsmId(id), port, 1, 6, temp, temp.resolve("chain-" + id + ".log"), process -> {});
+  private AnvilChain chain(long id, int port) throws IOException {
+    return AnvilChain.start(new RsmId(id), port, 1, 6, temp);
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class CachedFolderTest {
   @TempDir private Path temp = Path.of("");
 
-  private Path ready(String source, String script) throws IOException, StartFailedException {
+  private Path ready(String source, String script) throws IOException {
     Path file = Files.writeString(temp.resolve("source"), source);
     return new CachedFolder(
             "it", "making it", List.of(file), List.of(List.of("sh", "-c", script)), "get a tool")
@@ -23,14 +23,14 @@ final class CachedFolderTest {
   }
 
   @Test
-  void itIsFilledAgainOnlyWhenASourceChanges() throws IOException, StartFailedException {
+  void itIsFilledAgainOnlyWhenASourceChanges() throws IOException {
     assertEquals("one", Files.readString(ready("one", "cp source made").resolve("made")));
     assertEquals("one", Files.readString(ready("one", "exit 1").resolve("made")));
     assertEquals("two", Files.readString(ready("two", "cp source made").resolve("made")));
   }
 
   @Test
-  void aFailureIsExplainedAndNothingOfItIsUsed() throws IOException, StartFailedException {
+  void aFailureIsExplainedAndNothingOfItIsUsed() throws IOException {
     String message =
         assertThrows(
                 StartFailedException.class, () -> ready("one", "touch half; echo broken; exit 1"))

@@ -37,7 +37,7 @@ final class ChainConnectionTest {
 
   /** The second time registration is closed, and nobody comes in between. */
   @Test
-  void whoRegistersLastDelaysTheFirstEpochOnce() throws IOException, StartFailedException {
+  void whoRegistersLastDelaysTheFirstEpochOnce() throws IOException {
     List<ValidatorKeys> keys = ValidatorKeys.generate(3, new SecureRandom());
     try (AnvilChain chain = chain(74, FreePorts.pick(1).getFirst());
         ChainClient client = ChainClient.connect(chain.rpcUrl())) {
@@ -56,8 +56,7 @@ final class ChainConnectionTest {
 
   /** Who has most of the stake and is a stranger neither validates nor keeps the others waiting. */
   @Test
-  void firstEpochBeginsWithoutWhomTheAdministratorLeavesOut()
-      throws IOException, StartFailedException {
+  void firstEpochBeginsWithoutWhomTheAdministratorLeavesOut() throws IOException {
     List<ValidatorKeys> keys = ValidatorKeys.generate(3, new SecureRandom());
     BridgeAddress stranger = keys.get(1).bridge().address();
     try (AnvilChain chain = chain(77, FreePorts.pick(1).getFirst());
@@ -87,7 +86,7 @@ final class ChainConnectionTest {
 
   /** A slip in a key would let in whoever was to be left out. */
   @Test
-  void whoIsToBeLeftOutMustHaveRegistered() throws IOException, StartFailedException {
+  void whoIsToBeLeftOutMustHaveRegistered() throws IOException {
     List<ValidatorKeys> keys = ValidatorKeys.generate(2, new SecureRandom());
     BridgeAddress nobody = keys.get(1).bridge().address();
     try (AnvilChain chain = chain(78, FreePorts.pick(1).getFirst());
@@ -105,8 +104,7 @@ final class ChainConnectionTest {
 
   /** A reorganisation could move the opening into another epoch, and a set is registered once. */
   @Test
-  void aSetIsRegisteredOnlyOnceItsStreamIsOpenInAFinalBlock()
-      throws IOException, StartFailedException {
+  void aSetIsRegisteredOnlyOnceItsStreamIsOpenInAFinalBlock() throws IOException {
     List<Integer> ports = FreePorts.pick(2);
     try (AnvilChain a = chain(79, ports.get(0));
         AnvilChain b = chain(80, ports.get(1));
@@ -132,7 +130,7 @@ final class ChainConnectionTest {
   }
 
   @Test
-  void messagesPayWhatGasCostsWhereItIsDearer() throws IOException, StartFailedException {
+  void messagesPayWhatGasCostsWhereItIsDearer() throws IOException {
     List<Integer> ports = FreePorts.pick(2);
     try (AnvilChain dear = chain(75, ports.get(0));
         AnvilChain cheap = chain(76, ports.get(1));
@@ -155,9 +153,8 @@ final class ChainConnectionTest {
     }
   }
 
-  private AnvilChain chain(long id, int port) throws StartFailedException {
-    return AnvilChain.start(
-        new RsmId(id), port, 1, 1, temp, temp.resolve("chain-" + id + ".log"), process -> {});
+  private AnvilChain chain(long id, int port) throws IOException {
+    return AnvilChain.start(new RsmId(id), port, 1, 1, temp);
   }
 
   private static ChainEnd end(AnvilChain chain, ChainClient client) throws IOException {

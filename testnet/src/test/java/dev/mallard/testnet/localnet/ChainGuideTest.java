@@ -10,6 +10,7 @@ import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.evm.transfer.Transfer;
 import dev.mallard.evm.transfer.TransferRequest;
@@ -50,19 +51,17 @@ final class ChainGuideTest {
     return BridgeAddress.fromHex(Wallet.testCredentials(index).getAddress());
   }
 
-  private AnvilChain chain(RsmId id, int port) throws StartFailedException {
-    return AnvilChain.start(
-        id, port, 1, 8, temp, temp.resolve("chain-" + id + ".log"), process -> {});
+  private AnvilChain chain(RsmId id, int port) throws IOException {
+    return AnvilChain.start(id, port, 1, 8, temp);
   }
 
-  private static Deployment.Place place(AnvilChain chain, ChainClient client) throws IOException {
+  private static Deployment place(AnvilChain chain, ChainClient client) throws IOException {
     Deployment.Member validator =
         new Deployment.Member(
             ValidatorKeys.generate(1, new SecureRandom()).getFirst(),
             BigInteger.TEN,
             new Endpoint("127.0.0.1", 700));
-    return new Deployment.Place(
-        client, chain.rpcUrl(), chain::makeFinal, List.of(validator), List.of());
+    return new Deployment(chain, client, List.of(validator));
   }
 
   private static ChainFile file(RsmId id, URI rpc, NetworkState.Contracts contracts) {
@@ -93,7 +92,7 @@ final class ChainGuideTest {
   }
 
   @Test
-  void theGuideSaysWhatTheContractsWouldDo() throws IOException, StartFailedException {
+  void theGuideSaysWhatTheContractsWouldDo() throws IOException {
     List<Integer> ports = FreePorts.pick(2);
     List<ChainFile> files = new ArrayList<>();
     try (AnvilChain a = chain(A, ports.get(0));
@@ -101,7 +100,8 @@ final class ChainGuideTest {
         ChainClient here = ChainClient.connect(a.rpcUrl());
         ChainClient there = ChainClient.connect(b.rpcUrl())) {
       List<NetworkState.Contracts> contracts =
-          new BridgeSetup(step -> {}).deploy(List.of(place(a, here), place(b, there)));
+          new BridgeSetup(step -> {}, Safeguards.DEFAULT.notice())
+              .deploy(List.of(place(a, here), place(b, there)), /* isHandedOver= */ true);
       files.add(file(A, a.rpcUrl(), contracts.get(0)));
       files.add(file(B, b.rpcUrl(), contracts.get(1)));
       try (QuoteService guide = QuoteService.open(files)) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +27,7 @@ final class ChildProcessTest {
   }
 
   @Test
-  void itsOutputIsInTheLog() throws StartFailedException {
+  void itsOutputIsInTheLog() throws IOException {
     ChildProcess echo =
         ChildProcess.start("echo", List.of("echo", "hello"), temp, temp.resolve("log"));
     assertTrue(Await.until(Duration.ofSeconds(10), () -> !echo.isAlive()));
@@ -34,7 +35,7 @@ final class ChildProcessTest {
   }
 
   @Test
-  void oneThatWillNotEndIsKilled() throws StartFailedException {
+  void oneThatWillNotEndIsKilled() throws IOException {
     ChildProcess stubborn =
         ChildProcess.start(
             "stubborn",

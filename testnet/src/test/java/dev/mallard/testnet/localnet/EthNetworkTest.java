@@ -12,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +26,7 @@ final class EthNetworkTest {
   @TempDir private Path temp = Path.of("");
 
   @Test
-  void withoutFinalityTheBridgeWaitsSaysSoAndGoesOn() throws IOException, StartFailedException {
+  void withoutFinalityTheBridgeWaitsSaysSoAndGoesOn() throws IOException {
     NetworkPlan plan =
         new NetworkPlan(
             new NetworkFolder(temp.resolve("net")),
@@ -85,7 +84,7 @@ final class EthNetworkTest {
     }
   }
 
-  private static void await(String what, BooleanSupplier condition) {
+  private static void await(String what, Await.Condition condition) {
     long begin = System.nanoTime();
     assertTrue(Await.until(PATIENCE, LOOK_PAUSE, condition), what);
     BftChainTest.tell(

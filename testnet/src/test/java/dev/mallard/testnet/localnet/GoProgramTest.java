@@ -32,13 +32,13 @@ final class GoProgramTest {
     return new GoProgram(BftChain.PROGRAM, sources, temp.resolve("cache"), CommandResult::run);
   }
 
-  private Path ready(GoProgram program) throws IOException, StartFailedException {
+  private Path ready(GoProgram program) throws IOException {
     return program.ready(progress::add, process -> {});
   }
 
   @Test
   @Tag("system")
-  void itIsBuiltOnceForTheSameSources() throws IOException, StartFailedException {
+  void itIsBuiltOnceForTheSameSources() throws IOException {
     Path built = ready(program(HELLO));
     assertEquals("hello", CommandResult.run(List.of(built.toString())).output());
     assertEquals(1, progress.size(), progress::toString);
@@ -53,7 +53,7 @@ final class GoProgramTest {
 
   @Test
   @Tag("system")
-  void theProgramsOfOneModuleAreBuiltSideBySide() throws IOException, StartFailedException {
+  void theProgramsOfOneModuleAreBuiltSideBySide() throws IOException {
     GoProgram root = program(HELLO);
     Path sources = temp.resolve("sources");
     Files.writeString(

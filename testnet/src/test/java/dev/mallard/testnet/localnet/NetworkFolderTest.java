@@ -30,4 +30,18 @@ class NetworkFolderTest {
     assertTrue(new NetworkFolder(root).isAbsentOrEmpty());
     assertTrue(new NetworkFolder(root.resolve("absent")).isAbsentOrEmpty());
   }
+
+  @Test
+  void deletingATreeSparesWhatItsLinksPointTo(@TempDir Path root) throws Exception {
+    Path kept = Files.writeString(Files.createDirectory(root.resolve("kept")).resolve("file"), "");
+    Path inner = Files.createDirectories(root.resolve("tree/inner"));
+    Files.writeString(inner.resolve("file"), "");
+    Files.createSymbolicLink(inner.resolve("link"), kept.getParent());
+
+    NetworkFolder.deleteTree(root.resolve("tree"));
+    NetworkFolder.deleteTree(root.resolve("absent"));
+
+    assertFalse(Files.exists(root.resolve("tree")));
+    assertTrue(Files.exists(kept));
+  }
 }

@@ -48,7 +48,7 @@ final class NetworkStateFileTest {
   }
 
   @Test
-  void eachValidatorHasTheChainNodeBesideIt() throws StartFailedException {
+  void eachValidatorHasTheChainNodeBesideIt() throws IOException {
     try (ChildProcess sleeper = Sleepers.start(temp)) {
       NetworkState state = state(sleeper);
       NetworkState.Side one = state.sides().get(0);
@@ -60,7 +60,7 @@ final class NetworkStateFileTest {
   }
 
   @Test
-  void whatIsWrittenIsReadAgain() throws IOException, StartFailedException {
+  void whatIsWrittenIsReadAgain() throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     folder.create();
     try (ChildProcess sleeper = Sleepers.start(temp)) {
@@ -71,7 +71,7 @@ final class NetworkStateFileTest {
   }
 
   @Test
-  void aNetworkWithoutGatewaysIsRead() throws IOException, StartFailedException {
+  void aNetworkWithoutGatewaysIsRead() throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     folder.create();
     try (ChildProcess sleeper = Sleepers.start(temp)) {
@@ -100,7 +100,7 @@ final class NetworkStateFileTest {
   }
 
   @Test
-  void downEndsEveryProcessAndLeavesNoFile() throws IOException, StartFailedException {
+  void downEndsEveryProcessAndLeavesNoFile() throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve(".mallard/testnet"));
     folder.create();
     ChildProcess sleeper = Sleepers.start(temp);
@@ -112,7 +112,7 @@ final class NetworkStateFileTest {
   }
 
   @Test
-  void downDoesNotWaitForWhatStandsStill() throws IOException, StartFailedException {
+  void downDoesNotWaitForWhatStandsStill() throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve("halted"));
     folder.create();
     ChildProcess sleeper = Sleepers.start(temp);
@@ -127,7 +127,7 @@ final class NetworkStateFileTest {
   }
 
   @Test
-  void downLeavesWhatIsNotItsOwn() throws IOException, StartFailedException {
+  void downLeavesWhatIsNotItsOwn() throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve("mine"));
     folder.create();
     Path precious = Files.writeString(folder.root().resolve("precious.txt"), "keep me");
@@ -140,7 +140,7 @@ final class NetworkStateFileTest {
   }
 
   @Test
-  void aProcessIdThatWasReusedIsNotTouched() throws IOException, StartFailedException {
+  void aProcessIdThatWasReusedIsNotTouched() throws IOException {
     try (ChildProcess sleeper = Sleepers.start(temp)) {
       NetworkState.Running other =
           new NetworkState.Running("x", sleeper.pid(), sleeper.startMillis() - 60_000, "x.log");

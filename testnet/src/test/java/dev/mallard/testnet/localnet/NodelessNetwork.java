@@ -38,32 +38,26 @@ public final class NodelessNetwork implements AutoCloseable {
    * @param firstId of the two chains; the other one has the next
    * @param stakes of each chain's validators
    */
-  public NodelessNetwork(Path temp, long firstId, int... stakes)
-      throws IOException, StartFailedException {
+  public NodelessNetwork(Path temp, long firstId, int... stakes) throws IOException {
     this(temp, firstId, Safeguards.DEFAULT.notice(), stakes);
   }
 
   /** The same with another notice before a validator set is replaced. */
   public NodelessNetwork(Path temp, long firstId, Duration notice, int... stakes)
-      throws IOException, StartFailedException {
+      throws IOException {
     this.folder = new NetworkFolder(temp.resolve("net"));
     folder.create();
-    List<Deployment.Place> places = new ArrayList<>();
+    List<Deployment> places = new ArrayList<>();
     for (int port : FreePorts.pick(2)) {
       RsmId id = new RsmId(firstId + chains.size());
-      AnvilChain chain = AnvilChain.start(id, port, 1, 6, temp, folder.log("c" + id), p -> {});
+      AnvilChain chain = AnvilChain.start(id, port, 1, 6, temp);
       chains.add(chain);
       validators.add(members(stakes));
-      places.add(
-          new Deployment.Place(
-              client(id.value(), chain),
-              chain.rpcUrl(),
-              chain::makeFinal,
-              validators.getLast(),
-              List.of()));
+      places.add(new Deployment(chain, chain.client(), validators.getLast()));
     }
-    List<NetworkState.Contracts> contracts = new BridgeSetup(line -> {}, notice).deploy(places);
-    places.forEach(place -> place.chain().close());
+    List<NetworkState.Contracts> contracts =
+        new BridgeSetup(line -> {}, notice).deploy(places, /* isHandedOver= */ true);
+    places.forEach(place -> place.client().close());
     List<Side> sides = new ArrayList<>();
     for (int i = 0; i < chains.size(); i++) {
       long id = chains.get(i).id().value();
@@ -116,14 +110,14 @@ public final class NodelessNetwork implements AutoCloseable {
   }
 
   /** All blocks come by themselves from now on, a second apart. */
-  void startClocks() throws StartFailedException {
+  void startClocks() throws IOException {
     for (AnvilChain chain : chains) {
       chain.startClock();
     }
   }
 
   /** All nodes say that they run. */
-  public void sayAwake() throws IOException, StartFailedException {
+  public void sayAwake() throws IOException {
     for (int side = 0; side < chains.size(); side++) {
       chains.get(side).fund(validators.get(side).stream().map(v -> v.keys().address()).toList());
       try (ChainClient client = client(side)) {

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.localnet;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -7,7 +8,7 @@ import java.util.List;
 final class Sleepers {
   private Sleepers() {}
 
-  static ChildProcess start(Path folder) throws StartFailedException {
+  static ChildProcess start(Path folder) throws IOException {
     return ChildProcess.start(
         "sleeper", List.of("sleep", "60"), folder, folder.resolve("sleeper.log"));
   }

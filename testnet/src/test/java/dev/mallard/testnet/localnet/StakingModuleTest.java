@@ -52,18 +52,19 @@ final class StakingModuleTest {
 
   @Test
   @Tag("EPOCH-1")
-  void stakeCountsFromWhereItIs() throws IOException, StartFailedException {
+  void stakeCountsFromWhereItIs() throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     folder.create();
     List<ChildProcess> started = new ArrayList<>();
     try {
       BftChain chain =
-          BftChain.launch(
+          new BftChain(
               GoProgram.ofCheckout(BftChain.PROGRAM).ready(BftChainTest::tell, process -> {}),
               new RsmId(ID),
               List.of(BigInteger.valueOf(5), BigInteger.TWO),
               folder,
               started::add);
+      chain.launch();
       chain.awaitUp();
       try (ChainClient client = ChainClient.open(ID, chain.rpcUrl().toString())) {
         follow(client, chain, folder.chains().resolve(Long.toString(ID)));

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.testnet.localnet.ChildProcess;
 import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.NetworkFolder;
-import dev.mallard.testnet.localnet.StartFailedException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -51,7 +50,7 @@ final class KubeApiServer implements AutoCloseable {
   }
 
   /** Starts it on an etcd cluster, and waits until it is ready. */
-  void start(Site storage, String... options) throws StartFailedException {
+  void start(Site storage, String... options) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(

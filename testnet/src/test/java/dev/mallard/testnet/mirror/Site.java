@@ -12,6 +12,7 @@ import dev.mallard.client.NodeApi;
 import dev.mallard.testnet.localnet.ChildProcess;
 import dev.mallard.testnet.localnet.CommandResult;
 import dev.mallard.testnet.localnet.EtcdChain;
+import dev.mallard.testnet.localnet.GoProgram;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NodeStart;
 import dev.mallard.testnet.localnet.StartFailedException;
@@ -60,7 +61,7 @@ final class Site implements AutoCloseable {
       throws IOException, GeneralSecurityException, StartFailedException {
     this.folder = folder;
     this.id = id;
-    this.etcd = EtcdChain.program(System.out::println, _ -> {});
+    this.etcd = GoProgram.ofCheckout(EtcdChain.PROGRAM).ready(System.out::println, _ -> {});
     folder.create();
     this.authority = new CertificateAuthority(folder.chains().resolve("etcd-ca-" + id));
     this.serverIdentity = authority.issue("server", "CN=member");
@@ -100,11 +101,11 @@ final class Site implements AutoCloseable {
       };
     }
 
-    void startNode() throws StartFailedException {
+    void startNode() throws IOException {
       processes.put(node, NodeStart.process(node, config(), folder));
     }
 
-    void startReleasedNode() throws IOException, StartFailedException {
+    void startReleasedNode() throws IOException {
       List<String> command = ReleasedProgram.command("run", "--config", config().toString());
       processes.put(node, ChildProcess.start(node, command, folder.node(node), folder.log(node)));
     }
@@ -144,7 +145,7 @@ final class Site implements AutoCloseable {
       CommandResult.must(command.toArray(String[]::new));
     }
 
-    private void startMember() throws StartFailedException {
+    private void startMember() throws IOException {
       List<String> command =
           EtcdChain.memberCommand(etcd, member, clientUrl(), peerUrl(), initialCluster());
       command.add("--data-dir=" + memberData());
@@ -211,7 +212,7 @@ final class Site implements AutoCloseable {
         "--etcd-keyfile=" + clientIdentity.keyFile());
   }
 
-  void startMembers() throws StartFailedException {
+  void startMembers() throws IOException {
     for (Host host : hosts) {
       host.startMember();
     }
@@ -223,7 +224,7 @@ final class Site implements AutoCloseable {
     hosts.forEach(host -> processes.remove(host.member).close());
   }
 
-  void startNodes() throws StartFailedException {
+  void startNodes() throws IOException {
     for (Host host : hosts) {
       host.startNode();
     }

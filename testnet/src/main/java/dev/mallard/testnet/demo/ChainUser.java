@@ -1,0 +1,136 @@
+package dev.mallard.testnet.demo;
+
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.TestToken;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.testnet.localnet.NetworkPlan;
+import dev.mallard.testnet.localnet.NetworkState.Side;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import org.web3j.abi.datatypes.Event;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+import org.web3j.tx.Contract;
+import org.web3j.utils.Numeric;
+
+/** The test user's account on one EVM chain of a network, and the bridge's contracts there. */
+public final class ChainUser implements AutoCloseable {
+  /** What a message may pay the Outbox; the rest comes back. */
+  public static final BigInteger FEE_MAX = BigInteger.TEN.pow(17);
+
+  private static final long MESSAGE_GAS = 500_000;
+
+  private final Side side;
+  private final ChainClient chain;
+  private final Wallet wallet;
+  private final List<String> sent = new ArrayList<>();
+
+  /** Connects through the chain node that no demo kills. */
+  public ChainUser(Side side) throws IOException {
+    this.side = side;
+    this.chain =
+        ChainClient.open(side.chainId(), side.chainNodeOf(Victims.spared(side.stakes())).rpcUrl());
+    this.wallet = Wallet.open(chain, NetworkPlan.USER);
+  }
+
+  /** Its chain in the network. */
+  public Side side() {
+    return side;
+  }
+
+  /** The connection. */
+  public ChainClient chain() {
+    return chain;
+  }
+
+  /** The account. */
+  public Wallet wallet() {
+    return wallet;
+  }
+
+  Outbox outbox() {
+    return chain.load(Outbox::load, side.deployed().outbox());
+  }
+
+  TokenBridge bridge() {
+    return chain.load(TokenBridge::load, side.deployed().bridge());
+  }
+
+  TestToken token(String address) {
+    return chain.load(TestToken::load, address);
+  }
+
+  /** Hands a transaction to the chain and does not wait; its hash. */
+  String send(String to, BigInteger wei, String data, long gas) throws IOException {
+    String transaction = chain.send(wallet, to, wei, data, gas);
+    sent.add(transaction);
+    return transaction;
+  }
+
+  /** The same for a call that sends a message, with {@link #FEE_MAX}. */
+  public String sendWithFee(Contract to, RemoteFunctionCall<?> call) throws IOException {
+    return send(to.getContractAddress(), FEE_MAX, call.encodeFunctionCall(), MESSAGE_GAS);
+  }
+
+  /** The same for a message straight to the Outbox, which asks for a receipt. */
+  public String sendMessage(long destination, String recipient, long gasLimit, byte[] payload)
+      throws IOException {
+    Outbox outbox = outbox();
+    BigInteger to = BigInteger.valueOf(destination);
+    BigInteger gas = BigInteger.valueOf(gasLimit);
+    BigInteger flags = BigInteger.valueOf(OutboxEntry.RECEIPT);
+    return sendWithFee(
+        outbox, outbox.send(to, recipient, gas, flags, BigInteger.ZERO, payload, FEE_MAX));
+  }
+
+  /** Whether receipts have released the fees of all messages to a chain. */
+  public boolean hasAllReceipts(long destination) throws IOException {
+    return ask(outbox().feesHeld(BigInteger.valueOf(destination))).signum() == 0;
+  }
+
+  /** All that the Inbox has logged of one kind. */
+  public List<Log> inboxLogs(Event event) throws IOException {
+    return chain.logs(side.deployed().inbox(), event, 0);
+  }
+
+  /** The epoch whose validator set the Inbox has adopted last. */
+  public long trustedEpoch() throws IOException {
+    return Inbox.getTableTakenUpEventFromLog(inboxLogs(Inbox.TABLETAKENUP_EVENT).getLast())
+        .epoch
+        .longValue();
+  }
+
+  /** Waits for a transaction's receipt, also for that of a reverted one. */
+  TransactionReceipt mined(String transaction) throws IOException {
+    try {
+      return chain.awaitReceipt(transaction);
+    } catch (IOException failed) {
+      return chain.receipt(transaction).orElseThrow(() -> failed);
+    }
+  }
+
+  /** Wei for all that {@link #send} has sent. */
+  BigInteger gasPaid() throws IOException {
+    BigInteger sum = BigInteger.ZERO;
+    for (String transaction : sent) {
+      TransactionReceipt receipt = mined(transaction);
+      sum =
+          sum.add(receipt.getGasUsed().multiply(Numeric.toBigInt(receipt.getEffectiveGasPrice())));
+    }
+    return sum;
+  }
+
+  @Override
+  public void close() {
+    chain.close();
+  }
+}

@@ -1,0 +1,62 @@
+package dev.mallard.testnet.etcd;
+
+import dev.mallard.testnet.demo.ProgressView;
+import dev.mallard.testnet.demo.Report;
+import dev.mallard.testnet.demo.Scorecard;
+import dev.mallard.testnet.localnet.CommandResult;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A demo or a benchmark on a network of two clusters. */
+public abstract class TwoClusterScenario {
+  final LocalNetwork network;
+  final ProgressView view;
+  final Scorecard report;
+  final EtcdCluster primary;
+  final EtcdCluster copy;
+
+  TwoClusterScenario(LocalNetwork network, ProgressView view, Scorecard report) throws IOException {
+    this.network = network;
+    this.view = view;
+    this.report = report;
+    this.primary = new EtcdCluster(network, 0);
+    this.copy = new EtcdCluster(network, 1);
+  }
+
+  abstract void run() throws IOException;
+
+  /** Plays it, once. */
+  public final Report play() throws IOException {
+    try (primary;
+        copy) {
+      run();
+      return report;
+    }
+  }
+
+  /**
+   * Runs a command of {@code mallard} and shows it. A cluster stands for its URL, shown as its id.
+   */
+  CommandResult mallard(Object... words) {
+    List<String> shown = new ArrayList<>();
+    List<Object> typed = new ArrayList<>();
+    for (Object word : words) {
+      shown.add(String.valueOf(word instanceof EtcdCluster cluster ? cluster.id() : word));
+      typed.add(word instanceof EtcdCluster cluster ? cluster.ledger() : word);
+    }
+    CommandResult result = CommandResult.mallard(typed.toArray());
+    view.onCommand(String.join(" ", shown), result.output());
+    return result;
+  }
+
+  /** Starts the nodes of both with an operator's JVM options, and waits until they are ready. */
+  void startInstalledNodes() throws IOException {
+    view.onStep("starting the nodes as `mallard run` does, and warming them up");
+    primary.startInstalledNodes();
+    copy.startInstalledNodes();
+    primary.awaitReady();
+    copy.awaitReady();
+  }
+}

@@ -1,0 +1,49 @@
+package dev.mallard.testnet.localnet;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Work that fills the user's cache on first use, and takes minutes.
+ *
+ * @param work for people: "installing Lodestar"
+ */
+record Build(String work, Progress progress, LocalChain.OnStarted onStarted) {
+  private static final Duration HEARTBEAT = Duration.ofSeconds(15);
+
+  /** Runs an action while no other program holds a lock file. */
+  void exclusively(Path lock, Action action) throws IOException {
+    try (FileChannel file =
+        FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      if (file.tryLock() == null) {
+        progress.onStep("another program is " + work + ", waiting for it");
+        file.lock();
+      }
+      action.run();
+    }
+  }
+
+  /**
+   * Runs a command to its end, with a line of progress now and then; whether it succeeded.
+   *
+   * @param detail what that line says of the log
+   */
+  boolean run(List<String> command, Path folder, Path log, Parallel.Task<Path, String> detail)
+      throws IOException {
+    long begin = System.nanoTime();
+    Process process = ChildProcess.launch(work, command, folder, log);
+    try (ChildProcess child = new ChildProcess(work, log, process.toHandle())) {
+      onStarted.onStarted(child);
+      while (!Await.until(HEARTBEAT, () -> !process.isAlive())
+          && !Thread.currentThread().isInterrupted()) {
+        long seconds = Duration.ofNanos(System.nanoTime() - begin).toSeconds();
+        progress.onStep("  ... " + seconds + " s" + detail.apply(log));
+      }
+    }
+    return !process.isAlive() && process.exitValue() == 0;
+  }
+}
