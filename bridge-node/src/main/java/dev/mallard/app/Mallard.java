@@ -3,6 +3,7 @@ package dev.mallard.app;
 import dev.mallard.app.cli.AuditCommand;
 import dev.mallard.app.cli.CheckCommand;
 import dev.mallard.app.cli.ClaimCommand;
+import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.CompletionCommand;
 import dev.mallard.app.cli.ConnectCommand;
 import dev.mallard.app.cli.CouncilCommand;
@@ -29,7 +30,6 @@ import dev.mallard.app.cli.ReleaseCommand;
 import dev.mallard.app.cli.ResumeCommand;
 import dev.mallard.app.cli.RetryCommand;
 import dev.mallard.app.cli.StatusCommand;
-import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.cli.TokenCommand;
 import dev.mallard.app.cli.TransferCommand;
 import dev.mallard.app.cli.ValidatorCommand;
@@ -38,6 +38,7 @@ import dev.mallard.chain.Printable;
 import dev.mallard.config.PrivateKeys;
 import dev.mallard.node.MallardNode;
 import dev.mallard.provider.FileLedgerProvider;
+import dev.mallard.wire.Release;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -45,12 +46,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,14 +56,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.Spec;
 
 /** The {@code mallard} command: without a subcommand it prints what there is. */
 @Command(
     name = "mallard",
     description = "A bridge node that runs beside each validator of a chain, and its setup tools.",
     mixinStandardHelpOptions = true,
-    versionProvider = NodeVersion.class,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
@@ -81,9 +76,7 @@ import picocli.CommandLine.Spec;
       "For etcd clusters begin with mallard mirror or mallard reconcile.",
       "Each command ends with the next step; mallard help COMMAND tells more."
     })
-public final class Mallard implements Runnable {
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class Mallard extends CommandGroup {
 
   private Mallard() {}
 
@@ -106,15 +99,15 @@ public final class Mallard implements Runnable {
    * all of them to the parser takes longer than most commands run.
    */
   public static CommandLine commandLineFor(String[] arguments, Object... more) {
-    List<Subcommand> all = new ArrayList<>();
-    Arrays.stream(more).map(Subcommand::of).forEach(all::add);
-    all.addAll(subcommands(Terminal.ofProcess(), System.getenv()));
-    List<Subcommand> named =
+    List<Object> all = Stream.concat(Stream.of(more), subcommands().stream()).toList();
+    List<Object> named =
         all.stream()
-            .filter(one -> arguments.length > 0 && one.isNamed(arguments[0]) && !one.describesAll())
+            .filter(one -> arguments.length > 0 && isNamed(one, arguments[0]) && !describesAll(one))
             .toList();
     CommandLine mallard = new CommandLine(new Mallard());
-    (named.isEmpty() ? all : named).forEach(one -> mallard.addSubcommand(one.command().get()));
+    for (Object one : named.isEmpty() ? all : named) {
+      mallard.addSubcommand(one instanceof CommandGroup group ? group.withSubcommands() : one);
+    }
     mallard.getSubcommands().values().stream()
         .filter(one -> !List.of(more).contains(one.<Object>getCommand()))
         .forEach(Mallard::shareHelp);
@@ -141,7 +134,7 @@ public final class Mallard implements Runnable {
 
   /** Every subcommand has {@code --version}. */
   private static void shareVersion(CommandLine command) {
-    command.getCommandSpec().versionProvider(new NodeVersion());
+    command.getCommandSpec().versionProvider(() -> new String[] {"mallard " + Release.version()});
     command.getSubcommands().values().forEach(Mallard::shareVersion);
   }
 
@@ -169,57 +162,48 @@ public final class Mallard implements Runnable {
             value instanceof URI url ? FileLedgerProvider.warning(url).stream() : Stream.empty())
         .distinct()
         .forEach(warning -> command.getErr().println("warning: " + warning));
-    command.getErr().flush();
   }
 
-  private static List<Subcommand> subcommands(Terminal terminal, Map<String, String> environment) {
+  private static List<Object> subcommands() {
     return List.of(
-        new Subcommand(KeyCommand.class, () -> KeyCommand.commandLine(terminal)),
-        Subcommand.of(new InitCommand(terminal)),
-        new Subcommand(
-            ValidatorCommand.class, () -> ValidatorCommand.commandLine(terminal, environment)),
-        new Subcommand(CouncilCommand.class, () -> CouncilCommand.commandLine(terminal)),
-        new Subcommand(RecoverCommand.class, () -> RecoverCommand.commandLine(terminal)),
-        Subcommand.of(new CheckCommand(new ConfiguredParts(), environment)),
-        Subcommand.of(new NodeCommand(MallardNode::start, environment, ExitHook.ofProcess())),
-        Subcommand.of(new StatusCommand(environment)),
-        Subcommand.of(new DoctorCommand(environment)),
-        Subcommand.of(new TransferCommand(terminal)),
-        Subcommand.of(new MessageCommand(environment)),
-        Subcommand.of(new AuditCommand()),
-        Subcommand.of(new DeliverCommand(terminal, environment)),
-        Subcommand.of(new ClaimCommand(terminal)),
-        Subcommand.of(new ReleaseCommand(terminal)),
-        Subcommand.of(new RetryCommand(terminal)),
-        Subcommand.of(new PauseCommand(terminal)),
-        Subcommand.of(new ResumeCommand(terminal)),
-        Subcommand.of(new MigrateCommand(terminal)),
-        Subcommand.of(new ProbeCommand()),
-        Subcommand.of(new DeployCommand(terminal)),
-        Subcommand.of(new ConnectCommand(terminal)),
-        new Subcommand(TokenCommand.class, () -> TokenCommand.commandLine(terminal)),
-        new Subcommand(GatewayCommand.class, () -> GatewayCommand.commandLine(terminal)),
-        Subcommand.of(new LedgerCommand()),
-        Subcommand.of(new MirrorCommand()),
-        Subcommand.of(new ReconcileCommand()),
-        Subcommand.of(new HelpCommand()),
-        Subcommand.of(new CompletionCommand()));
+        new KeyCommand(),
+        new InitCommand(),
+        new ValidatorCommand(),
+        new CouncilCommand(),
+        new RecoverCommand(),
+        new CheckCommand(new ConfiguredParts()),
+        new NodeCommand(MallardNode::start, ExitHook.ofProcess()),
+        new StatusCommand(),
+        new DoctorCommand(),
+        new TransferCommand(),
+        new MessageCommand(),
+        new AuditCommand(),
+        new DeliverCommand(),
+        new ClaimCommand(),
+        new ReleaseCommand(),
+        new RetryCommand(),
+        new PauseCommand(),
+        new ResumeCommand(),
+        new MigrateCommand(),
+        new ProbeCommand(),
+        new DeployCommand(),
+        new ConnectCommand(),
+        new TokenCommand(),
+        new GatewayCommand(),
+        new LedgerCommand(),
+        new MirrorCommand(),
+        new ReconcileCommand(),
+        new HelpCommand(),
+        new CompletionCommand());
   }
 
-  private record Subcommand(Class<?> type, Supplier<Object> command) {
-    static Subcommand of(Object command) {
-      return new Subcommand(command.getClass(), () -> command);
-    }
+  private static boolean describesAll(Object command) {
+    return command instanceof HelpCommand || command instanceof CompletionCommand;
+  }
 
-    boolean describesAll() {
-      return type == HelpCommand.class || type == CompletionCommand.class;
-    }
-
-    boolean isNamed(String word) {
-      Command about = type.getAnnotation(Command.class);
-      return about != null
-          && (about.name().equals(word) || List.of(about.aliases()).contains(word));
-    }
+  private static boolean isNamed(Object command, String word) {
+    Command about = command.getClass().getAnnotation(Command.class);
+    return about != null && (about.name().equals(word) || List.of(about.aliases()).contains(word));
   }
 
   /** One message; what there is to choose from is a help page away. */
@@ -227,6 +211,7 @@ public final class Mallard implements Runnable {
     CommandLine command = wrong.getCommandLine();
     command.getErr().println("mallard: " + PrivateKeys.hiddenIn(lines(wrong.getMessage())));
     command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help");
+
     command.getErr().flush();
     return command.getCommandSpec().exitCodeOnInvalidInput();
   }
@@ -243,6 +228,7 @@ public final class Mallard implements Runnable {
     }
     if (failure instanceof IOException || failure instanceof SignerAwayException) {
       command.getErr().println("mallard: " + text(failure));
+
       command.getErr().flush();
       return ExitCode.FAILED;
     }
@@ -262,10 +248,5 @@ public final class Mallard implements Runnable {
       return file.getFile() + ": " + what;
     }
     return String.valueOf(failure.getMessage());
-  }
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
   }
 }

@@ -1,5 +1,7 @@
 package dev.mallard.client;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.mallard.text.TextTable;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,9 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** One message as all nodes together know it. */
 public final class MessageLife {
@@ -48,6 +47,21 @@ public final class MessageLife {
   }
 
   private record Reached(long millis, String node) {}
+
+  /**
+   * For programs; {@code fields} has those of {@code /v1/messages/{id}}, as the nodes sent them.
+   */
+  @JsonPropertyOrder({"state", "settled", "stages", "fields", "untakenAnswer", "waitsOn"})
+  public record Summary(
+      String state,
+      boolean settled,
+      List<Stage> stages,
+      @JsonAnyGetter Map<String, JsonNode> fields,
+      Optional<String> untakenAnswer,
+      List<String> waitsOn) {}
+
+  /** When a stage was first reached, and which node saw it. */
+  public record Stage(String stage, Instant at, String node) {}
 
   /**
    * Asks all nodes; empty if none knows it.
@@ -141,23 +155,19 @@ public final class MessageLife {
             || (!receiptWanted && stages.containsKey(STAGES.indexOf("executed"))));
   }
 
-  /** For programs, with the field names of {@code /v1/messages/{id}}. */
-  public JsonNode toJson() {
-    ObjectNode json =
-        JsonMapper.shared().createObjectNode().put("state", state()).put("settled", isSettled());
-    ArrayNode rows = json.putArray("stages");
+  /** All that the nodes know. */
+  public Summary summary() {
+    List<Stage> rows = new ArrayList<>();
     stages.forEach((place, reached) ->
-        rows.addObject()
-            .put("stage", STAGES.get(place))
-            .put("at", Instant.ofEpochMilli(reached.millis()).toString())
-            .put("node", reached.node()));
-    json.setAll(values);
-    untakenAnswer.ifPresent(answer -> json.put("untakenAnswer", answer));
-    ArrayNode reasons = json.putArray("waitsOn");
-    if (!isSettled()) {
-      waits.stream().distinct().forEach(reasons::add);
-    }
-    return json;
+        rows.add(
+            new Stage(STAGES.get(place), Instant.ofEpochMilli(reached.millis()), reached.node())));
+    List<String> reasons = isSettled() ? List.of() : waits.stream().distinct().toList();
+    return new Summary(state(), isSettled(), rows, values, untakenAnswer, reasons);
+  }
+
+  /** A field of {@code /v1/messages/{id}} as text, if any node sent it. */
+  public Optional<String> field(String name) {
+    return Optional.ofNullable(fields.get(name));
   }
 
   /** For a person's eye. */
@@ -182,9 +192,7 @@ public final class MessageLife {
                 + " with `mallard retry "
                 + id
                 + "`"));
-    if (!isSettled()) {
-      waits.stream().distinct().forEach(wait -> lines.add("  waits: " + wait));
-    }
+    summary().waitsOn().forEach(wait -> lines.add("  waits: " + wait));
     return lines;
   }
 }

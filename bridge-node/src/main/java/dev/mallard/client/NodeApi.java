@@ -40,10 +40,13 @@ public final class NodeApi implements BundleSource {
   private static final int NOT_FOUND = 404;
   private static final int TOO_FAST = 429;
   private static final Duration BUNDLES_TIMEOUT = Duration.ofSeconds(30);
-  private static final int BUNDLES_BYTES_MAX = 4 << 20;
+  private static final int RESPONSE_BYTES_MAX = 4 << 20;
   private static final int PAGE = 200;
   private static final int PAGES_MAX = 20;
   private static final String ANY_JSON = "application/json";
+  private static final HttpResponse.BodyHandler<String> TEXT =
+      HttpResponse.BodyHandlers.limiting(
+          HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8), RESPONSE_BYTES_MAX);
   private static final JsonMapper JSON = JsonMapper.shared();
 
   /** A node that listens on all addresses is asked at this one. */
@@ -200,11 +203,7 @@ public final class NodeApi implements BundleSource {
   }
 
   private HttpResponse<String> getBounded(String path) throws IOException {
-    CompletableFuture<HttpResponse<String>> answer =
-        http.sendAsync(
-            request(path, ANY_JSON),
-            HttpResponse.BodyHandlers.limiting(
-                HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8), BUNDLES_BYTES_MAX));
+    CompletableFuture<HttpResponse<String>> answer = http.sendAsync(request(path, ANY_JSON), TEXT);
     try {
       return answer.get(BUNDLES_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException failed) {
@@ -248,7 +247,7 @@ public final class NodeApi implements BundleSource {
 
   private Optional<HttpResponse<String>> get(String path, String accept) {
     try {
-      return Optional.of(http.send(request(path, accept), HttpResponse.BodyHandlers.ofString()));
+      return Optional.of(http.send(request(path, accept), TEXT));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();

@@ -30,33 +30,20 @@ public record NodeFigures(
 
   /** The source side of a stream at this node. */
   public record Source(
-      String stream,
-      long entries,
-      long built,
-      long certified,
-      long quacked,
-      long crossings,
-      long resends,
-      String waitsOn,
-      String halted) {}
+      String stream, long built, long certified, long quacked, long crossings, long resends) {}
 
   /** The destination side of a stream at this node. */
-  public record Destination(
-      String stream,
-      long announced,
-      long held,
-      long executed,
-      long executedFinal,
-      long executedEntries,
-      String waitsOn,
-      String halted) {}
+  public record Destination(String stream, long held, long executed) {}
 
   static NodeFigures of(StatusJson status) {
     List<Source> sources = new ArrayList<>();
     List<Destination> destinations = new ArrayList<>();
     for (StreamJson stream : status.streams()) {
       stream.sourceSide().ifPresent(side -> sources.add(source(stream, side)));
-      stream.destinationSide().ifPresent(side -> destinations.add(destination(stream, side)));
+      stream
+          .destinationSide()
+          .ifPresent(
+              side -> destinations.add(new Destination(stream.id(), side.held(), side.executed())));
     }
     return new NodeFigures(
         status.startedMillis(),
@@ -85,25 +72,10 @@ public record NodeFigures(
   private static Source source(StreamJson stream, StreamJson.Source side) {
     return new Source(
         stream.id(),
-        side.entries(),
         side.built(),
         side.certified(),
         side.quacked(),
         side.crossings(),
-        side.resends(),
-        stream.waitsOn(),
-        stream.halted());
-  }
-
-  private static Destination destination(StreamJson stream, StreamJson.Destination side) {
-    return new Destination(
-        stream.id(),
-        side.announced(),
-        side.held(),
-        side.executed(),
-        side.executedFinal(),
-        side.executedEntries(),
-        stream.waitsOn(),
-        stream.halted());
+        side.resends());
   }
 }

@@ -3,6 +3,7 @@ package dev.mallard.config;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.regex.Pattern;
 
 /** Reads amounts that people wrote. Errors are IllegalArgumentExceptions that name the cause. */
@@ -11,6 +12,7 @@ public final class Amounts {
   public static final int NATIVE_DECIMALS = 18;
 
   private static final int BITS_MAX = 256;
+  private static final MathContext SHOWN = new MathContext(3, RoundingMode.UP);
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?([0-9]{1,80}\\.?|[0-9]{0,80}\\.[0-9]{1,80})([eE][+-]?[0-9]{1,2})?");
 
@@ -54,6 +56,16 @@ public final class Amounts {
         .round(rounding)
         .stripTrailingZeros()
         .toPlainString();
+  }
+
+  /** The same, rounded up to three digits, as costs and balances are shown. */
+  public static String rounded(BigInteger wei) {
+    return ofWei(wei, SHOWN);
+  }
+
+  /** Whole native tokens in wei. */
+  public static BigInteger toWei(BigDecimal amount) {
+    return units(amount, NATIVE_DECIMALS);
   }
 
   /** A token's smallest units in whole tokens, without rounding. */

@@ -9,20 +9,13 @@ import java.util.Optional;
  * Reads the protocol's limits and times; relations between them are checked here, with the keys
  * that a person sees.
  */
-final class C3bReader {
+record C3bReader(TomlFields fields) {
   private static final WireLimits WIRE = WireLimits.defaults();
   private static final int WINDOW_BUNDLES_MAX = C3bParameters.HELD_AHEAD_MAX;
   private static final long WINDOW_BYTES_MIN = 1L << 20;
   private static final long WINDOW_BYTES_MAX = 4L << 30;
   private static final int QUANTUM_MAX = 65_536;
   private static final int MILLIS_MAX = 3_600_000;
-
-  private final TomlFields fields;
-  private boolean isSound = true;
-
-  C3bReader(TomlFields fields) {
-    this.fields = fields;
-  }
 
   Optional<C3bParameters> read() {
     C3bParameters normal = C3bParameters.defaults();
@@ -76,11 +69,11 @@ final class C3bReader {
         "at least",
         ConfigKey.C3B_ACK_INTERVAL_MILLIS,
         ack);
-    return isSound
-        ? Optional.of(
+    return fields.hasMistakes()
+        ? Optional.empty()
+        : Optional.of(
             new C3bParameters(
-                window, bytes, phi, quantum, tick, first, least, most, ack, heartbeat, batch))
-        : Optional.empty();
+                window, bytes, phi, quantum, tick, first, least, most, ack, heartbeat, batch));
   }
 
   private int integer(String key, int max, int fallback) {
@@ -89,7 +82,7 @@ final class C3bReader {
 
   private void noteUnless(boolean holds, String key, String relation, String other, int bound) {
     if (!holds) {
-      isSound = false;
+
       fields.note(
           key, String.format(Locale.ROOT, "make it %s %s, which is %d", relation, other, bound));
     }

@@ -7,20 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads which chain a node runs beside; its family's provider reads the rest of the table. */
-final class ChainReader {
+record ChainReader(TomlFields fields, Map<String, ConnectorProvider> families) {
   /** Where reading from a chain polls when the file does not say. */
   static final int POLL_MILLIS = 1_000;
 
   static final int HEAD_AGE_SECONDS_MAX = 60;
   static final String FAMILIES = "chain families";
-
-  private final TomlFields fields;
-  private final Map<String, ConnectorProvider> families;
-
-  ChainReader(TomlFields fields, Map<String, ConnectorProvider> families) {
-    this.fields = fields;
-    this.families = families;
-  }
 
   /** Empty after a mistake. */
   Optional<NodeConfig.Chain> read() {

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
@@ -36,7 +35,6 @@ final class ConfigReader {
       Pattern.compile("\\*|[a-z][a-z0-9+.-]*://[0-9a-z.-]+(:[0-9]{1,5})?");
   private static final String ORIGIN_REMEDY =
       "\"https://app.example.org\", in lower case and without a path or a slash at the end; or \"*\" for all";
-  private static final Set<String> HTTP = Set.of("http", "https");
 
   private final TomlFields fields;
   private final List<TomlFields> remotes;
@@ -59,13 +57,9 @@ final class ConfigReader {
     Optional<NodeConfig.Net> net = net();
     Optional<NodeConfig.Api> api = api();
     Optional<C3bParameters> c3b = new C3bReader(fields).read();
-    Optional<NodeConfig.Delivery> delivery = delivery();
+    NodeConfig.Delivery delivery = delivery();
     checkRelations();
-    if (!mistakes.isEmpty()
-        || c3b.isEmpty()
-        || net.isEmpty()
-        || api.isEmpty()
-        || delivery.isEmpty()) {
+    if (!mistakes.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -73,11 +67,11 @@ final class ConfigReader {
             identity.orElseThrow(),
             chain.orElseThrow(),
             served,
-            net.get(),
-            api.get(),
+            net.orElseThrow(),
+            api.orElseThrow(),
             dataFolder.orElseThrow(),
-            c3b.get(),
-            delivery.get()));
+            c3b.orElseThrow(),
+            delivery));
   }
 
   private Optional<NodeConfig.Identity> identity() {
@@ -101,7 +95,7 @@ final class ConfigReader {
         fields.note(key, "remove it: the bridge key is at identity.signer");
       }
     }
-    Optional<URI> signer = fields.url(ConfigKey.IDENTITY_SIGNER, HTTP);
+    Optional<URI> signer = fields.url(ConfigKey.IDENTITY_SIGNER, Urls.HTTP);
     Optional<Bytes> publicKey = fields.publicKey(ConfigKey.IDENTITY_SIGNER_KEY);
     return signer.isPresent() && publicKey.isPresent()
         ? Optional.of(new KeyPlace.Signer(signer.get(), publicKey.get()))
@@ -195,13 +189,12 @@ final class ConfigReader {
     }
   }
 
-  private Optional<NodeConfig.Delivery> delivery() {
-    return Optional.of(
-        new NodeConfig.Delivery(
-            fields.integer(ConfigKey.DELIVERY_TAKEOVER_BLOCKS, 1, 10_000, TAKEOVER_BLOCKS),
-            fields.number(ConfigKey.DELIVERY_GAS_MAX, GAS_MAX_MIN, 1_000_000_000, GAS_MAX),
-            fields.integer(ConfigKey.DELIVERY_RETENTION_BUNDLES, 0, 10_000_000, RETENTION_BUNDLES),
-            fields.integer(ConfigKey.DELIVERY_WAIT_SECONDS_MAX, 10, 1_000_000, WAIT_SECONDS_MAX)));
+  private NodeConfig.Delivery delivery() {
+    return new NodeConfig.Delivery(
+        fields.integer(ConfigKey.DELIVERY_TAKEOVER_BLOCKS, 1, 10_000, TAKEOVER_BLOCKS),
+        fields.number(ConfigKey.DELIVERY_GAS_MAX, GAS_MAX_MIN, 1_000_000_000, GAS_MAX),
+        fields.integer(ConfigKey.DELIVERY_RETENTION_BUNDLES, 0, 10_000_000, RETENTION_BUNDLES),
+        fields.integer(ConfigKey.DELIVERY_WAIT_SECONDS_MAX, 10, 1_000_000, WAIT_SECONDS_MAX));
   }
 
   private void checkRelations() {
@@ -209,12 +202,11 @@ final class ConfigReader {
     if (port.isPresent() && port.equals(fields.value(ConfigKey.API_PORT))) {
       fields.note(ConfigKey.API_PORT, "write another port: this is net.port");
     }
-    noteSameFile(ConfigKey.IDENTITY_PASSWORD_FILE, ConfigKey.IDENTITY_KEYSTORE);
-  }
-
-  private void noteSameFile(String key, String other) {
-    if (fields.has(key) && fields.value(key).equals(fields.value(other))) {
-      fields.note(key, "write another file: this is " + other);
+    Optional<Object> password = fields.value(ConfigKey.IDENTITY_PASSWORD_FILE);
+    if (password.isPresent() && password.equals(fields.value(ConfigKey.IDENTITY_KEYSTORE))) {
+      fields.note(
+          ConfigKey.IDENTITY_PASSWORD_FILE,
+          "write another file: this is " + ConfigKey.IDENTITY_KEYSTORE);
     }
   }
 }

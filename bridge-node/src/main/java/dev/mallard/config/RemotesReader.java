@@ -14,7 +14,6 @@ import java.util.Set;
 
 /** Reads the chains that a node serves, a table each. */
 final class RemotesReader {
-  private static final Set<String> HTTP = Set.of("http", "https");
 
   /** Written in the place of its Inbox' address if a chain has none. */
   private static final String NO_CONTRACTS = "none";
@@ -82,7 +81,7 @@ final class RemotesReader {
       return Optional.empty();
     }
     Optional<BridgeAddress> address = table.address(ConfigKey.REMOTE_REGISTRY);
-    Optional<List<URI>> rpcUrls = table.urls(ConfigKey.REMOTE_RPC_URLS, HTTP);
+    Optional<List<URI>> rpcUrls = table.urls(ConfigKey.REMOTE_RPC_URLS, Urls.HTTP);
     return address.isPresent() && rpcUrls.isPresent()
         ? Optional.of(new NodeConfig.RemoteRegistry(address.get(), rpcUrls.get()))
         : Optional.empty();

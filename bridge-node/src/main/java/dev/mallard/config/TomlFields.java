@@ -8,7 +8,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -194,7 +193,7 @@ public final class TomlFields implements ChainSettings {
   @Override
   public Optional<URI> url(String key, Set<String> schemes) {
     return has(key)
-        ? text(key, urlRemedy(schemes), text -> urlOf(text, schemes))
+        ? text(key, urlRemedy(schemes), text -> Optional.of(Urls.parse(text, schemes)))
         : Optional.empty();
   }
 
@@ -204,35 +203,27 @@ public final class TomlFields implements ChainSettings {
     return required(
         key,
         remedy,
-        raw -> {
-          List<URI> urls = new ArrayList<>();
-          List<?> parts = listOf(raw);
-          parts.forEach(part -> urlOf(part, schemes).ifPresent(urls::add));
-          boolean isSound = urls.size() == parts.size() && Set.copyOf(urls).size() == urls.size();
-          return isSound && !urls.isEmpty() && urls.size() <= RPC_URLS_MAX
-              ? Optional.of(List.copyOf(urls))
-              : Optional.empty();
-        });
+        raw ->
+            listOf(raw, RPC_URLS_MAX, text -> Optional.of(Urls.parse(text, schemes)))
+                .filter(urls -> Set.copyOf(urls).size() == urls.size()));
   }
 
-  private static List<?> listOf(Object raw) {
-    return switch (raw) {
-      case TomlArray array -> array.toList();
-      case String text -> List.of(text.split(",", -1));
-      default -> List.of();
-    };
+  /** Empty unless it has 1 to {@code max} items, and each can be read. */
+  private static <T> Optional<List<T>> listOf(
+      Object raw, int max, Function<String, Optional<T>> read) {
+    List<?> parts =
+        switch (raw) {
+          case TomlArray array -> array.toList();
+          case String text -> List.of(text.split(",", -1));
+          default -> List.of();
+        };
+    List<T> values = parts.stream().flatMap(part -> read.apply(part.toString()).stream()).toList();
+    boolean isValid = !parts.isEmpty() && parts.size() <= max && values.size() == parts.size();
+    return isValid ? Optional.of(values) : Optional.empty();
   }
 
   private static String urlRemedy(Set<String> schemes) {
     return schemes.stream().sorted().map(scheme -> scheme + "://host:port/…").toList().toString();
-  }
-
-  private static Optional<URI> urlOf(Object raw, Set<String> schemes) {
-    try {
-      return raw instanceof String text ? Optional.of(Urls.parse(text, schemes)) : Optional.empty();
-    } catch (IllegalArgumentException noUrl) {
-      return Optional.empty();
-    }
   }
 
   /** A list of addresses where nodes listen; none if it was not written. */
@@ -263,32 +254,19 @@ public final class TomlFields implements ChainSettings {
    * @param what they are, for the remedy
    */
   <T> List<T> list(String key, int max, String what, Function<String, Optional<T>> read) {
-    if (!has(key)) {
-      return List.of();
-    }
-    return required(
-            key,
-            "write a list of 1 to " + max + ": " + what,
-            raw -> {
-              List<?> parts = listOf(raw);
-              List<T> values = new ArrayList<>();
-              parts.forEach(part -> read.apply(String.valueOf(part)).ifPresent(values::add));
-              boolean isSound =
-                  !parts.isEmpty() && parts.size() <= max && values.size() == parts.size();
-              return isSound ? Optional.of(values) : Optional.empty();
-            })
-        .orElse(List.of());
+    String remedy = "write a list of 1 to " + max + ": " + what;
+    return has(key)
+        ? required(key, remedy, raw -> listOf(raw, max, read)).orElse(List.of())
+        : List.of();
   }
 
   /** True or false; false if it was not written. */
   boolean flag(String key) {
-    return has(key)
-        && required(
-                key,
-                "write true or false",
-                raw -> Optional.of(raw.toString()).filter(Set.of("true", "false")::contains))
-            .filter("true"::equals)
-            .isPresent();
+    Optional<Object> word = value(key);
+    if (word.isPresent() && !Set.of("true", "false").contains(word.get().toString())) {
+      note(key, "write true or false");
+    }
+    return word.equals(Optional.of("true"));
   }
 
   @Override

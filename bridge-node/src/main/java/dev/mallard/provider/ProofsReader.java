@@ -3,6 +3,7 @@ package dev.mallard.provider;
 import dev.mallard.chain.cometbft.LightClientOptions;
 import dev.mallard.chain.cometbft.TrustedBlock;
 import dev.mallard.chain.spi.ChainSettings;
+import dev.mallard.config.Urls;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads how final blocks are proven. */
-final class ProofsReader {
+record ProofsReader(ChainSettings fields) {
   static final String COMET_URLS = "comet-urls";
   static final String ABCI_URLS = "abci-urls";
   static final String TRUSTED_BLOCK = "trusted-block";
@@ -24,12 +25,6 @@ final class ProofsReader {
   static final String NODE = "node";
   static final String INSTANT = "instant";
   private static final String VERIFIED = "verified";
-
-  private final ChainSettings fields;
-
-  ProofsReader(ChainSettings fields) {
-    this.fields = fields;
-  }
 
   /** Empty if the chain's own node is trusted, or after a mistake. */
   Optional<LightClientOptions> read() {
@@ -54,7 +49,7 @@ final class ProofsReader {
   }
 
   private Optional<LightClientOptions> proofs(String urlsKey, int trustingDays) {
-    Optional<List<URI>> urls = fields.urls(urlsKey, Set.of("http", "https"));
+    Optional<List<URI>> urls = fields.urls(urlsKey, Urls.HTTP);
     Optional<TrustedBlock> trusted =
         fields.text(
             TRUSTED_BLOCK,

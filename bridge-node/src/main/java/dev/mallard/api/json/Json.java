@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.MutableConfigOverride;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
@@ -34,6 +35,7 @@ public final class Json {
       JsonMapper.builder()
           .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
           .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
           .changeDefaultPropertyInclusion(
               all -> all.withValueInclusion(JsonInclude.Include.NON_ABSENT))
           .withConfigOverride(String.class, Json::absentIsEmpty)
@@ -66,6 +68,11 @@ public final class Json {
   /** A record, list or map as text; amounts are decimal strings. */
   public static String write(Object document) {
     return MAPPER.writeValueAsString(document);
+  }
+
+  /** The same, indented. */
+  public static String writePretty(Object document) {
+    return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(document);
   }
 
   /** Empty if the tree is no such document. */

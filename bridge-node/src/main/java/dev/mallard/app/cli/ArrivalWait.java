@@ -83,14 +83,12 @@ final class ArrivalWait {
           out.println("  " + away.getMessage());
           out.println(
               "  It is sent and not lost: don't send it again. Waiting until the chain answers …");
-          out.flush();
         }
         status = String.valueOf(away.getMessage());
       }
     } while (waiting.pause(status));
     out.println("not there after " + timeoutSeconds + " s; it is not lost");
     out.println("Where it is:  mallard message " + id);
-    out.flush();
     return Result.IN_FLIGHT;
   }
 
@@ -106,7 +104,6 @@ final class ArrivalWait {
               + (arrival.reason().isEmpty() ? "" : ": " + arrival.reason()));
     }
     ChainText.transactionUrl(destination, transaction).ifPresent(url -> out.println("  " + url));
-    out.flush();
     return new Result(state, transaction);
   }
 

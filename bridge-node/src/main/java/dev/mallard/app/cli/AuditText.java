@@ -1,5 +1,6 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.config.Amounts;
 import dev.mallard.evm.audit.AuditReport;
 import dev.mallard.evm.audit.AuditReport.InFlight;
 import dev.mallard.evm.audit.AuditReport.Token;
@@ -41,11 +42,8 @@ final class AuditText {
             + chain.governance().version());
     lines.add(
         "  bonded stake "
-            + TransactionOptions.coins(chain.stake())
-            + chain
-                .stakeFloor()
-                .map(f -> ", floor " + TransactionOptions.coins(f))
-                .orElse(", no floor")
+            + Amounts.rounded(chain.stake())
+            + chain.stakeFloor().map(f -> ", floor " + Amounts.rounded(f)).orElse(", no floor")
             + "; validators in epoch "
             + chain.epoch()
             + ": "

@@ -16,13 +16,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Which bridge a command is about: its chains' files, given one by one or found in a folder. */
-final class BridgeOptions {
+final class BridgeOptions extends CommandSupport {
   private static final Path HERE = Path.of("");
   private static final Path LOCAL_NETWORK = Path.of(".mallard/testnet");
 
@@ -46,9 +43,6 @@ final class BridgeOptions {
           "mallard (status|message|transfer|validator status|council (show|propose|approve))");
 
   private final Set<Path> ignored = new HashSet<>();
-
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--chain",
@@ -112,13 +106,12 @@ final class BridgeOptions {
   private void ignoreOrRefuse(Path file, ChainFile second) throws IOException {
     String problem = file + " describes a second deployment on chain " + second.id();
     String remedy = ": name one file for each chain with --chain";
-    CommandLine command = spec.commandLine();
-    if (!TAKES_FIRST.matcher(command.getCommandSpec().qualifiedName()).matches()) {
+
+    if (!TAKES_FIRST.matcher(command().getCommandSpec().qualifiedName()).matches()) {
       throw new IOException(problem + remedy);
     }
     if (ignored.add(file)) {
-      command.getErr().println("warning: " + problem + ", and is ignored" + remedy);
-      command.getErr().flush();
+      warn(problem + ", and is ignored" + remedy);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.config.Amounts;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.text.TextTable;
@@ -19,7 +20,7 @@ final class CandidateTable {
       table.row(
           List.of(
               candidate.key().toHex(),
-              TransactionOptions.coins(candidate.stake()),
+              Amounts.rounded(candidate.stake()),
               candidate.isLeftOut() ? "left out" : share(candidate.stake(), epoch.total()),
               candidate.endpoint().map(Endpoint::toString).orElse("not readable")));
     }

@@ -33,13 +33,17 @@ final class ChainEnds implements AutoCloseable {
     return chain;
   }
 
+  ChainEnd open(ChainFile file) throws IOException {
+    ChainClient chain = connect(file);
+    clients.add(chain);
+    return new ChainEnd(file, chain, Wallet.open(chain, key));
+  }
+
   /** The ends, in the order of the files. */
   List<ChainEnd> open(List<ChainFile> files) throws IOException {
     List<ChainEnd> ends = new ArrayList<>();
     for (ChainFile file : files) {
-      ChainClient chain = connect(file);
-      clients.add(chain);
-      ends.add(new ChainEnd(file, chain, Wallet.open(chain, key)));
+      ends.add(open(file));
     }
     return ends;
   }

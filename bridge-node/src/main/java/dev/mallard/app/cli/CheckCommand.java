@@ -4,19 +4,12 @@ import dev.mallard.chain.Mistake;
 import dev.mallard.config.ConfigReading;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.store.FolderPrivacy;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.io.PrintWriter;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code mallard check}: says everything that is wrong with a configuration before a node runs on
@@ -33,11 +26,8 @@ import picocli.CommandLine.Spec;
       "Exit codes: 0 no check failed, 1 something that --live tried failed, 2 wrong arguments,",
       "78 errors in the configuration."
     })
-public final class CheckCommand implements Callable<Integer> {
+public final class CheckCommand extends BaseCommand {
   private final NodeParts parts;
-  private final Map<String, String> environment;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Mixin private ConfigOptions options = new ConfigOptions();
 
@@ -51,35 +41,34 @@ public final class CheckCommand implements Callable<Integer> {
 
   /**
    * @param parts opens what a live check tries
-   * @param environment of the process
    */
-  public CheckCommand(NodeParts parts, Map<String, String> environment) {
+  public CheckCommand(NodeParts parts) {
     this.parts = parts;
-    this.environment = Map.copyOf(environment);
   }
+
+  record Report(
+      boolean ok,
+      String config,
+      List<Mistake> errors,
+      List<String> warnings,
+      List<CheckRow> checks) {}
 
   @Override
   public Integer call() throws InterruptedException {
-    ConfigReading reading = withFolderWarning(options.read(environment));
-    Optional<NodeConfig> config = options.report(reading, spec.commandLine().getErr());
+    ConfigReading reading = withFolderWarning(options.read());
+    Optional<NodeConfig> config = options.report(reading);
     List<CheckRow> rows = List.of();
     int code = ExitCode.CONFIG;
     if (config.isPresent()) {
-      json.text().println("ok    configuration: " + options.file());
-      rows = isLive ? new LiveCheck(config.get(), parts, System::currentTimeMillis).run() : rows;
-      code = isLive ? show(rows, json.text()) : ExitCode.OK;
+      json.printText("ok    configuration: " + options.file());
+      rows = isLive ? new LiveCheck(config.get(), parts).run() : rows;
+      code = isLive ? show(rows) : ExitCode.OK;
     }
     List<Mistake> errors =
         reading instanceof ConfigReading.Unsound unsound ? unsound.mistakes() : List.of();
     List<String> warnings =
         reading instanceof ConfigReading.Sound sound ? sound.warnings() : List.of();
-    json.print(
-        new JsonObject()
-            .put("ok", code == ExitCode.OK)
-            .put("config", options.file().toString())
-            .put("errors", JsonOption.array(errors, CheckCommand::describe))
-            .put("warnings", new JsonArray(warnings))
-            .put("checks", JsonOption.array(rows, CheckCommand::describe)));
+    json.print(new Report(code == ExitCode.OK, options.file().toString(), errors, warnings, rows));
     return code;
   }
 
@@ -92,38 +81,27 @@ public final class CheckCommand implements Callable<Integer> {
         config, Stream.concat(warnings.stream(), folder.stream()).toList());
   }
 
-  private static JsonObject describe(Mistake error) {
-    return new JsonObject()
-        .put("key", error.key())
-        .put("value", error.value())
-        .put("remedy", error.remedy());
-  }
-
-  private static JsonObject describe(CheckRow row) {
-    JsonObject check =
-        new JsonObject()
-            .put("name", row.part())
-            .put("result", row.isWarning() ? "warning" : row.ok() ? "ok" : "failure")
-            .put("detail", row.detail());
-    return row.remedy().isEmpty() ? check : check.put("remedy", row.remedy());
-  }
-
-  private static int show(List<CheckRow> rows, PrintWriter out) {
+  private int show(List<CheckRow> rows) {
     for (CheckRow row : rows) {
-      String mark = row.isWarning() ? "WARN  " : row.ok() ? "ok    " : "FAIL  ";
-      out.println(mark + row.part() + ": " + row.detail());
-      if (!row.ok() || row.isWarning()) {
-        out.println("      -> " + row.remedy());
+      String mark =
+          switch (row.result()) {
+            case OK -> "ok    ";
+            case WARNING -> "WARN  ";
+            case FAILURE -> "FAIL  ";
+          };
+      json.printText(mark + row.name() + ": " + row.detail());
+      if (row.result() != CheckRow.Result.OK) {
+        json.printText("      -> " + row.remedy());
       }
     }
-    long failed = rows.stream().filter(row -> !row.ok()).count();
-    long warned = rows.stream().filter(CheckRow::isWarning).count();
+    long failed = rows.stream().filter(row -> row.result() == CheckRow.Result.FAILURE).count();
+    long warned = rows.stream().filter(row -> row.result() == CheckRow.Result.WARNING).count();
     if (failed > 0) {
-      out.println(failed + " of " + (rows.size() + 1) + " checks failed.");
+      json.printText(failed + " of " + (rows.size() + 1) + " checks failed.");
     } else if (warned > 0) {
-      out.println("No check failed, but see the " + (warned == 1 ? "warning." : "warnings."));
+      json.printText("No check failed, but see the " + (warned == 1 ? "warning." : "warnings."));
     } else {
-      out.println("All is well.");
+      json.printText("All is well.");
     }
     return failed == 0 ? ExitCode.OK : ExitCode.FAILED;
   }

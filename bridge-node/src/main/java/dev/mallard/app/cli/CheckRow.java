@@ -1,27 +1,42 @@
 package dev.mallard.app.cli;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.io.IOException;
+
 /**
- * One thing that was tried.
+ * One thing that was tried, also as {@code check --json} shows it.
  *
- * @param part what was tried
+ * @param name what was tried
  * @param detail what came of it
- * @param remedy what to do; empty when ok, unless it is a warning
+ * @param remedy what to do; empty when ok
  */
-record CheckRow(String part, boolean ok, String detail, String remedy) {
-  static CheckRow ok(String part, String detail) {
-    return new CheckRow(part, true, detail, "");
+record CheckRow(
+    String name,
+    Result result,
+    String detail,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String remedy) {
+
+  /** A warning does not fail the check. */
+  enum Result {
+    OK,
+    WARNING,
+    FAILURE
   }
 
-  /** Does not fail the check. */
-  static CheckRow warning(String part, String detail, String remedy) {
-    return new CheckRow(part, true, detail, remedy);
+  static CheckRow ok(String name, String detail) {
+    return new CheckRow(name, Result.OK, detail, "");
   }
 
-  boolean isWarning() {
-    return ok && !remedy.isEmpty();
+  /** Without a remedy it is ok. */
+  static CheckRow warning(String name, String detail, String remedy) {
+    return new CheckRow(name, remedy.isEmpty() ? Result.OK : Result.WARNING, detail, remedy);
   }
 
-  static CheckRow fail(String part, String detail, String remedy) {
-    return new CheckRow(part, false, detail, remedy);
+  static CheckRow fail(String name, String detail, String remedy) {
+    return new CheckRow(name, Result.FAILURE, detail, remedy);
+  }
+
+  static CheckRow fail(String name, IOException cause, String remedy) {
+    return fail(name, String.valueOf(cause.getMessage()), remedy);
   }
 }

@@ -7,16 +7,12 @@ import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.transfer.Claimable;
 import dev.mallard.evm.transfer.Claimables;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard claim}: collects what cancelled and delayed payouts owe to holders. */
 @Command(
@@ -25,10 +21,7 @@ import picocli.CommandLine.Spec;
       "Claim refunds for cancelled payouts, and release delayed payouts that are ready.",
       "Any account may pay the gas; tokens go only to the transfer's own accounts."
     })
-public final class ClaimCommand implements Callable<Integer> {
-  private final Terminal terminal;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class ClaimCommand extends BaseCommand {
 
   @Parameters(
       paramLabel = "ID",
@@ -40,55 +33,42 @@ public final class ClaimCommand implements Callable<Integer> {
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
-  /**
-   * @param terminal who is asked
-   */
-  public ClaimCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
-
   @Override
   public Integer call() throws IOException {
-    Optional<MessageId> id = Optional.ofNullable(text).map(typed -> MessageCommand.id(typed, spec));
-    PrintWriter out = spec.commandLine().getOut();
+    Optional<MessageId> id = Optional.ofNullable(text).map(this::messageId);
     List<ChainFile> files = id.isPresent() ? bridge.of(id.get()) : bridge.chains();
-    try (ChainEnds chains = new ChainEnds(options.open(terminal, bridge.user()))) {
+    try (ChainEnds chains = new ChainEnds(options.open(bridge.user()))) {
       List<ChainEnd> ends = chains.open(files);
       List<Claimable> found =
           id.isPresent()
               ? Claimables.of(id.get(), ends.getFirst(), ends.getLast())
               : Claimables.all(ends);
       if (found.isEmpty()) {
-        out.println("There is no open claim and no delayed payout.");
+        println("There is no open claim and no delayed payout.");
         for (MessageId last : Claimables.inFlight(ends)) {
-          out.println("Entries in flight may still bring one:  mallard deliver " + last);
+          println("Entries in flight may still bring one:  mallard deliver " + last);
         }
       }
-      return collect(found, out);
-    } finally {
-      out.flush();
+      return collect(found);
     }
   }
 
   /** One that fails does not keep the others from their holders. */
-  private int collect(List<Claimable> found, PrintWriter out) throws IOException {
+  private int collect(List<Claimable> found) throws IOException {
     int code = ExitCode.OK;
     for (Claimable owed : found) {
       switch (owed) {
-        case Claimable.Left left -> out.println(left.why());
+        case Claimable.Left left -> println(left.why());
         case Claimable.Due due -> {
           try {
-            if (options.carryOut(List.of(due.work()), terminal, out)
-                == TransactionOptions.End.REFUSED) {
+            if (options.carryOut(due.work()) == TransactionOptions.End.REFUSED) {
               code = ExitCode.FAILED;
             }
-            due.next().get().forEach(out::println);
+            due.next().get().forEach(this::println);
           } catch (UnconfirmedException pending) {
             throw pending;
           } catch (IOException failure) {
-            out.flush();
-            spec.commandLine().getErr().println("mallard: " + failure.getMessage());
-            spec.commandLine().getErr().flush();
+            err().println("mallard: " + failure.getMessage());
             code = ExitCode.FAILED;
           }
         }

@@ -5,7 +5,6 @@ import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.client.ChainFiles;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +13,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options by which a command finds its configuration. */
-final class ConfigOptions {
+final class ConfigOptions extends CommandSupport {
   @Option(
       names = "--config",
       paramLabel = "FILE",
@@ -35,13 +34,13 @@ final class ConfigOptions {
   }
 
   /** Empty after all mistakes were printed. */
-  Optional<NodeConfig> read(Map<String, String> environment, PrintWriter err) {
-    return report(read(environment), err);
+  Optional<NodeConfig> load() {
+    return report(read());
   }
 
   /** With the chain files that it names. */
-  ConfigReading read(Map<String, String> environment) {
-    ConfigReading reading = ConfigFile.read(file, environment, flags);
+  ConfigReading read() {
+    ConfigReading reading = ConfigFile.read(file, System.getenv(), flags);
     List<Mistake> mistakes =
         reading instanceof ConfigReading.Sound sound
             ? ChainFiles.mistakes(sound.config())
@@ -50,27 +49,25 @@ final class ConfigOptions {
   }
 
   /** Prints its warnings or its mistakes; empty if it has mistakes. */
-  Optional<NodeConfig> report(ConfigReading reading, PrintWriter err) {
+  Optional<NodeConfig> report(ConfigReading reading) {
     return switch (reading) {
       case ConfigReading.Sound sound -> {
-        sound.warnings().forEach(warning -> err.println("warning: " + warning));
-        err.flush();
+        sound.warnings().forEach(this::warn);
         yield Optional.of(sound.config());
       }
       case ConfigReading.Unsound unsound -> {
-        print(unsound.mistakes(), err);
+        print(unsound.mistakes());
         yield Optional.empty();
       }
     };
   }
 
-  private void print(List<Mistake> mistakes, PrintWriter err) {
+  private void print(List<Mistake> mistakes) {
     String count = mistakes.size() == 1 ? "1 error" : mistakes.size() + " errors";
-    err.println(file + ": " + count);
+    err().println(file + ": " + count);
     for (Mistake mistake : mistakes) {
-      err.println("  " + mistake.key() + " = " + mistake.value());
-      err.println("    -> " + mistake.remedy());
+      err().println("  " + mistake.key() + " = " + mistake.value());
+      err().println("    -> " + mistake.remedy());
     }
-    err.flush();
   }
 }

@@ -21,7 +21,6 @@ import dev.mallard.setup.LedgerFile;
 import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -31,16 +30,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard connect}: makes two chains take each other up. */
 @Command(
@@ -54,16 +49,12 @@ import picocli.CommandLine.Spec;
       "Every step is irreversible, and is verified against both chains first.",
       "Each chain's administrator does its part. If that isn't one account, run this with each key in turn until it says that the chains are connected, always with the chains in the same order."
     })
-public final class ConnectCommand implements Callable<Integer> {
+public final class ConnectCommand extends BaseCommand {
   /** Ethereum finalizes in 13 to 19 minutes. */
   private static final Duration FINALITY_TIMEOUT = Duration.ofMinutes(45);
 
   /** Three stages, and two more turns where version 1 contracts open a stream late. */
   private static final int ROUNDS_MAX = 5;
-
-  private final Terminal terminal;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
       arity = "2",
@@ -106,54 +97,40 @@ public final class ConnectCommand implements Callable<Integer> {
 
   @Mixin private TransactionOptions options = new TransactionOptions();
 
-  /**
-   * @param terminal who is asked
-   */
-  public ConnectCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
-
   @Override
   public Integer call() throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
-    if (coinValue.signum() <= 0) {
-      throw new ParameterException(
-          spec.commandLine(), "--coin-value " + coinValue + " is not above 0");
-    }
-    Arguments typed = new Arguments(spec);
-    typed.require(
+    require(coinValue.signum() > 0, "--coin-value " + coinValue + " is not above 0");
+    require(
         weiPerGas == null || weiPerGas.signum() >= 0,
         "--wei-per-gas " + weiPerGas + " is negative");
     Set<BridgeAddress> leftOut = Set.copyOf(leaveOut);
     for (List<Path> pair : List.of(files, files.reversed())) {
       Optional<LedgerFile> ledger = LedgerFile.read(pair.getLast());
       if (ledger.isPresent()) {
-        typed.warnOfUnused("for a ledger, which has no native token", "--coin-value");
-        return connect(ChainFile.read(pair.getFirst()), ledger.get(), leftOut, out);
+        warnOfUnused("for a ledger, which has no native token", "--coin-value");
+        return connect(ChainFile.read(pair.getFirst()), ledger.get(), leftOut);
       }
     }
     ChainFile left = ChainFile.read(files.getFirst());
     ChainFile right = ChainFile.read(files.getLast());
-    BridgeKey key = options.open(terminal);
+    BridgeKey key = options.open();
     try (ChainClient leftChain = ChainClient.connect(left);
         ChainClient rightChain = ChainClient.connect(right)) {
-      Preflight.require(leftChain, out);
-      Preflight.require(rightChain, out);
+      Preflight.require(leftChain, out());
+      Preflight.require(rightChain, out());
       return connect(
           new ChainEnd(left, leftChain, Wallet.open(leftChain, key)),
           new ChainEnd(right, rightChain, Wallet.open(rightChain, key)),
-          leftOut,
-          out);
+          leftOut);
     }
   }
 
   /** The half of the chain with contracts; the ledger's owner does the other one. */
-  private int connect(
-      ChainFile file, LedgerFile ledger, Set<BridgeAddress> leftOut, PrintWriter out)
+  private int connect(ChainFile file, LedgerFile ledger, Set<BridgeAddress> leftOut)
       throws IOException {
     try (ChainClient chain = ChainClient.connect(file)) {
-      Preflight.require(chain, out);
-      ChainEnd here = new ChainEnd(file, chain, Wallet.open(chain, options.open(terminal)));
+      Preflight.require(chain, out());
+      ChainEnd here = new ChainEnd(file, chain, Wallet.open(chain, options.open()));
       ConnectionComparison.requireNoError(DeploymentCheck.run(here));
       if (!here.isAdmin()) {
         throw new IOException(
@@ -164,33 +141,31 @@ public final class ConnectCommand implements Callable<Integer> {
                 + ": give the key that deployed the contracts, or see `mallard council`");
       }
       ChainCapacity.requireConnectable(here, ledger.id(), ledger.validators().table().size());
-      out.println(
+      println(
           "Chain "
               + ledger.id()
               + " pays no fees: this chain's validators pay the gas of all that it sends.");
-      TransactionOptions.End end =
-          options.carryOut(activations(List.of(here), leftOut, out), terminal, out);
-      if (end == TransactionOptions.End.DONE) {
-        awaitEpochs(List.of(here), out);
+      TransactionOptions.End end = options.carryOut(activations(List.of(here), leftOut));
+      if (end.isDone()) {
+        awaitEpochs(List.of(here));
         TransactionPlan work =
             new ChainConnection(here, ledger.id())
                 .work(ledger.validators(), weiPerGas == null ? chain.feePerGas() : weiPerGas);
-        end = options.carryOut(List.of(work), terminal, out);
+        end = options.carryOut(work);
       }
-      if (end == TransactionOptions.End.DONE && isHandedOver) {
-        end = options.carryOut(List.of(CouncilClient.handOver(here)), terminal, out);
+      if (end.isDone() && isHandedOver) {
+        end = options.carryOut(CouncilClient.handOver(here));
       }
-      if (end == TransactionOptions.End.DONE) {
-        out.println(
+      if (end.isDone()) {
+        println(
             "Next: its owner runs `mallard ledger connect`. Each validator here needs this in node.toml:");
-        out.println(NodeFolder.remoteOf(ledger.id(), ledger.contacts()));
+        println(NodeFolder.remoteOf(ledger.id(), ledger.contacts()));
       }
-      out.flush();
       return end.exitCode();
     }
   }
 
-  private int connect(ChainEnd left, ChainEnd right, Set<BridgeAddress> leftOut, PrintWriter out)
+  private int connect(ChainEnd left, ChainEnd right, Set<BridgeAddress> leftOut)
       throws IOException {
     ConnectionComparison.requireNoError(ConnectionComparison.compare(left, right));
     List<ChainEnd> mine = new ArrayList<>();
@@ -212,22 +187,21 @@ public final class ConnectCommand implements Callable<Integer> {
     for (Turn turn : turns) {
       turn.connection()
           .checkTokens(turn.there())
-          .ifPresent(warning -> out.println("Warning: " + warning + "."));
+          .ifPresent(warning -> println("Warning: " + warning + "."));
     }
-    TransactionOptions.End end = options.carryOut(activations(mine, leftOut, out), terminal, out);
-    if (end == TransactionOptions.End.DONE && !(left.hasEpoch() && right.hasEpoch())) {
+    TransactionOptions.End end = options.carryOut(activations(mine, leftOut));
+    if (end.isDone() && !(left.hasEpoch() && right.hasEpoch())) {
       // Opening now saves the administrators a turn.
       Turn only = turns.getFirst();
-      end = options.carryOut(List.of(only.connection().opening(only.there())), terminal, out);
+      end = options.carryOut(only.connection().opening(only.there()));
     }
-    if (end == TransactionOptions.End.DONE) {
-      awaitEpochs(List.of(left, right), out);
-      end = advance(turns, left, right, out);
+    if (end.isDone()) {
+      awaitEpochs(List.of(left, right));
+      end = advance(turns, left, right);
     }
-    if (end == TransactionOptions.End.DONE) {
-      end = finish(turns, out);
+    if (end.isDone()) {
+      end = finish(turns);
     }
-    out.flush();
     return end.exitCode();
   }
 
@@ -239,8 +213,8 @@ public final class ConnectCommand implements Callable<Integer> {
   }
 
   /** Does every stage that does not wait for another administrator. */
-  private TransactionOptions.End advance(
-      List<Turn> turns, ChainEnd left, ChainEnd right, PrintWriter out) throws IOException {
+  private TransactionOptions.End advance(List<Turn> turns, ChainEnd left, ChainEnd right)
+      throws IOException {
     MessagePrice price =
         weiPerGas == null
             ? MessagePrice.now(left.chain(), right.chain(), coinValue)
@@ -256,28 +230,28 @@ public final class ConnectCommand implements Callable<Integer> {
     for (int round = 0; round < ROUNDS_MAX; round++) {
       List<TransactionPlan> works = new ArrayList<>();
       for (Turn turn : turns) {
-        awaitOpening(turn, out);
+        awaitOpening(turn);
         works.add(turn.connection().work(turn.there(), wei.apply(turn)));
       }
       List<Step> steps = works.stream().flatMap(work -> work.steps().stream()).toList();
-      TransactionOptions.End end = options.carryOut(works, terminal, out);
+      TransactionOptions.End end = options.carryOut(works);
       if (end == TransactionOptions.End.ONLY_SHOWN) {
         last.removeIf(line -> steps.stream().anyMatch(step -> line.endsWith(step.what())));
         if (!last.isEmpty()) {
-          out.println("Later, once each chain has the other's validator set:");
-          last.forEach(out::println);
+          println("Later, once each chain has the other's validator set:");
+          last.forEach(this::println);
         }
       }
-      if (end != TransactionOptions.End.DONE || steps.isEmpty()) {
+      if (!end.isDone() || steps.isEmpty()) {
         return end;
       }
     }
     return TransactionOptions.End.DONE;
   }
 
-  private static void awaitOpening(Turn turn, PrintWriter out) throws IOException {
+  private void awaitOpening(Turn turn) throws IOException {
     TimedWait wait =
-        new TimedWait(FINALITY_TIMEOUT, TransactionOptions.progress(out), InstantSource.system());
+        new TimedWait(FINALITY_TIMEOUT, TransactionOptions.progress(out()), InstantSource.system());
     String stream = "the stream of chain " + turn.there().file().id();
     while (turn.connection().waitsForFinality(turn.there())) {
       if (!wait.pause("waiting until " + stream + " is open in a final block")) {
@@ -290,7 +264,7 @@ public final class ConnectCommand implements Callable<Integer> {
   }
 
   /** Hands over only what is connected: afterwards this account could not finish it. */
-  private TransactionOptions.End finish(List<Turn> turns, PrintWriter out) throws IOException {
+  private TransactionOptions.End finish(List<Turn> turns) throws IOException {
     ChainEnd mine = turns.getFirst().here();
     ChainEnd other = turns.getFirst().there();
     List<Finding> findings = ConnectionComparison.compare(mine, other);
@@ -301,14 +275,14 @@ public final class ConnectCommand implements Callable<Integer> {
     for (Finding finding : findings) {
       if (finding.severity() == Severity.WARNING
           && !finding.remedy().equals(ConnectionComparison.CONNECT)) {
-        out.println("Warning: " + finding.part() + ": " + finding.detail() + ".");
+        println("Warning: " + finding.part() + ": " + finding.detail() + ".");
       }
     }
     if (!isDone && turns.size() == 2) {
       throw new IOException(
           "the chains are not connected: resolve the warnings above, then repeat this command");
     }
-    if (isDone && !new GatewayLinking(mine, other, options, terminal, out).afterConnect()) {
+    if (isDone && !new GatewayLinking(mine, other, options).afterConnect()) {
       return TransactionOptions.End.REFUSED;
     }
     if (isDone && isHandedOver) {
@@ -316,16 +290,16 @@ public final class ConnectCommand implements Callable<Integer> {
       for (Turn turn : turns) {
         handOvers.add(CouncilClient.handOver(turn.here()));
       }
-      TransactionOptions.End end = options.carryOut(handOvers, terminal, out);
-      if (end != TransactionOptions.End.DONE) {
+      TransactionOptions.End end = options.carryOut(handOvers);
+      if (!end.isDone()) {
         return end;
       }
     }
     boolean isComplete =
         findings.stream().noneMatch(finding -> finding.severity() == Severity.INCOMPLETE);
-    tellNext(mine, other, isDone, isDone && isMadeThere && isComplete, out);
+    tellNext(mine, other, isDone, isDone && isMadeThere && isComplete);
     if (!isHandedOver || !isDone) {
-      out.println(
+      println(
           "Your key still administers "
               + (turns.size() == 1 ? "it" : "them")
               + " alone: once all chains are connected, run this again with --hand-over.");
@@ -333,15 +307,15 @@ public final class ConnectCommand implements Callable<Integer> {
     return TransactionOptions.End.DONE;
   }
 
-  private static List<TransactionPlan> activations(
-      List<ChainEnd> mine, Set<BridgeAddress> leftOut, PrintWriter out) throws IOException {
+  private List<TransactionPlan> activations(List<ChainEnd> mine, Set<BridgeAddress> leftOut)
+      throws IOException {
     FirstEpoch.checkLeftOut(mine, leftOut);
     List<TransactionPlan> activations = new ArrayList<>();
     for (ChainEnd end : mine) {
       FirstEpoch epoch = FirstEpoch.look(end, leftOut);
       if (!epoch.candidates().isEmpty()) {
-        out.println("Who has registered on chain " + epoch.chain() + ":");
-        CandidateTable.lines(epoch).forEach(line -> out.println("  " + line));
+        println("Who has registered on chain " + epoch.chain() + ":");
+        CandidateTable.lines(epoch).forEach(line -> println("  " + line));
       }
       activations.add(epoch.work());
     }
@@ -349,7 +323,7 @@ public final class ConnectCommand implements Callable<Integer> {
   }
 
   /** A chain is taken up as it stands in a final block. */
-  private static void awaitEpochs(List<ChainEnd> ends, PrintWriter out) throws IOException {
+  private void awaitEpochs(List<ChainEnd> ends) throws IOException {
     for (ChainEnd end : ends) {
       if (!end.hasEpoch()) {
         throw new IOException(
@@ -358,28 +332,26 @@ public final class ConnectCommand implements Callable<Integer> {
                 + " has no epoch yet: its administrator begins it with this command, then run it again");
       }
       if (!end.hasFinalEpoch()) {
-        out.println("Waiting until the first epoch of chain " + end.file().id() + " is final …");
-        out.flush();
+        println("Waiting until the first epoch of chain " + end.file().id() + " is final …");
         end.awaitFinalEpoch(
             new TimedWait(
-                FINALITY_TIMEOUT, TransactionOptions.progress(out), InstantSource.system()));
+                FINALITY_TIMEOUT, TransactionOptions.progress(out()), InstantSource.system()));
       }
     }
   }
 
-  private static void tellNext(
-      ChainEnd mine, ChainEnd other, boolean isMadeHere, boolean isConnected, PrintWriter out) {
+  private void tellNext(ChainEnd mine, ChainEnd other, boolean isMadeHere, boolean isConnected) {
     if (isConnected) {
-      out.println("The chains are connected. Next, at each validator: mallard check --live");
+      println("The chains are connected. Next, at each validator: mallard check --live");
     } else if (!isMadeHere) {
-      out.println(
+      println(
           "Chain "
               + mine.file().id()
               + " waits for chain "
               + other.file().id()
               + ". Next: the administrator there runs this command, then you run it again.");
     } else {
-      out.println(
+      println(
           "Chain "
               + mine.file().id()
               + " has registered the other chain. Next: the administrator there runs this command too.");

@@ -11,6 +11,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -20,113 +21,91 @@ import picocli.CommandLine.TypeConversionException;
 final class Converters {
   private Converters() {}
 
-  /** Turns a reader's IllegalArgumentException into picocli's one sentence. */
-  abstract static class Reader<T> implements ITypeConverter<T> {
-    abstract T read(String text);
-
-    /** What stands before the cause. */
-    String verdict(String text) {
-      return "'" + text + "': ";
-    }
-
-    @Override
-    public final T convert(String text) {
-      try {
-        return read(text);
-      } catch (IllegalArgumentException wrong) {
-        throw new TypeConversionException(verdict(text) + wrong.getMessage());
-      }
+  /**
+   * Turns a reader's IllegalArgumentException into picocli's one sentence.
+   *
+   * @param verdict what stands before the cause
+   */
+  private static <T> T read(String text, Function<String, T> reader, String verdict) {
+    try {
+      return reader.apply(text);
+    } catch (IllegalArgumentException wrong) {
+      throw new TypeConversionException(verdict + wrong.getMessage());
     }
   }
 
-  /** An account or a contract. */
-  static final class Address extends Reader<BridgeAddress> {
-    @Override
-    BridgeAddress read(String text) {
-      return Eip55.parse(text);
-    }
+  private static <T> T read(String text, Function<String, T> reader) {
+    return read(text, reader, "'" + text + "': ");
+  }
 
+  /** An account or a contract. */
+  static final class Address implements ITypeConverter<BridgeAddress> {
     @Override
-    String verdict(String text) {
-      return "'" + text + "' is no address: ";
+    public BridgeAddress convert(String text) {
+      return read(text, Eip55::parse, "'" + text + "' is no address: ");
     }
   }
 
   /** A decimal number that is no amount of a token. */
-  static final class Decimal extends Reader<BigDecimal> {
+  static final class Decimal implements ITypeConverter<BigDecimal> {
     @Override
-    BigDecimal read(String text) {
-      return Amounts.parse(text);
+    public BigDecimal convert(String text) {
+      return read(text, Amounts::parse);
     }
   }
 
   /** An amount of the native token. */
-  static final class Coins extends Reader<BigDecimal> {
+  static final class Coins implements ITypeConverter<BigDecimal> {
     @Override
-    BigDecimal read(String text) {
-      BigDecimal amount = Amounts.parse(text);
-      BigInteger _ = Amounts.units(amount, Amounts.NATIVE_DECIMALS);
-      return amount;
+    public BigDecimal convert(String text) {
+      BigInteger _ = read(text, amount -> Amounts.toWei(Amounts.parse(amount)));
+      return Amounts.parse(text);
     }
   }
 
   /** An HTTP URL, which no error repeats. */
-  static final class Url extends Reader<URI> {
+  static final class Url implements ITypeConverter<URI> {
     @Override
-    URI read(String text) {
-      return Urls.parse(text, Urls.HTTP);
-    }
-
-    @Override
-    String verdict(String text) {
-      return "it takes a URL like http://host:8545, but ";
+    public URI convert(String text) {
+      String verdict = "it takes a URL like http://host:8545, but ";
+      return read(text, url -> Urls.parse(url, Urls.HTTP), verdict);
     }
   }
 
   /** An HTTP URL without credentials. */
-  static final class PublicUrl extends Reader<URI> {
+  static final class PublicUrl implements ITypeConverter<URI> {
     @Override
-    URI read(String text) {
-      return ChainListing.parseUrl(text);
-    }
-
-    @Override
-    String verdict(String text) {
-      return "";
+    public URI convert(String text) {
+      return read(text, ChainListing::parseUrl, "");
     }
   }
 
   /** The name of a chain or a token. */
-  static final class Name extends Reader<String> {
+  static final class Name implements ITypeConverter<String> {
     @Override
-    String read(String text) {
-      return ChainListing.parseName(text);
+    public String convert(String text) {
+      return read(text, ChainListing::parseName);
     }
   }
 
   /** A token's symbol. */
-  static final class Symbol extends Reader<String> {
+  static final class Symbol implements ITypeConverter<String> {
     @Override
-    String read(String text) {
-      return ChainListing.parseSymbol(text);
+    public String convert(String text) {
+      return read(text, ChainListing::parseSymbol);
     }
   }
 
   /** The name of a file with a secret, where other tools take the secret itself. */
-  static final class SecretPath extends Reader<Path> {
+  static final class SecretPath implements ITypeConverter<Path> {
     @Override
-    Path read(String text) {
-      Path file = Path.of(text);
+    public Path convert(String text) {
+      Path file = read(text, Path::of, "");
       if (PrivateKeys.isLikeOne(text) && Files.notExists(file)) {
-        throw new IllegalArgumentException(
+        throw new TypeConversionException(
             "it takes a file, and this looks like a private key; see `mallard key import`, and clear your shell's history");
       }
       return file;
-    }
-
-    @Override
-    String verdict(String text) {
-      return "";
     }
   }
 }

@@ -5,27 +5,21 @@ import dev.mallard.evm.admin.AdminCalls;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.CouncilClient.Proposal;
-import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.text.TextTable;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard council}: what a chain's validators decide together. */
 @Command(
@@ -41,14 +35,7 @@ import picocli.CommandLine.Spec;
       "shortest epoch, and is carried out with the next `approve`. A validator who disagrees",
       "meanwhile may stop it."
     })
-public final class CouncilCommand implements Runnable {
-  private final Terminal terminal;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  private CouncilCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
+public final class CouncilCommand extends CommandGroup {
 
   /** Which chain's council it is. */
   static final class At {
@@ -74,20 +61,6 @@ public final class CouncilCommand implements Runnable {
     }
   }
 
-  /**
-   * The command with its subcommands.
-   *
-   * @param terminal who is asked
-   */
-  public static CommandLine commandLine(Terminal terminal) {
-    return new CommandLine(new CouncilCommand(terminal));
-  }
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
-
   @Command(
       name = "show",
       description = "List proposals and the calls that can be proposed.",
@@ -101,20 +74,19 @@ public final class CouncilCommand implements Runnable {
       @Mixin At at,
       @Mixin JsonOption json)
       throws IOException {
-    PrintWriter out = json.text();
     ChainFile file = at.chain();
-    try (ChainClient chain = ChainClient.connect(file)) {
-      CouncilClient desk = CouncilClient.open(new DeployedChain(file, chain));
+    try (DeployedChain chain = DeployedChain.connect(file)) {
+      CouncilClient desk = CouncilClient.open(chain);
       if (id != null) {
         Proposal proposal = desk.proposal(id);
         Map<String, BigDecimal> approvers = desk.agreeing(id);
-        show(proposal, approvers, out);
+        show(proposal, approvers, json);
         json.print(CouncilJson.of(file, proposal, approvers));
         return ExitCode.OK;
       }
       List<Proposal> proposals = desk.proposals();
       if (proposals.isEmpty()) {
-        out.println("Nothing was proposed to the council of chain " + file.id() + ".");
+        json.printText("Nothing was proposed to the council of chain " + file.id() + ".");
       } else {
         TextTable table = new TextTable(List.of("no", "what", "agreed", "needed", "state"));
         for (Proposal proposal : proposals) {
@@ -126,24 +98,24 @@ public final class CouncilCommand implements Runnable {
                   proposal.needed() + " %",
                   state(proposal)));
         }
-        table.lines().forEach(out::println);
+        table.lines().forEach(json::printText);
       }
-      out.println();
-      out.println("What can be proposed:");
-      ContractsVersion version = new DeployedChain(file, chain).version();
+      json.printText("");
+      json.printText("What can be proposed:");
+      ContractsVersion version = chain.version();
       List<CouncilCall> calls =
           CouncilCall.all().stream().filter(call -> call.refusal(version, true).isEmpty()).toList();
-      calls.forEach(call -> out.println("  " + call.usage() + "\n      " + call.meaning()));
+      calls.forEach(call -> json.printText("  " + call.usage() + "\n      " + call.meaning()));
       json.print(CouncilJson.of(file, proposals, calls));
     }
     return ExitCode.OK;
   }
 
-  private static void show(Proposal proposal, Map<String, BigDecimal> approvers, PrintWriter out) {
-    out.println("Proposal " + proposal.id() + ": " + proposal.text());
-    out.println("  " + state(proposal));
-    out.println("  " + proposal.agreed() + " % agree, " + proposal.needed() + " % are needed:");
-    approvers.forEach((key, percent) -> out.println("    " + key + "  " + percent + " %"));
+  private static void show(Proposal proposal, Map<String, BigDecimal> approvers, JsonOption json) {
+    json.printText("Proposal " + proposal.id() + ": " + proposal.text());
+    json.printText("  " + state(proposal));
+    json.printText("  " + proposal.agreed() + " % agree, " + proposal.needed() + " % are needed:");
+    approvers.forEach((key, percent) -> json.printText("    " + key + "  " + percent + " %"));
   }
 
   private static String state(Proposal proposal) {
@@ -172,7 +144,7 @@ public final class CouncilCommand implements Runnable {
       @Mixin At at,
       @Mixin TransactionOptions options)
       throws IOException {
-    CouncilCall call = named("propose", what);
+    CouncilCall call = named(what);
     return decide(
         at,
         options,
@@ -196,28 +168,21 @@ public final class CouncilCommand implements Runnable {
       @Mixin At at,
       @Mixin TransactionOptions options)
       throws IOException {
-    CouncilCall call = named("call", what);
-    PrintWriter out = spec.commandLine().getOut();
-    ChainFile file = at.chain();
-    try (ChainClient chain = ChainClient.connect(file)) {
-      AdminCalls calls = new AdminCalls(new DeployedChain(file, chain), at::other, this::warn);
+    CouncilCall call = named(what);
+
+    try (DeployedChain chain = DeployedChain.connect(at.chain())) {
+      AdminCalls calls = new AdminCalls(chain, at::other, this::warn);
       String data = calls.encode(call, arguments(what), false);
-      TransactionPlan work = calls.calling(Wallet.open(chain, options.open(terminal)), call, data);
-      return options.carryOut(List.of(work), terminal, out).exitCode();
+      TransactionPlan work = calls.calling(Wallet.open(chain.chain(), options.open()), call, data);
+      return options.carryOut(work).exitCode();
     }
   }
 
-  private void warn(String warning) {
-    spec.commandLine().getErr().println("warning: " + warning);
-    spec.commandLine().getErr().flush();
-  }
-
-  private CouncilCall named(String command, List<String> what) {
+  private CouncilCall named(List<String> what) {
     CouncilCall call =
         CouncilCall.named(what.getFirst())
             .orElseThrow(() ->
-                mistake(
-                    command,
+                usageError(
                     "a council does not decide '"
                         + what.getFirst()
                         + "', but: "
@@ -227,17 +192,13 @@ public final class CouncilCommand implements Runnable {
     try {
       call.check(arguments(what));
     } catch (IllegalArgumentException misfit) {
-      throw mistake(command, String.valueOf(misfit.getMessage()));
+      throw usageError(String.valueOf(misfit.getMessage()));
     }
     return call;
   }
 
   private static List<String> arguments(List<String> what) {
     return what.subList(1, what.size());
-  }
-
-  private ParameterException mistake(String command, String text) {
-    return new ParameterException(spec.subcommands().get(command), text);
   }
 
   @Command(
@@ -280,17 +241,15 @@ public final class CouncilCommand implements Runnable {
   }
 
   private int decide(At at, TransactionOptions options, Act act) throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
-    ChainFile file = at.chain();
-    try (ChainClient chain = ChainClient.connect(file)) {
-      CouncilClient desk = CouncilClient.open(new DeployedChain(file, chain));
-      Wallet wallet = Wallet.open(chain, options.open(terminal));
-      TransactionPlan work = act.work(new DeployedChain(file, chain), desk, wallet);
-      TransactionOptions.End end = options.carryOut(List.of(work), terminal, out);
-      if (end == TransactionOptions.End.DONE) {
-        out.println("See what becomes of it with `mallard council show`.");
+
+    try (DeployedChain chain = DeployedChain.connect(at.chain())) {
+      CouncilClient desk = CouncilClient.open(chain);
+      Wallet wallet = Wallet.open(chain.chain(), options.open());
+      TransactionPlan work = act.work(chain, desk, wallet);
+      TransactionOptions.End end = options.carryOut(work);
+      if (end.isDone()) {
+        println("See what becomes of it with `mallard council show`.");
       }
-      out.flush();
       return end.exitCode();
     }
   }

@@ -1,55 +1,55 @@
 package dev.mallard.app.cli;
 
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.admin.CouncilClient.Proposal;
 import dev.mallard.evm.client.ChainFile;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import dev.mallard.stake.RsmId;
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** A council's proposals for programs. */
-final class CouncilJson {
-  private CouncilJson() {}
+/** A council's proposals as {@code --json} shows them. */
+record CouncilJson(RsmId chain, List<Vote> proposals, List<Call> calls) {
 
-  static JsonObject of(ChainFile chain, List<Proposal> proposals, List<CouncilCall> calls) {
-    return new JsonObject()
-        .put("chain", chain.id().value())
-        .put("proposals", JsonOption.array(proposals, CouncilJson::proposal))
-        .put(
-            "calls",
-            JsonOption.array(
-                calls,
-                call ->
-                    new JsonObject().put("usage", call.usage()).put("meaning", call.meaning())));
+  record Vote(
+      long number,
+      String call,
+      String state,
+      BigDecimal approvedPercent,
+      BigDecimal neededPercent,
+      Optional<Instant> readyAt) {}
+
+  record Call(String usage, String meaning) {}
+
+  /** One proposal. */
+  @JsonPropertyOrder({"chain", "proposal"})
+  record Detail(RsmId chain, @JsonUnwrapped Vote proposal, List<Approver> approvers) {}
+
+  record Approver(String bridgeKey, BigDecimal percent) {}
+
+  static CouncilJson of(ChainFile chain, List<Proposal> proposals, List<CouncilCall> calls) {
+    return new CouncilJson(
+        chain.id(),
+        proposals.stream().map(CouncilJson::vote).toList(),
+        calls.stream().map(call -> new Call(call.usage(), call.meaning())).toList());
   }
 
   /**
-   * One of them.
-   *
    * @param approvers each bridge key's percent of the stake
    */
-  static JsonObject of(ChainFile chain, Proposal proposal, Map<String, BigDecimal> approvers) {
-    JsonArray rows = new JsonArray();
-    approvers.forEach(
-        (key, percent) -> rows.add(new JsonObject().put("bridgeKey", key).put("percent", percent)));
-    return new JsonObject()
-        .put("chain", chain.id().value())
-        .mergeIn(proposal(proposal))
-        .put("approvers", rows);
+  static Detail of(ChainFile chain, Proposal proposal, Map<String, BigDecimal> approvers) {
+    List<Approver> rows = new ArrayList<>();
+    approvers.forEach((key, percent) -> rows.add(new Approver(key, percent)));
+    return new Detail(chain.id(), vote(proposal), rows);
   }
 
-  private static JsonObject proposal(Proposal proposal) {
-    JsonObject json =
-        new JsonObject()
-            .put("number", proposal.id())
-            .put("call", proposal.text())
-            .put("state", state(proposal))
-            .put("approvedPercent", proposal.agreed())
-            .put("neededPercent", proposal.needed());
-    proposal.readyAt().ifPresent(time -> json.put("readyAt", time.toString()));
-    return json;
+  private static Vote vote(Proposal one) {
+    return new Vote(one.id(), one.text(), state(one), one.agreed(), one.needed(), one.readyAt());
   }
 
   private static String state(Proposal proposal) {

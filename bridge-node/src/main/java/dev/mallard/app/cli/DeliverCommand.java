@@ -9,22 +9,16 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.message.MessageTracker;
 import dev.mallard.evm.message.SelfDelivery;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard deliver}: a holder does what the destination's validators leave undone. */
 @Command(
@@ -33,11 +27,7 @@ import picocli.CommandLine.Spec;
       "Deliver a message, and all before it, from your own account, without the destination's validators.",
       "Any node of either chain supplies the certified bundles; the Inbox verifies them."
     })
-public final class DeliverCommand implements Callable<Integer> {
-  private final Terminal terminal;
-  private final Map<String, String> environment;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class DeliverCommand extends BaseCommand {
 
   @Parameters(paramLabel = "ID", description = "SOURCE-DESTINATION-INDEX, as in 31337-31338-7.")
   private String text = "";
@@ -53,26 +43,16 @@ public final class DeliverCommand implements Callable<Integer> {
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
-  /**
-   * @param terminal who is asked
-   * @param environment of the process
-   */
-  public DeliverCommand(Terminal terminal, Map<String, String> environment) {
-    this.terminal = terminal;
-    this.environment = Map.copyOf(environment);
-  }
-
   @Override
   public Integer call() throws IOException {
-    MessageId id = MessageCommand.id(text, spec);
-    PrintWriter out = spec.commandLine().getOut();
+    MessageId id = messageId(text);
     List<ChainFile> chains = bridge.found();
     ChainFile destination = BridgeOptions.named(chains, id.stream().destination());
     Optional<ChainFile> source = ChainFile.find(chains, id.stream().source());
     try (HttpClient http = NodeApi.newHttpClient();
         ChainClient chain = ChainClient.connect(destination)) {
       List<NodeApi> nodes = nodes(http);
-      Wallet payer = Wallet.open(chain, options.open(terminal, bridge.user()));
+      Wallet payer = Wallet.open(chain, options.open(bridge.user()));
       SelfDelivery delivery = new SelfDelivery(new ChainEnd(destination, chain, payer), id, nodes);
       boolean wasDone = delivery.isDone();
       if (!wasDone) {
@@ -82,37 +62,33 @@ public final class DeliverCommand implements Callable<Integer> {
         if (nodes.isEmpty()) {
           throw new IOException("name a node of either chain with --node URL");
         }
-        TransactionOptions.End end = options.carryOut(List.of(delivery.work()), terminal, out);
-        if (end != TransactionOptions.End.DONE) {
+        TransactionOptions.End end = options.carryOut(delivery.work());
+        if (!end.isDone()) {
           return end.exitCode();
         }
       }
       String outcome = source.map(file -> outcome(id, file, destination)).orElse("");
-      out.println(
-          "message " + id + (wasDone ? " was already delivered" : " is delivered") + outcome);
+      println("message " + id + (wasDone ? " was already delivered" : " is delivered") + outcome);
       delivery
           .reply()
           .ifPresent(reply ->
-              out.println(
+              println(
                   "Receipts and refunds travel back by themselves, or with:  mallard deliver "
                       + reply));
-      out.flush();
       return ExitCode.OK;
     }
   }
 
   private List<NodeApi> nodes(HttpClient http) throws IOException {
     if (urls.isEmpty()) {
-      return List.copyOf(configured.nodes(bridge.folder(), environment, http).values());
+      return List.copyOf(configured.nodes(bridge.folder(), http).values());
     }
-    new Arguments(spec).warnOfUnused("with --node", "--config");
+    warnOfUnused("with --node", "--config");
     List<NodeApi> nodes = new ArrayList<>();
     for (URI url : urls) {
-      if (url.getRawQuery() != null || url.getRawUserInfo() != null) {
-        throw new ParameterException(
-            spec.commandLine(),
-            "--node takes a URL without user, password and query: http://HOST:PORT");
-      }
+      require(
+          url.getRawQuery() == null && url.getRawUserInfo() == null,
+          "--node takes a URL without user, password and query: http://HOST:PORT");
       nodes.add(new NodeApi(url.toString().replaceAll("/+$", ""), http));
     }
     return nodes;

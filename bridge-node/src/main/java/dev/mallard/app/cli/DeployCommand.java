@@ -2,14 +2,13 @@ package dev.mallard.app.cli;
 
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.config.Amounts;
 import dev.mallard.config.Urls;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
-import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.PrivateRpcFile;
 import dev.mallard.evm.client.Step;
-import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.DeployedSettings;
@@ -18,7 +17,6 @@ import dev.mallard.evm.deploy.Safeguards;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
@@ -29,15 +27,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard deploy}: brings the contracts onto a chain. */
 @Command(
@@ -49,15 +42,11 @@ import picocli.CommandLine.Spec;
       "The account that pays is the administrator: it names the other chain and sets prices. It can",
       "replace a remote validator set after the notice. Interrupted, the same command goes on where it stopped."
     })
-public final class DeployCommand implements Callable<Integer> {
+public final class DeployCommand extends BaseCommand {
   private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(365);
 
   /** In native tokens: the registry keeps 96 bits of wei. */
   private static final BigDecimal STAKE_MAX = BigDecimal.valueOf(79_000_000_000L);
-
-  private final Terminal terminal;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--rpc",
@@ -156,20 +145,14 @@ public final class DeployCommand implements Callable<Integer> {
     }
   }
 
-  /** As it is written on the command line. */
+  /** Where validators have their stake. */
   private enum Place {
-    BONDS("bonds"),
-    STAKING_MODULE("staking-module");
-
-    private final String word;
-
-    Place(String word) {
-      this.word = word;
-    }
+    BONDS,
+    STAKING_MODULE;
 
     @Override
     public String toString() {
-      return word;
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 
@@ -178,46 +161,33 @@ public final class DeployCommand implements Callable<Integer> {
 
   @Mixin private TransactionOptions options = new TransactionOptions();
 
-  /**
-   * @param terminal who is asked
-   */
-  public DeployCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
-
   @Override
   public Integer call() throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
     RegistryRules rules = rules();
     Safeguards safeguards = safeguards();
     Optional<ChainFile> begun =
         Files.exists(file) ? Optional.of(ChainFile.read(file)) : Optional.empty();
-    ChainProfile overrides =
-        profile.over(begun.map(ChainFile::profile).orElse(ChainProfile.NONE), spec.commandLine());
+    ChainProfile overrides = profile.over(begun.map(ChainFile::profile).orElse(ChainProfile.NONE));
     try (ChainClient chain = ChainClient.connect(rpc, overrides)) {
-      Preflight.require(chain, out);
-      out.println("Profile: " + chain.profile().toToml().strip().replace("\n", ", "));
-      Wallet admin = Wallet.open(chain, options.open(terminal));
-      ChainFile plan = plan(chain, admin, begun, overrides, out);
+      Preflight.require(chain, out());
+      println("Profile: " + chain.profile().toToml().strip().replace("\n", ", "));
+      Wallet admin = Wallet.open(chain, options.open());
+      ChainFile plan = plan(chain, admin, begun, overrides);
+      ChainEnd here = new ChainEnd(plan, chain, admin);
       ContractDeployment deployment =
           new ContractDeployment(
-              new ChainEnd(plan, chain, admin),
-              guardian == null ? admin.address() : guardian.toHex(),
-              rules,
-              safeguards);
-      requireKept(new DeployedSettings(new DeployedChain(plan, chain)), rules);
-      deployment.describePermanent().forEach(line -> out.println("Permanent: " + line + "."));
-      deployment.describeSafeguards().forEach(line -> out.println("Safeguard: " + line + "."));
+              here, guardian == null ? admin.address() : guardian.toHex(), rules, safeguards);
+      requireKept(new DeployedSettings(here), rules);
+      deployment.describePermanent().forEach(line -> println("Permanent: " + line + "."));
+      deployment.describeSafeguards().forEach(line -> println("Safeguard: " + line + "."));
       List<Step> steps = new ArrayList<>(deployment.work().steps());
-      steps.addAll(gateway(new ChainEnd(plan, chain, admin), out));
-      save(plan, begun, out);
-      TransactionPlan work = admin.plan(steps);
-      TransactionOptions.End end = options.carryOut(List.of(work), terminal, out);
-      if (end == TransactionOptions.End.DONE) {
-        out.println("The contracts are on chain " + plan.id() + "; " + file + " says where.");
-        out.println("Next: give " + file + " to the chain's validators, for `mallard init`.");
+      steps.addAll(gateway(here));
+      save(plan, begun);
+      TransactionOptions.End end = options.carryOut(admin.plan(steps));
+      if (end.isDone()) {
+        println("The contracts are on chain " + plan.id() + "; " + file + " says where.");
+        println("Next: give " + file + " to the chain's validators, for `mallard init`.");
       }
-      out.flush();
       return end.exitCode();
     }
   }
@@ -226,56 +196,48 @@ public final class DeployCommand implements Callable<Integer> {
    * Last, because it reads the finished Outbox. The file of a running bridge gets none unasked:
    * earlier releases refuse its key.
    */
-  private List<Step> gateway(ChainEnd end, PrintWriter out) throws IOException {
+  private List<Step> gateway(ChainEnd end) throws IOException {
     ChainClient chain = end.chain();
     Optional<BridgeAddress> named = end.file().gateway();
     if (named.isPresent() && chain.hasCode(named.get().toHex())) {
       return List.of();
     }
     if (chain.hasCode(end.file().registry().toHex()) && end.hasEpoch()) {
-      out.println(
+      println(
           "This bridge has no ERC-7786 gateway; `mallard gateway deploy " + file + "` adds one.");
       return List.of();
     }
-    out.println("Permanent: " + GatewayContract.describePermanent(end) + ".");
+    println("Permanent: " + GatewayContract.describePermanent(end) + ".");
     return List.of(GatewayContract.installation(end, installed -> installed.write(file)));
   }
 
   private Safeguards safeguards() {
-    if (growthDays != null && place == Place.STAKING_MODULE) {
-      throw new ParameterException(spec.commandLine(), "--growth-days is for --stake bonds");
-    }
-    if (stakeFloor.compareTo(STAKE_MAX) > 0) {
-      throw new ParameterException(
-          spec.commandLine(), "--stake-floor " + stakeFloor + " is not between 0 and " + STAKE_MAX);
-    }
+    require(growthDays == null || place == Place.BONDS, "--growth-days is for --stake bonds");
+    require(
+        stakeFloor.compareTo(STAKE_MAX) <= 0,
+        "--stake-floor " + stakeFloor + " is not between 0 and " + STAKE_MAX);
     return new Safeguards(
         days("--notice-days", noticeDays),
-        TransactionOptions.wei(stakeFloor),
+        Amounts.toWei(stakeFloor),
         growthDays == null ? Safeguards.DEFAULT.growth() : days("--growth-days", growthDays),
         admission == Admission.COUNCIL);
   }
 
   private Duration days(String option, BigDecimal days) {
-    if (days.signum() < 0 || days.compareTo(DAYS_MAX) > 0) {
-      throw new ParameterException(
-          spec.commandLine(), option + " " + days + " is not between 0 and " + DAYS_MAX);
-    }
+    require(
+        days.signum() >= 0 && days.compareTo(DAYS_MAX) <= 0,
+        option + " " + days + " is not between 0 and " + DAYS_MAX);
     return Duration.ofSeconds(
         (long) Math.ceil(days.doubleValue() * Duration.ofDays(1).toSeconds()));
   }
 
   private RegistryRules rules() {
-    if (bondMin.signum() == 0 || bondMin.compareTo(STAKE_MAX) > 0) {
-      throw new ParameterException(
-          spec.commandLine(), "--bond-min " + bondMin + " is not above 0 and at most " + STAKE_MAX);
-    }
-    BigInteger least = TransactionOptions.wei(bondMin);
+    require(
+        bondMin.signum() > 0 && bondMin.compareTo(STAKE_MAX) <= 0,
+        "--bond-min " + bondMin + " is not above 0 and at most " + STAKE_MAX);
+    BigInteger least = Amounts.toWei(bondMin);
     if (place == Place.BONDS) {
-      if (unbondingDays != null) {
-        throw new ParameterException(
-            spec.commandLine(), "--unbonding-days is for --stake staking-module");
-      }
+      require(unbondingDays == null, "--unbonding-days is for --stake staking-module");
       return RegistryRules.usual(least);
     }
     Duration unbonding =
@@ -283,29 +245,28 @@ public final class DeployCommand implements Callable<Integer> {
     try {
       return RegistryRules.withStakingModule(least, unbonding);
     } catch (IllegalArgumentException tooShort) {
-      throw new ParameterException(
-          spec.commandLine(), "--unbonding-days: " + tooShort.getMessage(), tooShort);
+      throw usageError("--unbonding-days: " + tooShort.getMessage());
     }
   }
 
   /** Refuses an option that an earlier run has settled otherwise. */
   private void requireKept(DeployedSettings deployed, RegistryRules rules) throws IOException {
-    ParseResult given = spec.commandLine().getParseResult();
+
     if (guardian != null) {
       deployed.requireGuardian(guardian);
     }
-    if (given.hasMatchedOption("--bond-min")) {
+    if (isGiven("--bond-min")) {
       deployed.requireBondMin(rules.bondMin());
     }
-    if (given.hasMatchedOption("--stake") || unbondingDays != null) {
+    if (isGiven("--stake") || unbondingDays != null) {
       deployed.requireStakeRules(rules);
     }
   }
 
   /** Before the first transaction it is on disk: by it an interrupted run goes on. */
-  private void save(ChainFile plan, Optional<ChainFile> begun, PrintWriter out) throws IOException {
+  private void save(ChainFile plan, Optional<ChainFile> begun) throws IOException {
     if (!plan.rpc().equals(plan.publicRpc())) {
-      out.println(
+      println(
           file
               + " names the RPC "
               + plan.publicRpc()
@@ -314,7 +275,7 @@ public final class DeployCommand implements Callable<Integer> {
               + ".");
     }
     if (begun.isPresent() && !begun.get().tokens().equals(plan.tokens())) {
-      out.println(
+      println(
           file
               + " lists more tokens now: `mallard connect` registers them, or `mallard token add` after the hand-over.");
     }
@@ -324,11 +285,7 @@ public final class DeployCommand implements Callable<Integer> {
   }
 
   private ChainFile plan(
-      ChainClient chain,
-      Wallet admin,
-      Optional<ChainFile> begun,
-      ChainProfile overrides,
-      PrintWriter out)
+      ChainClient chain, Wallet admin, Optional<ChainFile> begun, ChainProfile overrides)
       throws IOException {
     if (begun.isPresent() && begun.get().id().value() != chain.chainId()) {
       throw new IOException(
@@ -344,7 +301,7 @@ public final class DeployCommand implements Callable<Integer> {
     ChainFile places =
         begun.isPresent() ? begun.get() : ContractDeployment.plan(chain, rpc, admin, List.of());
     if (ContractDeployment.isAbandoned(new ChainEnd(places, chain, admin))) {
-      out.println(
+      println(
           "An earlier release left version 1 contracts unfinished. They hold nothing, so the"
               + " deployment begins again, at new addresses.");
       places = ContractDeployment.plan(chain, rpc, admin, places.tokens()).with(places.listing());

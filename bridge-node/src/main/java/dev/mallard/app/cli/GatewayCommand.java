@@ -1,6 +1,7 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.config.Amounts;
 import dev.mallard.config.Eip55;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
@@ -14,21 +15,17 @@ import dev.mallard.evm.gateway.GatewayMessages;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard gateway}: installs, links and serves the ERC-7786 gateway. */
 @Command(
@@ -40,18 +37,11 @@ import picocli.CommandLine.Spec;
       "`mallard deploy` installs a gateway and `mallard connect` links it. Begin with",
       "`mallard gateway status`; docs/GATEWAY.md has the guide."
     })
-public final class GatewayCommand implements Runnable {
-  private final Terminal terminal;
+public final class GatewayCommand extends CommandGroup {
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  private GatewayCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
-
-  /** With its subcommands. */
-  public static CommandLine commandLine(Terminal terminal) {
-    return new CommandLine(new GatewayCommand(terminal)).addSubcommand(new GatewayStatusCommand());
+  @Override
+  public CommandLine withSubcommands() {
+    return new CommandLine(this).addSubcommand(new GatewayStatusCommand());
   }
 
   /** Whose messages a credit pays for, and where. */
@@ -79,11 +69,6 @@ public final class GatewayCommand implements Runnable {
     TransactionPlan plan(GatewayContract gateway, ChainEnd end) throws IOException;
   }
 
-  @Override
-  public void run() {
-    spec.commandLine().usage(out());
-  }
-
   @Command(
       name = "deploy",
       description = {
@@ -102,28 +87,30 @@ public final class GatewayCommand implements Runnable {
       @Mixin TransactionOptions options)
       throws IOException {
     ChainFile file = ChainFile.read(path);
-    try (ChainEnds chains = new ChainEnds(options.open(terminal))) {
-      ChainEnd end = chains.open(List.of(file)).getFirst();
+    try (ChainEnds chains = new ChainEnds(options.open())) {
+      ChainEnd end = chains.open(file);
       ConnectionComparison.requireNoError(DeploymentCheck.run(end));
       if (file.gateway().isPresent() && !isReplaced) {
         BridgeAddress present = GatewayContract.open(end).address();
-        say("Chain " + file.id() + " has the gateway " + Eip55.checksummed(present) + " already.");
+        println(
+            "Chain " + file.id() + " has the gateway " + Eip55.checksummed(present) + " already.");
         return ExitCode.OK;
       }
       file.gateway()
           .ifPresent(old ->
-              say(path + " will no longer name the gateway " + Eip55.checksummed(old) + "."));
-      say("Permanent: " + GatewayContract.describePermanent(end) + ".");
+              println(path + " will no longer name the gateway " + Eip55.checksummed(old) + "."));
+      println("Permanent: " + GatewayContract.describePermanent(end) + ".");
       Step step =
           GatewayContract.installation(
               end,
               installed -> {
-                say("  the gateway is " + Eip55.checksummed(installed.gateway().orElseThrow()));
+                println("  the gateway is " + Eip55.checksummed(installed.gateway().orElseThrow()));
                 installed.write(path);
               });
-      TransactionOptions.End result = carryOut(options, end.plan(List.of(step)));
-      if (result == TransactionOptions.End.DONE) {
-        say("Next, once the other chain has one too: mallard gateway link " + path + " OTHER.toml");
+      TransactionOptions.End result = options.carryOut(end.plan(List.of(step)));
+      if (result.isDone()) {
+        println(
+            "Next, once the other chain has one too: mallard gateway link " + path + " OTHER.toml");
       }
       return result.exitCode();
     }
@@ -151,19 +138,18 @@ public final class GatewayCommand implements Runnable {
       throws IOException {
     List<ChainFile> files =
         List.of(ChainFile.read(paths.getFirst()), ChainFile.read(paths.getLast()));
-    try (ChainEnds chains = new ChainEnds(options.open(terminal))) {
+    try (ChainEnds chains = new ChainEnds(options.open())) {
       List<ChainEnd> ends = chains.open(files);
-      GatewayLinking linking =
-          new GatewayLinking(ends.getFirst(), ends.getLast(), options, terminal, out());
+      GatewayLinking linking = new GatewayLinking(ends.getFirst(), ends.getLast(), options);
       GatewayLink link = linking.check();
       if (link.state() != GatewayLink.State.LINKED && link.works(ends).isEmpty()) {
         throw new IOException(link.detail());
       }
       TransactionOptions.End result = linking.link(link);
       if (result == TransactionOptions.End.ONLY_SHOWN && isSealed) {
-        say("Once both are linked, --seal ends this account's role.");
+        println("Once both are linked, --seal ends this account's role.");
       }
-      if (result != TransactionOptions.End.DONE) {
+      if (!result.isDone()) {
         return result.exitCode();
       }
       link = linking.check();
@@ -183,7 +169,7 @@ public final class GatewayCommand implements Runnable {
       if (gateway.isAdministeredBy(end.admin())) {
         works.add(gateway.sealing(end.admin()));
       } else {
-        say(
+        println(
             "The gateway of chain "
                 + gateway.chain()
                 + gateway
@@ -192,7 +178,7 @@ public final class GatewayCommand implements Runnable {
                     .orElse(" is sealed."));
       }
     }
-    return options.carryOut(works, terminal, out()).exitCode();
+    return options.carryOut(works).exitCode();
   }
 
   @Command(
@@ -213,11 +199,11 @@ public final class GatewayCommand implements Runnable {
       @Mixin Credit credit,
       @Mixin TransactionOptions options)
       throws IOException {
-    arguments("deposit").require(amount.signum() > 0, "--amount " + amount + " is not above 0");
+    require(amount.signum() > 0, "--amount " + amount + " is not above 0");
     return change(
         credit,
         options,
-        (gateway, end) -> gateway.deposit(end.admin(), credit.app, TransactionOptions.wei(amount)));
+        (gateway, end) -> gateway.deposit(end.admin(), credit.app, Amounts.toWei(amount)));
   }
 
   @Command(
@@ -230,13 +216,13 @@ public final class GatewayCommand implements Runnable {
 
   private int change(Credit credit, TransactionOptions options, Change change) throws IOException {
     ChainFile file = credit.bridge.at(credit.at).getFirst();
-    try (ChainEnds chains = new ChainEnds(options.open(terminal, credit.bridge.user()))) {
-      ChainEnd end = chains.open(List.of(file)).getFirst();
+    try (ChainEnds chains = new ChainEnds(options.open(credit.bridge.user()))) {
+      ChainEnd end = chains.open(file);
       GatewayContract gateway = GatewayContract.open(end);
-      TransactionOptions.End result = carryOut(options, change.plan(gateway, end));
-      if (result == TransactionOptions.End.DONE) {
+      TransactionOptions.End result = options.carryOut(change.plan(gateway, end));
+      if (result.isDone()) {
         BigInteger left = gateway.credit(BridgeAddress.fromHex(end.admin().address()), credit.app);
-        say("The credit is now " + TransactionOptions.coins(left) + " native tokens.");
+        println("The credit is now " + Amounts.rounded(left) + " native tokens.");
       }
       return result.exitCode();
     }
@@ -255,20 +241,19 @@ public final class GatewayCommand implements Runnable {
       @Mixin TransactionOptions options)
       throws IOException {
     String hex = text.strip();
-    arguments("pay")
-        .require(
-            hex.matches("0[xX]\\p{XDigit}{64}"),
-            "'" + text + "' is no hash: it has 0x and 64 hex digits");
+    require(
+        hex.matches("0[xX]\\p{XDigit}{64}"),
+        "'" + text + "' is no hash: it has 0x and 64 hex digits");
     Hash32 id = Hash32.fromHex("0x" + hex.substring(2));
     List<ChainFile> files =
         bridge.at(null).stream().filter(file -> file.gateway().isPresent()).toList();
-    try (ChainEnds chains = new ChainEnds(options.open(terminal, bridge.user()))) {
+    try (ChainEnds chains = new ChainEnds(options.open(bridge.user()))) {
       for (ChainEnd end : chains.open(files)) {
         TransactionPlan work =
             new GatewayMessages(GatewayContract.open(end))
-                .payment(end.admin(), id, sent -> say("sent " + sent));
+                .payment(end.admin(), id, sent -> println("sent " + sent));
         if (!work.steps().isEmpty()) {
-          return carryOut(options, work).exitCode();
+          return options.carryOut(work).exitCode();
         }
       }
     }
@@ -287,31 +272,12 @@ public final class GatewayCommand implements Runnable {
       @Mixin BridgeOptions bridge,
       @Mixin TransactionOptions options)
       throws IOException {
-    MessageId id = MessageCommand.id(text, arguments("retry").spec());
+    MessageId id = messageId(text);
     ChainFile file = BridgeOptions.named(bridge.found(), id.stream().destination());
-    try (ChainEnds chains = new ChainEnds(options.open(terminal, bridge.user()))) {
-      ChainEnd end = chains.open(List.of(file)).getFirst();
+    try (ChainEnds chains = new ChainEnds(options.open(bridge.user()))) {
+      ChainEnd end = chains.open(file);
       GatewayMessages messages = new GatewayMessages(GatewayContract.open(end));
-      return carryOut(options, messages.retry(end.admin(), id)).exitCode();
+      return options.carryOut(messages.retry(end.admin(), id)).exitCode();
     }
-  }
-
-  private TransactionOptions.End carryOut(TransactionOptions options, TransactionPlan work)
-      throws IOException {
-    return options.carryOut(List.of(work), terminal, out());
-  }
-
-  private Arguments arguments(String subcommand) {
-    return new Arguments(
-        Objects.requireNonNull(spec.subcommands().get(subcommand)).getCommandSpec());
-  }
-
-  private void say(String line) {
-    out().println(line);
-    out().flush();
-  }
-
-  private PrintWriter out() {
-    return spec.commandLine().getOut();
   }
 }

@@ -3,12 +3,10 @@ package dev.mallard.app.cli;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.gateway.GatewayLink;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.List;
 
 /** Links two chains' gateways, as far as the account administers them. */
-record GatewayLinking(
-    ChainEnd one, ChainEnd other, TransactionOptions options, Terminal terminal, PrintWriter out) {
+record GatewayLinking(ChainEnd one, ChainEnd other, TransactionOptions options) {
   /**
    * For {@code connect}, which a missing or wrong gateway does not stop.
    *
@@ -16,7 +14,7 @@ record GatewayLinking(
    */
   boolean afterConnect() throws IOException {
     TransactionOptions.End end = link(check());
-    if (end == TransactionOptions.End.DONE) {
+    if (end.isDone()) {
       tell(check());
     }
     return end != TransactionOptions.End.REFUSED;
@@ -27,16 +25,15 @@ record GatewayLinking(
   }
 
   TransactionOptions.End link(GatewayLink link) throws IOException {
-    return options.carryOut(link.works(List.of(one, other)), terminal, out);
+    return options.carryOut(link.works(List.of(one, other)));
   }
 
   void tell(GatewayLink link) {
-    out.println(
+    options.println(
         switch (link.state()) {
           case LINKED -> "The ERC-7786 gateways are linked and verified.";
           case INCOMPLETE -> "For ERC-7786 applications: " + link.detail() + ".";
           case BROKEN -> "Warning: no application may use the gateways: " + link.detail() + ".";
         });
-    out.flush();
   }
 }

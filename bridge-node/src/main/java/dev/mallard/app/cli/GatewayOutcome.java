@@ -8,7 +8,6 @@ import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayMessages;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -75,12 +74,13 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
     return lines;
   }
 
-  /** Leaves {@code state} and {@code outcome} as the Inbox has them. */
-  JsonObject addTo(MessageId id, JsonObject message) {
-    failure.ifPresent(
-        reason -> message.put("gatewayFailure", JsonObject.of("text", reason, "retry", retry(id))));
-    error.ifPresent(cause -> message.put("gatewayError", cause));
-    return message;
+  /** For {@code --json}, beside {@code state} and {@code outcome} as the Inbox has them. */
+  record Fields(Optional<Failure> gatewayFailure, Optional<String> gatewayError) {}
+
+  record Failure(String text, String retry) {}
+
+  Fields toJson(MessageId id) {
+    return new Fields(failure.map(reason -> new Failure(reason, retry(id))), error);
   }
 
   private static String retry(MessageId id) {

@@ -1,5 +1,9 @@
 package dev.mallard.app.cli;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.mallard.config.Amounts;
 import dev.mallard.config.Eip55;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
@@ -8,22 +12,18 @@ import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.evm.gateway.GatewayLink;
 import dev.mallard.evm.gateway.GatewayMessages;
 import dev.mallard.stake.BridgeAddress;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard gateway status}. */
 @Command(
@@ -32,8 +32,7 @@ import picocli.CommandLine.Spec;
       "Verify the gateways and their links, and list unpaid and failed messages. Needs no key.",
       "Exits with 0 only if each two of the chains are linked."
     })
-final class GatewayStatusCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
+final class GatewayStatusCommand extends BaseCommand {
 
   @Option(
       names = "--app",
@@ -58,11 +57,38 @@ final class GatewayStatusCommand implements Callable<Integer> {
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private JsonOption json = new JsonOption();
 
+  record Report(boolean linked, List<Link> links, List<Gateway> gateways) {}
+
+  record Link(List<RsmId> chains, GatewayLink.State state, String detail) {}
+
+  record Gateway(
+      RsmId chain,
+      BridgeAddress address,
+      boolean sealed,
+      Optional<BridgeAddress> admin,
+      Optional<BigInteger> credit,
+      List<Unpaid> unpaid,
+      List<Failed> failed,
+      boolean truncated) {}
+
+  @JsonPropertyOrder("parties")
+  record Unpaid(
+      @JsonUnwrapped GatewayMessages.Parties parties,
+      Hash32 sendId,
+      RsmId destination,
+      String transaction) {}
+
+  @JsonPropertyOrder("parties")
+  record Failed(
+      @JsonUnwrapped GatewayMessages.Parties parties,
+      String id,
+      String reason,
+      @JsonProperty("void") boolean isVoid) {}
+
   @Override
   public Integer call() throws IOException {
-    Arguments arguments = new Arguments(spec);
-    arguments.require(blocks > 0, "--blocks " + blocks + " is not above 0");
-    arguments.require(
+    require(blocks > 0, "--blocks " + blocks + " is not above 0");
+    require(
         account == null || app != null,
         "--account needs --app: each application has its own credit");
     List<DeployedChain> chains = new ArrayList<>();
@@ -70,43 +96,40 @@ final class GatewayStatusCommand implements Callable<Integer> {
       for (ChainFile file : bridge.chains()) {
         chains.add(new DeployedChain(file, ChainClient.connect(file)));
       }
-      return report(chains, json.text());
+      return report(chains);
     } finally {
       chains.forEach(chain -> chain.chain().close());
     }
   }
 
-  private int report(List<DeployedChain> chains, PrintWriter out) throws IOException {
-    JsonArray links = new JsonArray();
-    boolean isLinked = true;
+  private int report(List<DeployedChain> chains) throws IOException {
+    List<Link> links = new ArrayList<>();
     for (int i = 0; i < chains.size(); i++) {
       for (DeployedChain other : chains.subList(i + 1, chains.size())) {
         GatewayLink link = GatewayLink.check(chains.get(i), other);
-        long first = chains.get(i).file().id().value();
-        long second = other.file().id().value();
+        RsmId first = chains.get(i).file().id();
+        RsmId second = other.file().id();
         String state = link.state().name().toLowerCase(Locale.ROOT);
-        out.println(
+        json.printText(
             "Chains " + first + " and " + second + ": " + state + "; " + link.detail() + ".");
-        links.add(
-            JsonObject.of(
-                "chains", JsonArray.of(first, second), "state", state, "detail", link.detail()));
-        isLinked &= link.state() == GatewayLink.State.LINKED;
+        links.add(new Link(List.of(first, second), link.state(), link.detail()));
       }
     }
-    JsonArray gateways = new JsonArray();
+    List<Gateway> gateways = new ArrayList<>();
     for (DeployedChain chain : chains) {
       Optional<GatewayContract> gateway = GatewayContract.find(chain);
       if (gateway.isPresent()) {
-        gateways.add(report(gateway.get(), out));
+        gateways.add(report(gateway.get()));
       }
     }
-    json.print(JsonObject.of("linked", isLinked, "links", links, "gateways", gateways));
+    boolean isLinked = links.stream().allMatch(link -> link.state() == GatewayLink.State.LINKED);
+    json.print(new Report(isLinked, links, gateways));
     return isLinked ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private JsonObject report(GatewayContract gateway, PrintWriter out) throws IOException {
+  private Gateway report(GatewayContract gateway) throws IOException {
     Optional<BridgeAddress> admin = gateway.admin();
-    out.println(
+    json.printText(
         "Chain "
             + gateway.chain()
             + ": gateway "
@@ -114,38 +137,39 @@ final class GatewayStatusCommand implements Callable<Integer> {
             + admin
                 .map(one -> "; " + Eip55.checksummed(one) + " can link further chains.")
                 .orElse(", sealed."));
-    JsonObject report =
-        JsonObject.of(
-            "chain",
-            gateway.chain().value(),
-            "address",
-            gateway.address().toHex(),
-            "sealed",
-            admin.isEmpty());
-    admin.ifPresent(one -> report.put("admin", one.toHex()));
-    if (account != null && app != null) {
-      BigInteger credit = gateway.credit(account, app);
-      out.println("  credit: " + TransactionOptions.coins(credit) + " native tokens");
-      report.put("credit", credit.toString());
-    }
+    Optional<BigInteger> credit =
+        account == null || app == null
+            ? Optional.empty()
+            : Optional.of(gateway.credit(account, app));
+    credit.ifPresent(wei -> json.printText("  credit: " + Amounts.rounded(wei) + " native tokens"));
     GatewayMessages messages = new GatewayMessages(gateway);
     List<GatewayMessages.Unpaid> unpaid = messages.unpaid(blocks, Optional.ofNullable(app));
     List<GatewayMessages.Failed> failed = messages.failed(blocks, Optional.ofNullable(app));
-    unpaid.forEach(message -> out.println("  " + line(message)));
-    failed.forEach(message -> out.println("  " + line(message)));
+    unpaid.forEach(message -> json.printText("  " + line(message)));
+    failed.forEach(message -> json.printText("  " + line(message)));
     boolean isCut = Math.max(unpaid.size(), failed.size()) == GatewayMessages.LISTED_MAX;
     if (isCut) {
-      out.println(
+      json.printText(
           "  These are the newest "
               + GatewayMessages.LISTED_MAX
               + " of a kind; --app narrows the list.");
     } else if (unpaid.isEmpty() && failed.isEmpty()) {
-      out.println("  no unpaid or failed message in the last " + blocks + " blocks");
+      json.printText("  no unpaid or failed message in the last " + blocks + " blocks");
     }
-    return report
-        .put("unpaid", JsonOption.array(unpaid, GatewayStatusCommand::json))
-        .put("failed", JsonOption.array(failed, GatewayStatusCommand::json))
-        .put("truncated", isCut);
+    return new Gateway(
+        gateway.chain(),
+        gateway.address(),
+        admin.isEmpty(),
+        admin,
+        credit,
+        unpaid.stream()
+            .map(one ->
+                new Unpaid(one.parties(), one.sendId(), one.destination(), one.transaction()))
+            .toList(),
+        failed.stream()
+            .map(one -> new Failed(one.parties(), one.id().toString(), one.reason(), one.isVoid()))
+            .toList(),
+        isCut);
   }
 
   private static String line(GatewayMessages.Unpaid message) {
@@ -166,24 +190,5 @@ final class GatewayStatusCommand implements Callable<Integer> {
             + message.reason()
             + "): mallard gateway retry "
             + message.id();
-  }
-
-  private static JsonObject json(GatewayMessages.Unpaid message) {
-    return json(message.parties())
-        .put("sendId", message.sendId().toHex())
-        .put("destination", message.destination().value())
-        .put("transaction", message.transaction());
-  }
-
-  private static JsonObject json(GatewayMessages.Failed message) {
-    return json(message.parties())
-        .put("id", message.id().toString())
-        .put("reason", message.reason())
-        .put("void", message.isVoid());
-  }
-
-  private static JsonObject json(GatewayMessages.Parties parties) {
-    return JsonObject.of(
-        "sender", parties.sender().toHex(), "recipient", parties.recipient().toHex());
   }
 }

@@ -3,24 +3,21 @@ package dev.mallard.app.cli;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard help}. Unlike picocli's own, it reaches subcommands of any depth. */
 @Command(
     name = "help",
     description = "Show the help of a command, as in: mallard help validator join")
-public final class HelpCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class HelpCommand extends BaseCommand {
 
   @Parameters(paramLabel = "COMMAND", description = "A command and its subcommands.")
   private List<String> names = List.of();
 
   @Override
-  public void run() {
-    CommandLine root = spec.root().commandLine();
+  public Integer call() {
+    CommandLine root = command().getCommandSpec().root().commandLine();
     CommandLine command = root;
     for (String name : names) {
       CommandLine next = command.getSubcommands().get(name);
@@ -31,5 +28,6 @@ public final class HelpCommand implements Runnable {
       command = next;
     }
     command.usage(root.getOut());
+    return ExitCode.OK;
   }
 }

@@ -19,14 +19,7 @@ import java.util.Optional;
  * Asks the local contracts whether they are the right ones and know the other chains, and what the
  * account has that pays for deliveries.
  */
-final class InboxChecks {
-  private final NodeConfig config;
-  private final NodeParts parts;
-
-  InboxChecks(NodeConfig config, NodeParts parts) {
-    this.config = config;
-    this.parts = parts;
-  }
+record InboxChecks(NodeConfig config, NodeParts parts) {
 
   List<CheckRow> run(Optional<BridgeAddress> key) {
     List<CheckRow> rows = new ArrayList<>();
@@ -39,8 +32,7 @@ final class InboxChecks {
         rows.addAll(run(chain, remote.id()));
       }
     } catch (IOException away) {
-      rows.add(
-          CheckRow.fail("contracts", String.valueOf(away.getMessage()), "see the rpc rows above"));
+      rows.add(CheckRow.fail("contracts", away, "see the rpc rows above"));
     }
     return rows;
   }
@@ -67,7 +59,7 @@ final class InboxChecks {
       rows.add(
           CheckRow.fail(
               part,
-              String.valueOf(unknown.getMessage()),
+              unknown,
               EvmChain.of(config.chain()).isEmpty()
                   ? "fix the reported error, or the id of its [[remote]]"
                   : "see the rpc rows above; if they are ok, the Inbox does not know chain "

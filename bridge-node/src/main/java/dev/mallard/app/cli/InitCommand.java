@@ -10,32 +10,23 @@ import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard init}: makes a validator's key and configuration. */
 @Command(
     name = "init",
     description = "Create a validator's key, its password and node.toml. Existing files are kept.")
-public final class InitCommand implements Callable<Integer> {
-
-  private final Terminal terminal;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class InitCommand extends BaseCommand {
 
   @Option(
       names = "--chain",
@@ -69,27 +60,13 @@ public final class InitCommand implements Callable<Integer> {
   @Mixin private ListenOptions listen = new ListenOptions();
 
   @Option(
-      names = "--dir",
-      paramLabel = "FOLDER",
-      description = "Where the files go (default: this folder).")
-  private Path folder = Path.of(".");
-
-  @Option(
       names = "--data",
       paramLabel = "FOLDER",
       description = "Where the node keeps its records (default: data, beside node.toml).")
   private @Nullable Path data;
 
-  /**
-   * @param terminal who is asked
-   */
-  public InitCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
-
   @Override
   public Integer call() throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
     ChainFile local = ChainFile.read(chain);
     List<Path> withContracts = new ArrayList<>();
     StringBuilder ledgers = new StringBuilder();
@@ -101,7 +78,7 @@ public final class InitCommand implements Callable<Integer> {
     }
     List<ChainFile> others = others(local, withContracts);
     Endpoint reached = endpoint();
-    NodeFolder node = new NodeFolder(folder, new SecureRandom());
+    NodeFolder node = listen.folder();
     BridgeKey key = node.makeKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
     node.writeChain(local);
     for (ChainFile other : others) {
@@ -117,20 +94,18 @@ public final class InitCommand implements Callable<Integer> {
                     listen.host(),
                     listen.apiPort())
                 + ledgers);
-    out.println(
-        "The bridge key is " + key.address().toHex() + ". Back up its keystore and password.");
-    out.println(
+    println("The bridge key is " + key.address().toHex() + ". Back up its keystore and password.");
+    println(
         isNew
             ? node.config()
                 + " is written"
                 + (rpc == null ? "; set chain.rpc-urls to your own chain node." : ".")
             : node.config() + " was there already and stays as it is.");
     if (!isNew) {
-      tellMissing(node, others, out);
+      tellMissing(node, others);
     }
-    out.println("Next: mallard validator join --bond AMOUNT --key OWNER.json");
-    out.println("      (without --bond where a staking module holds the stake)");
-    out.flush();
+    println("Next: mallard validator join --bond AMOUNT --key OWNER.json");
+    println("      (without --bond where a staking module holds the stake)");
     return ExitCode.OK;
   }
 
@@ -148,13 +123,12 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   /** A file that was there may lack a chain that has been connected since. */
-  private static void tellMissing(NodeFolder node, List<ChainFile> others, PrintWriter out)
-      throws IOException {
+  private void tellMissing(NodeFolder node, List<ChainFile> others) throws IOException {
     String written = TextFile.read(node.config()).toLowerCase(Locale.ROOT);
     for (ChainFile other : others) {
       if (!written.contains(other.inbox().toHex())) {
-        out.println("To serve chain " + other.id() + " too, add this to it:");
-        out.println(NodeFolder.remoteOf(other));
+        println("To serve chain " + other.id() + " too, add this to it:");
+        println(NodeFolder.remoteOf(other));
       }
     }
   }
@@ -162,7 +136,7 @@ public final class InitCommand implements Callable<Integer> {
   private Endpoint endpoint() {
     String text = endpoint;
     if (text == null) {
-      text = terminal.ask("Where do others reach this node (host:port)? ").orElse("");
+      text = Terminal.ofProcess().ask("Where do others reach this node (host:port)? ").orElse("");
     }
     return listen.endpoint(text);
   }

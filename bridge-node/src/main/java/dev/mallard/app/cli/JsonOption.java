@@ -1,19 +1,16 @@
 package dev.mallard.app.cli;
 
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import dev.mallard.api.json.Json;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.util.List;
-import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.JsonNode;
 
 /**
  * {@code --json}, for every command that reports. A command writes both forms, and this passes one
  * of them to standard output. Amounts are decimal strings; a field without a value is absent.
+ * Jackson writes an unwrapped component last, unless {@code @JsonPropertyOrder} places it.
  */
 public final class JsonOption {
   @Spec(Spec.Target.MIXEE)
@@ -34,25 +31,17 @@ public final class JsonOption {
     return isChosen ? new PrintWriter(Writer.nullWriter()) : spec.commandLine().getOut();
   }
 
-  /** Ends the report: prints the document if it was asked for, and flushes. */
-  public void print(JsonObject document) {
+  /** A line of the report as text. */
+  public void printText(String line) {
+    text().println(line);
+  }
+
+  /** Ends the report: prints a record as {@link Json} writes it, if that was asked for. */
+  public void print(Object document) {
     PrintWriter out = spec.commandLine().getOut();
     if (isChosen) {
-      out.println(AsciiJson.of(document.encodePrettily()));
+      out.println(AsciiJson.of(Json.writePretty(document)));
     }
     out.flush();
-  }
-
-  /** The same for a Jackson object. */
-  public void print(JsonNode document) {
-    print(object(document));
-  }
-
-  static JsonObject object(JsonNode node) {
-    return new JsonObject(node.toString());
-  }
-
-  static <T> JsonArray array(List<T> items, Function<T, JsonObject> json) {
-    return new JsonArray(items.stream().map(json).toList());
   }
 }

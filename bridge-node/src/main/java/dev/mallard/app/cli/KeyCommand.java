@@ -9,13 +9,11 @@ import dev.mallard.config.Eip55;
 import dev.mallard.config.PrivateKeys;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,11 +21,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard key}: keystores for the accounts that commands pay with. */
 @Command(
@@ -39,11 +34,14 @@ import picocli.CommandLine.Spec;
       "Keystores are encrypted (Web3 Secret Storage, version 3) and readable only by you.",
       "No command takes a private key as an argument, or prints one."
     })
-public final class KeyCommand implements Runnable {
+public final class KeyCommand extends CommandGroup {
   private final Terminal terminal;
   private final int work;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
+  /** At this process's terminal. */
+  public KeyCommand() {
+    this(Terminal.ofProcess(), BridgeKeystore.WORK);
+  }
 
   /**
    * @param work scrypt's n in new keystores
@@ -53,20 +51,16 @@ public final class KeyCommand implements Runnable {
     this.work = work;
   }
 
-  /**
-   * The command with its subcommands.
-   *
-   * @param terminal who is asked
-   */
-  public static CommandLine commandLine(Terminal terminal) {
-    return new CommandLine(new KeyCommand(terminal, BridgeKeystore.WORK))
-        .addSubcommand(new KeySendCommand(terminal));
+  @Override
+  public CommandLine withSubcommands() {
+    return new CommandLine(this).addSubcommand(new KeySendCommand());
   }
 
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
+  record Created(String address, String keystore, Optional<String> passwordFile) {}
+
+  record Shown(String address, String keystore, List<Balance> balances) {}
+
+  record Balance(long chain, BigInteger balance) {}
 
   @Command(
       name = "new",
@@ -122,33 +116,29 @@ public final class KeyCommand implements Runnable {
       mixinStandardHelpOptions = true)
   int adopt(@Mixin NewKeystore keystore, @Mixin Source source, @Mixin JsonOption json)
       throws IOException {
-    if (source.hex != null && source.keystore != null) {
-      throw new ParameterException(
-          spec.subcommands().get("import"), "give --private-key-file or --keystore, not both");
-    }
+    require(
+        source.hex == null || source.keystore == null,
+        "give --private-key-file or --keystore, not both");
     keystore.requireFree();
     return save(source.read(terminal), keystore, json);
   }
 
   private int save(BridgeKey key, NewKeystore keystore, JsonOption json) throws IOException {
     Optional<Path> password = keystore.write(key, terminal, work);
-    JsonObject document = describe(key, keystore.file(), json.text());
-    password.ifPresent(file -> {
-      json.text().println("Password  in " + file);
-      document.put("passwordFile", file.toString());
-    });
-    json.text()
-        .println(
-            "Back up the keystore and its password. For gas, fund the account with `mallard key send`.");
-    json.print(document);
+    String address = identify(key, keystore.file(), json);
+    password.ifPresent(file -> json.printText("Password  in " + file));
+    json.printText(
+        "Back up the keystore and its password. For gas, fund the account with `mallard key send`.");
+    json.print(new Created(address, keystore.file().toString(), password.map(Path::toString)));
     return ExitCode.OK;
   }
 
-  private static JsonObject describe(BridgeKey key, Path keystore, PrintWriter out) {
+  /** Returns the address. */
+  private static String identify(BridgeKey key, Path keystore, JsonOption json) {
     String address = Eip55.checksummed(key.address());
-    out.println("Address   " + address);
-    out.println("Keystore  " + keystore);
-    return new JsonObject().put("address", address).put("keystore", keystore.toString());
+    json.printText("Address   " + address);
+    json.printText("Keystore  " + keystore);
+    return address;
   }
 
   @Command(
@@ -175,17 +165,17 @@ public final class KeyCommand implements Runnable {
       @Mixin JsonOption json)
       throws IOException {
     BridgeKey key = TransactionOptions.open(terminal, keystore, passwordFile);
-    JsonObject document = describe(key, keystore, json.text());
-    JsonArray balances = new JsonArray();
+    String address = identify(key, keystore, json);
+    List<Balance> balances = new ArrayList<>();
     for (Path file : Objects.requireNonNullElse(chains, List.<Path>of())) {
       try (ChainClient chain = ChainEnds.connect(ChainFile.read(file))) {
         BigInteger wei = chain.balance(key.address().toHex());
         String amount = Amounts.ofWei(wei);
-        json.text().println("Balance   " + amount + " native tokens on chain " + chain.chainId());
-        balances.add(new JsonObject().put("chain", chain.chainId()).put("balance", wei.toString()));
+        json.printText("Balance   " + amount + " native tokens on chain " + chain.chainId());
+        balances.add(new Balance(chain.chainId(), wei));
       }
     }
-    json.print(document.put("balances", balances));
+    json.print(new Shown(address, keystore.toString(), balances));
     return ExitCode.OK;
   }
 }

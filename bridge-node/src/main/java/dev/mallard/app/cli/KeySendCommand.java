@@ -9,24 +9,19 @@ import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard key send}. */
 @Command(
@@ -37,12 +32,8 @@ import picocli.CommandLine.Spec;
       "Each ADDRESS gets the amount on each chain, and gets it again if you repeat the command.",
       "`mallard transfer` sends across the bridge."
     })
-final class KeySendCommand implements Callable<Integer> {
+final class KeySendCommand extends BaseCommand {
   private static final long TRANSFER_GAS = 21_000;
-
-  private final Terminal terminal;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
       arity = "1..*",
@@ -74,17 +65,18 @@ final class KeySendCommand implements Callable<Integer> {
   @Mixin private JsonOption json = new JsonOption();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
-  KeySendCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
+  private final List<Transfer> transfers = new ArrayList<>();
+
+  record Report(String from, List<Transfer> transfers) {}
+
+  record Transfer(long chain, String to, BigInteger amount, Optional<String> transaction) {}
 
   @Override
   public Integer call() throws IOException {
-    Arguments typed = new Arguments(spec);
-    BigInteger wei = typed.units(amount, Amounts.NATIVE_DECIMALS);
-    typed.require(!files.isEmpty() || !rpcs.isEmpty(), "name the chain with --chain or --rpc");
-    typed.require(Set.copyOf(recipients).size() == recipients.size(), "an address is named twice");
-    BridgeKey key = options.open(terminal);
+    BigInteger wei = units(amount, Amounts.NATIVE_DECIMALS);
+    require(!files.isEmpty() || !rpcs.isEmpty(), "name the chain with --chain or --rpc");
+    require(Set.copyOf(recipients).size() == recipients.size(), "an address is named twice");
+    BridgeKey key = options.open();
     List<ChainClient> chains = new ArrayList<>();
     try {
       for (Path file : files) {
@@ -100,7 +92,7 @@ final class KeySendCommand implements Callable<Integer> {
   }
 
   private int send(List<ChainClient> chains, BridgeKey key, BigInteger wei) throws IOException {
-    JsonArray transfers = new JsonArray();
+
     Set<Long> ids = new HashSet<>();
     List<TransactionPlan> works = new ArrayList<>();
     for (ChainClient chain : chains) {
@@ -110,20 +102,18 @@ final class KeySendCommand implements Callable<Integer> {
       Wallet payer = Wallet.open(chain, key);
       List<Step> steps = new ArrayList<>();
       for (BridgeAddress recipient : recipients) {
-        steps.add(step(chain, payer, recipient, wei, transfers));
+        steps.add(step(chain, payer, recipient, wei));
       }
       works.add(new TransactionPlan(payer, wei.multiply(BigInteger.valueOf(steps.size())), steps));
     }
-    PrintWriter out = json.isChosen() ? spec.commandLine().getErr() : spec.commandLine().getOut();
-    TransactionOptions.End end = options.carryOut(works, terminal, out);
-    json.print(
-        new JsonObject().put("from", Eip55.checksummed(key.address())).put("transfers", transfers));
+
+    TransactionOptions.End end = options.carryOut(works);
+    json.print(new Report(Eip55.checksummed(key.address()), transfers));
     return end.exitCode();
   }
 
   /** Adds its entry to the report; the entry gets its transaction once that is mined. */
-  private static Step step(
-      ChainClient chain, Wallet payer, BridgeAddress recipient, BigInteger wei, JsonArray report)
+  private Step step(ChainClient chain, Wallet payer, BridgeAddress recipient, BigInteger wei)
       throws IOException {
     String to = Eip55.checksummed(recipient);
     if (chain.isContract(recipient.toHex())) {
@@ -133,13 +123,15 @@ final class KeySendCommand implements Callable<Integer> {
               + chain.chainId()
               + ", where the tokens may be lost: use a wallet for it");
     }
-    JsonObject entry =
-        new JsonObject().put("chain", chain.chainId()).put("to", to).put("amount", wei.toString());
-    report.add(entry);
+    int entry = transfers.size();
+    transfers.add(new Transfer(chain.chainId(), to, wei, Optional.empty()));
     return new Step(
         "send " + Amounts.ofWei(wei) + " native tokens to " + to + " on chain " + chain.chainId(),
         TRANSFER_GAS,
         () -> false,
-        () -> entry.put("transaction", chain.transfer(payer, recipient.toHex(), wei)));
+        () -> {
+          String hash = chain.transfer(payer, recipient.toHex(), wei);
+          transfers.set(entry, new Transfer(chain.chainId(), to, wei, Optional.of(hash)));
+        });
   }
 }

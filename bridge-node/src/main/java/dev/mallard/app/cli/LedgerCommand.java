@@ -33,11 +33,8 @@ import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard ledger}: what contracts and their deployment are elsewhere. */
 @Command(
@@ -46,7 +43,6 @@ import picocli.CommandLine.Spec;
       "Set up a chain without contracts: an etcd cluster, or a file.",
       "These commands need write access to it."
     },
-    mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {LedgerInitCommand.class, LedgerStatusCommand.class},
     footer = {
@@ -58,13 +54,7 @@ import picocli.CommandLine.Spec;
       "",
       "For a mirror, `mallard mirror start` does steps 2 to 4."
     })
-public final class LedgerCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
+public final class LedgerCommand extends CommandGroup {
 
   @Command(
       name = "members",
@@ -72,8 +62,7 @@ public final class LedgerCommand implements Runnable {
         "Set a file's validators. An etcd cluster tracks its membership automatically.",
         "Run it again when they change, and once a year. More than half must be up."
       },
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int members(
       @Mixin LedgerOptions place,
       @Option(names = "--id", paramLabel = "ID", required = true, description = "The chain's id.")
@@ -91,25 +80,22 @@ public final class LedgerCommand implements Runnable {
       BridgeAddress key = address("--member", member.substring(0, Math.max(0, at)));
       Endpoint endpoint =
           Endpoint.parse(Pasted.trim(member.substring(at + 1)))
-              .orElseThrow(() -> wrong("--member '" + member + "' does not end with host:port"));
-      if (nodes.put(key, endpoint.toString()) != null) {
-        throw wrong("--member names " + key.toHex() + " twice");
-      }
+              .orElseThrow(
+                  () -> usageError("--member '" + member + "' does not end with host:port"));
+      require(
+          nodes.put(key, endpoint.toString()) == null, "--member names " + key.toHex() + " twice");
     }
-    if (id < 1) {
-      throw wrong("--id " + id + " is not above 0");
-    }
+    require(id > 0, "--id " + id + " is not above 0");
     if ("file".equals(place.url.getScheme()) && Files.notExists(Path.of(place.url.getPath()))) {
       LogLedger.create(Path.of(place.url.getPath()));
     }
     try (LedgerDesk desk =
         new LedgerDesk(new RsmId(id), Ledgers.open(place.url), InstantSource.system())) {
       if (desk.ledger() instanceof EtcdLedger) {
-        throw wrong("an etcd cluster needs no such list: start a node beside each member");
+        throw usageError("an etcd cluster needs no such list: start a node beside each member");
       }
       desk.name(nodes);
-      return LedgerOptions.done(
-          spec,
+      return done(
           "Chain "
               + id
               + " has these "
@@ -127,7 +113,7 @@ public final class LedgerCommand implements Runnable {
       description = "Print the file that another chain needs to connect to this one.",
       mixinStandardHelpOptions = true)
   int describe(@Mixin LedgerOptions place) throws IOException {
-    return place.use(desk -> LedgerOptions.done(spec, LedgerFile.of(desk).toToml().strip()));
+    return place.use(desk -> done(LedgerFile.of(desk).toToml().strip()));
   }
 
   @Command(
@@ -154,8 +140,7 @@ public final class LedgerCommand implements Runnable {
       NamedTable validators =
           ledger.isPresent() ? ledger.get().validators() : validatorsOf(ChainFile.read(file), desk);
       RsmId other = validators.table().rsm();
-      return LedgerOptions.done(
-          spec,
+      return done(
           desk.connect(validators, ledger.isEmpty())
               ? "Chain "
                   + desk.rsm()
@@ -193,8 +178,7 @@ public final class LedgerCommand implements Runnable {
   @Command(
       name = "publish",
       description = "Publish keys of an etcd cluster to a contract on a connected chain.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int publish(
       @Mixin LedgerOptions place,
       @Option(
@@ -227,8 +211,7 @@ public final class LedgerCommand implements Runnable {
     return place.use(desk -> {
       LedgerOptions.sharing(desk, with)
           .declare(Rules.ofContract(address("--contract", contract), gas, Key.of(out), Key.of(in)));
-      return LedgerOptions.done(
-          spec, "The keys below " + out + " go to the contract now, and then their changes.");
+      return done("The keys below " + out + " go to the contract now, and then their changes.");
     });
   }
 
@@ -244,8 +227,7 @@ public final class LedgerCommand implements Runnable {
     return place.use(desk -> {
       Sharing sharing = LedgerOptions.sharing(desk, with);
       sharing.declare(Rules.of(Rules.Kind.NOTHING, List.of()));
-      return LedgerOptions.done(
-          spec,
+      return done(
           "Chain " + desk.rsm() + " shares no keys with chain " + sharing.other() + " any more.");
     });
   }
@@ -253,8 +235,7 @@ public final class LedgerCommand implements Runnable {
   @Command(
       name = "send",
       description = "Send a message to a connected file; etcd accepts only shared keys.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int send(
       @Mixin LedgerOptions place,
       @Option(names = "--to", paramLabel = "ID", required = true, description = "The other chain.")
@@ -269,8 +250,7 @@ public final class LedgerCommand implements Runnable {
             0,
             Bytes.wrap(text.getBytes(StandardCharsets.UTF_8)));
     return place.use(desk ->
-        LedgerOptions.done(
-            spec,
+        done(
             "Sent as message "
                 + desk.rsm()
                 + "-"
@@ -278,13 +258,5 @@ public final class LedgerCommand implements Runnable {
                 + "-"
                 + desk.send(new RsmId(to), List.of(message))
                 + "."));
-  }
-
-  private BridgeAddress address(String option, String text) {
-    return new Arguments(spec).address(option, text);
-  }
-
-  private ParameterException wrong(String what) {
-    return new ParameterException(spec.commandLine(), what);
   }
 }

@@ -13,16 +13,11 @@ import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard ledger init}. */
 @Command(
@@ -30,11 +25,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Create the key and node.toml of a node beside an etcd member or a file.",
       "What is there already stays."
-    },
-    mixinStandardHelpOptions = true,
-    sortOptions = false)
-final class LedgerInitCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
+    })
+final class LedgerInitCommand extends BaseCommand {
   @Mixin private LedgerOptions place = new LedgerOptions();
 
   @Option(
@@ -68,24 +60,16 @@ final class LedgerInitCommand implements Callable<Integer> {
 
   @Mixin private ListenOptions listen = new ListenOptions();
 
-  @Option(
-      names = "--dir",
-      paramLabel = "FOLDER",
-      description = "Where the files go (default: this folder).")
-  private Path folder = Path.of(".");
-
   @Override
   public Integer call() throws IOException {
-    if (id < 1) {
-      throw wrong("--id " + id + " is not above 0");
-    }
+    require(id > 0, "--id " + id + " is not above 0");
     Endpoint reached = listen.endpoint(endpoint);
     Ledgers.open(place.url).close(); // names files that are missing
     StringBuilder others = new StringBuilder();
     for (String remote : remotes) {
       others.append(remote(remote));
     }
-    NodeFolder node = new NodeFolder(folder, new SecureRandom());
+    NodeFolder node = listen.folder();
     BridgeKey key = node.makeKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
     boolean isNew =
         node.writeConfig(
@@ -97,8 +81,7 @@ final class LedgerInitCommand implements Callable<Integer> {
                 reached,
                 listen.host(),
                 listen.apiPort()));
-    return LedgerOptions.done(
-        spec,
+    return done(
         "The bridge key is " + key.address().toHex() + ".",
         node.config()
             + (isNew
@@ -123,11 +106,7 @@ final class LedgerInitCommand implements Callable<Integer> {
     List<Endpoint> contacts =
         LedgerFile.endpoints(hasId ? parts[1] : "")
             .orElseThrow(() ->
-                wrong("--remote '" + text + "' is no file, nor another chain's ID@HOST:PORT"));
+                usageError("--remote '" + text + "' is no file, nor another chain's ID@HOST:PORT"));
     return NodeFolder.remoteOf(RsmId.parse(parts[0]), contacts);
-  }
-
-  private ParameterException wrong(String what) {
-    return new ParameterException(spec.commandLine(), what);
   }
 }

@@ -5,15 +5,12 @@ import dev.mallard.chain.etcd.share.Sharing;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.provider.Ledgers;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
 /** Which ledger a command is about. */
@@ -41,18 +38,18 @@ final class LedgerOptions {
   }
 
   /** What a command does with it. */
-  interface Errand {
+  interface Action {
     int run(LedgerDesk desk) throws IOException;
   }
 
-  int use(Errand errand) throws IOException {
-    return use(url, errand);
+  int use(Action action) throws IOException {
+    return use(url, action);
   }
 
   /** What the ledger's rules refuse is a message, like any other failure. */
-  static int use(URI url, Errand errand) throws IOException {
+  static int use(URI url, Action action) throws IOException {
     try (LedgerDesk desk = open(url)) {
-      return errand.run(desk);
+      return action.run(desk);
     } catch (IllegalArgumentException refused) {
       throw new IOException(refused.getMessage(), refused);
     }
@@ -91,13 +88,5 @@ final class LedgerOptions {
                       + ": name one of them with --with"));
     }
     return meant.getFirst();
-  }
-
-  /** Prints the last words of a command that has succeeded. */
-  static int done(CommandSpec spec, String... lines) {
-    PrintWriter out = spec.commandLine().getOut();
-    Stream.of(lines).forEach(out::println);
-    out.flush();
-    return ExitCode.OK;
   }
 }

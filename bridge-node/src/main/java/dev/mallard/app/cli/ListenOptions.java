@@ -1,19 +1,17 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.config.Pasted;
+import dev.mallard.setup.NodeFolder;
 import dev.mallard.stake.registry.Endpoint;
+import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/** Where a node that is being set up will listen. */
-final class ListenOptions {
+/** Where a node that is being set up will listen, and where its files go. */
+final class ListenOptions extends CommandSupport {
   private static final int API_PORT = 8001;
   private static final int PORT_MAX = 65_535;
-
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--listen-host",
@@ -27,6 +25,16 @@ final class ListenOptions {
       description = "Port of the REST interface on this machine (default: ${DEFAULT-VALUE}).")
   private int apiPort = API_PORT;
 
+  @Option(
+      names = "--dir",
+      paramLabel = "FOLDER",
+      description = "Where the files go (default: this folder).")
+  private Path folder = Path.of(".");
+
+  NodeFolder folder() {
+    return new NodeFolder(folder, new SecureRandom());
+  }
+
   String host() {
     return Pasted.trim(host);
   }
@@ -37,20 +45,19 @@ final class ListenOptions {
 
   /** Reads {@code --endpoint}, and refuses what would give a configuration that cannot run. */
   Endpoint endpoint(String text) {
-    Arguments arguments = new Arguments(spec);
     Optional<Endpoint> endpoint = Endpoint.parse(Pasted.trim(text));
-    arguments.require(
+    require(
         endpoint.isPresent(), "--endpoint '" + text + "' is no host:port that others could reach");
-    arguments.require(
+    require(
         Endpoint.parse((host().contains(":") ? "[" + host() + "]" : host()) + ":1").isPresent()
             && host().chars().filter(c -> c == ':').count() != 1,
         "--listen-host '"
             + host
             + "' is no host name or IP address; write it without brackets and port");
-    arguments.require(
+    require(
         apiPort >= 1 && apiPort <= PORT_MAX,
         "--api-port " + apiPort + " is not between 1 and " + PORT_MAX);
-    arguments.require(
+    require(
         apiPort != endpoint.orElseThrow().port(),
         "--api-port " + apiPort + " is the port of --endpoint too: choose another");
     return endpoint.orElseThrow();

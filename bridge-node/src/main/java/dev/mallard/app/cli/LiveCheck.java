@@ -3,51 +3,122 @@ package dev.mallard.app.cli;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.chain.evm.NoEpochException;
 import dev.mallard.chain.spi.HealthCheck;
+import dev.mallard.client.NodeApi;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.net.PeerProbe;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
+import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import java.util.OptionalInt;
+import tools.jackson.databind.JsonNode;
 
 /** Tries everything that a node needs, in the order in which one thing depends on another. */
 final class LiveCheck {
   private final NodeConfig config;
   private final NodeParts parts;
-  private final LongSupplier wallClock;
+
   private final List<CheckRow> rows = new ArrayList<>();
 
-  LiveCheck(NodeConfig config, NodeParts parts, LongSupplier wallClock) {
+  LiveCheck(NodeConfig config, NodeParts parts) {
     this.config = config;
     this.parts = parts;
-    this.wallClock = wallClock;
   }
 
   List<CheckRow> run() throws InterruptedException {
     EvmChain.of(config.chain())
-        .ifPresent(
-            contracts -> rows.addAll(new RpcChecks(config.chain(), contracts, wallClock).run()));
+        .ifPresent(contracts -> rows.addAll(new RpcChecks(config.chain(), contracts).run()));
     for (HealthCheck check : config.chain().place().liveChecks()) {
-      rows.add(new CheckRow(check.component(), check.ok(), check.detail(), check.remedy()));
+      rows.add(
+          check.ok()
+              ? CheckRow.warning(check.component(), check.detail(), check.remedy())
+              : CheckRow.fail(check.component(), check.detail(), check.remedy()));
     }
     Optional<Registry> local = localRegistry();
-    KeyChecks keys = new KeyChecks(config, parts);
-    rows.addAll(keys.run(local));
-    rows.addAll(new InboxChecks(config, parts).run(keys.key().map(BridgeSigner::address)));
+    Optional<BridgeSigner> key = bridgeKey();
+    if (local.isPresent() && key.isPresent()) {
+      rows.add(membership(local.get(), key.get().address()));
+    }
+    rows.addAll(new InboxChecks(config, parts).run(key.map(BridgeSigner::address)));
     rows.addAll(new RemoteChecks(config).run());
     if (local.isPresent()
-        && keys.key().isPresent()
+        && key.isPresent()
         && config.net().protection().isEncrypted()) { // a visitor speaks TLS
 
-      rows.addAll(peers(local.get(), keys.key().get()));
+      rows.addAll(peers(local.get(), key.get()));
     }
-    rows.addAll(new HealthChecks(config.api()).run());
+    rows.addAll(runningNode());
     return rows;
+  }
+
+  private Optional<BridgeSigner> bridgeKey() {
+    try {
+      BridgeSigner opened = parts.bridgeKey(config);
+      rows.add(CheckRow.ok("bridge key", "signs, address " + opened.address()));
+      return Optional.of(opened);
+    } catch (IOException locked) {
+      rows.add(
+          CheckRow.fail(
+              "bridge key",
+              locked,
+              "correct identity.keystore and identity.password-file, or identity.signer and identity.signer-key"));
+      return Optional.empty();
+    }
+  }
+
+  private static CheckRow membership(Registry registry, BridgeAddress own) {
+    OptionalInt index = registry.table().indexOf(own);
+    return index.isPresent()
+        ? CheckRow.ok(
+            "registry",
+            String.format(
+                Locale.ROOT,
+                "this node is validator %d with stake %s, endpoint %s",
+                index.getAsInt(),
+                registry.table().stakeOf(index.getAsInt()),
+                registry.entry(index.getAsInt()).endpoint()))
+        : CheckRow.fail(
+            "registry",
+            own + " is no validator in the StakeRegistry's table",
+            "`mallard validator join` and wait for the next epoch, or correct identity.keystore or chain.registry");
+  }
+
+  /**
+   * Asks the node itself if it runs: it hears from its peers what no file and no chain tells here,
+   * whether {@code remote.inbox} is right above all.
+   */
+  private List<CheckRow> runningNode() {
+    Optional<JsonNode> status;
+    try (HttpClient http = NodeApi.newHttpClient()) {
+      status = NodeApi.of(config.api(), http).status();
+    } catch (IOException noToken) {
+      status = Optional.empty();
+    }
+    if (status.isEmpty()) {
+      return List.of(
+          CheckRow.ok(
+              "node",
+              "does not run here yet. Once it does, check again: it hears from its peers whether"
+                  + " remote.inbox is right"));
+    }
+    List<CheckRow> failed =
+        status
+            .get()
+            .path("health")
+            .valueStream()
+            .filter(row -> !row.path("ok").asBoolean(true))
+            .map(row ->
+                CheckRow.fail(
+                    "node, " + row.path("component").asString(""),
+                    row.path("detail").asString(""),
+                    row.path("remedy").asString("")))
+            .toList();
+    return failed.isEmpty() ? List.of(CheckRow.ok("node", "runs, and is well")) : failed;
   }
 
   private List<CheckRow> peers(Registry local, BridgeSigner key) throws InterruptedException {
@@ -87,7 +158,7 @@ final class LiveCheck {
       rows.add(
           CheckRow.fail(
               "registry",
-              String.valueOf(unreadable.getMessage()),
+              unreadable,
               remedy(
                   unreadable,
                   EvmChain.of(config.chain()).isEmpty()
@@ -110,7 +181,7 @@ final class LiveCheck {
       rows.add(
           CheckRow.fail(
               "registry of chain " + remote.id(),
-              String.valueOf(unreadable.getMessage()),
+              unreadable,
               remedy(
                   unreadable,
                   "correct registry or rpc-urls of its [[remote]], or write contacts = [\"host:port\"] of one of its nodes")));

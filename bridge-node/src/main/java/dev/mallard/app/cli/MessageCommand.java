@@ -1,33 +1,28 @@
 package dev.mallard.app.cli;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.client.MessageLife;
 import dev.mallard.client.NodeApi;
-import dev.mallard.config.Pasted;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.message.MessageTracker;
 import dev.mallard.evm.message.MessageTracker.Arrival;
 import dev.mallard.evm.message.MessageTracker.Mark;
 import dev.mallard.stake.RsmId;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.http.HttpClient;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard message}: where one message is. */
 @Command(
@@ -36,10 +31,7 @@ import picocli.CommandLine.Spec;
       "Show a message's status, from a node or, in less detail, from both chains.",
       "Exits with 1 if no node knows the message."
     })
-public final class MessageCommand implements Callable<Integer> {
-  private final Map<String, String> environment;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class MessageCommand extends BaseCommand {
 
   @Parameters(paramLabel = "ID", description = "SOURCE-DESTINATION-INDEX, as in 31337-31338-7.")
   private String text = "";
@@ -49,69 +41,61 @@ public final class MessageCommand implements Callable<Integer> {
   @Mixin private JsonOption json = new JsonOption();
 
   /**
-   * @param environment of the process
+   * @param message as the nodes or the chains know it
    */
-  public MessageCommand(Map<String, String> environment) {
-    this.environment = Map.copyOf(environment);
-  }
+  record Report(
+      String id,
+      boolean known,
+      @JsonUnwrapped @Nullable Record message,
+      @JsonUnwrapped GatewayOutcome.Fields gateway) {}
+
+  record OnChains(
+      String state,
+      List<Stage> stages,
+      String sourceTransaction,
+      Optional<String> outcome,
+      Optional<String> deliveryTransaction,
+      Optional<String> reason) {}
+
+  record Stage(String stage, Instant at, long block) {}
 
   @Override
   public Integer call() throws IOException {
-    MessageId id = id(text, spec);
-    PrintWriter out = json.text();
-    Optional<JsonObject> found = askNodes(id, out);
-    if (found.isEmpty()) {
-      found = askChains(id, out);
+    MessageId id = messageId(text);
+    if (askNodes(id) || askChains(id)) {
+      return ExitCode.OK;
     }
-    boolean isKnown = found.isPresent();
-    if (!isKnown) {
-      out.println(
-          "no node here knows message "
-              + id
-              + ": its number may be wrong, or say whom to ask with --config, --chain or --dir");
-    }
-    json.print(
-        new JsonObject()
-            .put("id", id.toString())
-            .put("known", isKnown)
-            .mergeIn(found.orElseGet(JsonObject::new)));
-    return isKnown ? ExitCode.OK : ExitCode.FAILED;
+    json.printText(
+        "no node here knows message "
+            + id
+            + ": its number may be wrong, or say whom to ask with --config, --chain or --dir");
+    json.print(new Report(id.toString(), false, null, GatewayOutcome.NONE.toJson(id)));
+    return ExitCode.FAILED;
   }
 
-  /** The ID that a user typed. */
-  static MessageId id(String text, CommandSpec spec) {
-    Optional<MessageId> id;
-    try {
-      id = MessageId.parse(Pasted.trim(text));
-    } catch (IllegalArgumentException notTwoChains) {
-      id = Optional.empty();
-    }
-    return id.orElseThrow(() ->
-        new ParameterException(
-            spec.commandLine(),
-            "'"
-                + text
-                + "' is no message id; write SOURCE-DESTINATION-INDEX, as in 31337-31338-7"));
+  private void show(MessageId id, List<String> lines, Record message, GatewayOutcome gateway) {
+    gateway.addTo(id, lines).forEach(json::printText);
+    json.print(new Report(id.toString(), true, message, gateway.toJson(id)));
   }
 
-  private Optional<JsonObject> askNodes(MessageId id, PrintWriter out) throws IOException {
+  /** Shows the message if a node knows it. */
+  private boolean askNodes(MessageId id) throws IOException {
     try (HttpClient http = NodeApi.newHttpClient()) {
-      Map<String, NodeApi> asked = nodes.nodes(bridge.folder(), environment, http);
+      Map<String, NodeApi> asked = nodes.nodes(bridge.folder(), http);
       Optional<MessageLife> life = MessageLife.read(asked, id.toString());
-      if (life.isEmpty()) {
-        return Optional.empty();
+      if (life.isPresent()) {
+        GatewayOutcome gateway = askGateway(id, life.get(), asked.values());
+        show(id, life.get().lines(), life.get().summary(), gateway);
       }
-      JsonObject message = JsonOption.object(life.get().toJson());
-      GatewayOutcome gateway = askGateway(id, message, asked.values());
-      gateway.addTo(id, life.get().lines()).forEach(out::println);
-      return Optional.of(gateway.addTo(id, message));
+      return life.isPresent();
     }
   }
 
   /** A node without chain files serves no details: then the chain is asked. */
-  private GatewayOutcome askGateway(MessageId id, JsonObject message, Collection<NodeApi> asked)
+  private GatewayOutcome askGateway(MessageId id, MessageLife life, Collection<NodeApi> asked)
       throws IOException {
-    if (!"executed".equals(message.getString("outcome")) || message.containsKey("transfer")) {
+    if (!life.field("outcome").equals(Optional.of("executed"))
+        || life.field("transfer").isPresent()) {
       return GatewayOutcome.NONE;
     }
     Optional<GatewayOutcome> told = GatewayOutcome.ofNodes(id, asked);
@@ -119,21 +103,22 @@ public final class MessageCommand implements Callable<Integer> {
       return told.get();
     }
     return ChainFile.find(bridge.found(), id.stream().destination())
-        .map(file -> GatewayOutcome.ofRecipient(id, file, message.getString("recipient", "")))
+        .map(file -> GatewayOutcome.ofRecipient(id, file, life.field("recipient").orElse("")))
         .orElse(GatewayOutcome.NONE);
   }
 
-  private Optional<JsonObject> askChains(MessageId id, PrintWriter out) throws IOException {
+  /** Shows the message if its source chain has sent it. */
+  private boolean askChains(MessageId id) throws IOException {
     List<ChainFile> chains = bridge.found();
     Optional<ChainFile> source = ChainFile.find(chains, id.stream().source());
     Optional<ChainFile> destination = ChainFile.find(chains, id.stream().destination());
     if (source.isEmpty() || destination.isEmpty()) {
-      return Optional.empty();
+      return false;
     }
     try (MessageTracker records = MessageTracker.open(source.get(), destination.get())) {
       Optional<Mark> departure = records.departure(id);
       if (departure.isEmpty()) {
-        return Optional.empty();
+        return false;
       }
       Optional<Arrival> arrival = records.arrival(id);
       GatewayOutcome gateway =
@@ -141,8 +126,8 @@ public final class MessageCommand implements Callable<Integer> {
               .filter(arrived -> arrived.outcome() == Outcome.EXECUTED)
               .map(arrived -> GatewayOutcome.ofChain(id, destination.get(), arrived.mark().block()))
               .orElse(GatewayOutcome.NONE);
-      gateway.addTo(id, lines(id, departure.get(), arrival)).forEach(out::println);
-      return Optional.of(gateway.addTo(id, describe(departure.get(), arrival)));
+      show(id, lines(id, departure.get(), arrival), describe(departure.get(), arrival), gateway);
+      return true;
     }
   }
 
@@ -159,30 +144,19 @@ public final class MessageCommand implements Callable<Integer> {
     return lines;
   }
 
-  private static JsonObject describe(Mark departure, Optional<Arrival> arrival) {
-    JsonArray stages = new JsonArray().add(stage("sent", departure));
-    JsonObject message =
-        new JsonObject()
-            .put("state", arrival.map(MessageCommand::word).orElse("sent"))
-            .put("stages", stages)
-            .put("sourceTransaction", departure.transaction());
-    arrival.ifPresent(arrived -> {
-      stages.add(stage("executed", arrived.mark()));
-      message
-          .put("outcome", word(arrived))
-          .put("deliveryTransaction", arrived.mark().transaction());
-      if (!arrived.reason().isEmpty()) {
-        message.put("reason", arrived.reason());
-      }
-    });
-    return message;
-  }
-
-  private static JsonObject stage(String name, Mark mark) {
-    return new JsonObject()
-        .put("stage", name)
-        .put("at", mark.at().toString())
-        .put("block", mark.block());
+  private static OnChains describe(Mark departure, Optional<Arrival> arrival) {
+    List<Stage> stages = new ArrayList<>();
+    stages.add(new Stage("sent", departure.at(), departure.block()));
+    Optional<Mark> delivery = arrival.map(Arrival::mark);
+    delivery.ifPresent(mark -> stages.add(new Stage("executed", mark.at(), mark.block())));
+    Optional<String> outcome = arrival.map(MessageCommand::word);
+    return new OnChains(
+        outcome.orElse("sent"),
+        stages,
+        departure.transaction(),
+        outcome,
+        delivery.map(Mark::transaction),
+        arrival.map(Arrival::reason).filter(reason -> !reason.isEmpty()));
   }
 
   private static String word(Arrival arrival) {

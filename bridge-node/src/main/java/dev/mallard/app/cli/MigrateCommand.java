@@ -12,19 +12,15 @@ import dev.mallard.evm.transfer.MigratorContract;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard migrate}: moves a holder's wrapped tokens from a bridge to its successor. */
 @Command(
@@ -33,12 +29,8 @@ import picocli.CommandLine.Spec;
       "Exchange a bridge's wrapped tokens for those of its successor between the same two chains.",
       "--chain or --dir names the old bridge. With --wait, exit with 0 only if the new tokens arrived."
     })
-public final class MigrateCommand implements Callable<Integer> {
+public final class MigrateCommand extends BaseCommand {
   private static final String NATIVE = "native";
-
-  private final Terminal terminal;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--successor",
@@ -99,39 +91,29 @@ public final class MigrateCommand implements Callable<Integer> {
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
-  /**
-   * @param terminal who is asked
-   */
-  public MigrateCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
-
   @Override
   public Integer call() throws IOException {
-    Arguments typed = new Arguments(spec);
-    typed.require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " is not above 0");
-    typed.require(
+    require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " is not above 0");
+    require(
         !withdraw || (migrator != null && from != null), "--withdraw needs --migrator and --from");
-    List<ChainFile> next = successorFiles(typed);
+    List<ChainFile> next = successorFiles();
     List<ChainFile> old = oldFiles(next);
-    BridgeKey key = options.open(terminal, bridge.user());
-    PrintWriter out = spec.commandLine().getOut();
+    BridgeKey key = options.open(bridge.user());
     try (ChainEnds chains = new ChainEnds(key)) {
       List<ChainEnd> ends = chains.open(old);
       BridgeSuccession bridges =
           new BridgeSuccession(ends.getFirst(), ends.getLast(), next.getFirst(), next.getLast());
       bridges.verify();
       if (withdraw) {
-        return withdrawFees(migrator(bridges), out);
+        return withdrawFees(migrator(bridges));
       }
-      BridgeAddress named =
-          NATIVE.equals(token) ? BridgeAddress.ZERO : typed.address("--token", token);
+      BridgeAddress named = NATIVE.equals(token) ? BridgeAddress.ZERO : address("--token", token);
       for (BridgeSuccession way :
           from == null ? List.of(bridges, bridges.reversed()) : List.of(bridges)) {
         Optional<BridgeAddress> wrapped = way.wrapped(named);
         if (wrapped.isPresent() && way.balance(wrapped.get()).signum() > 0) {
           BridgeAddress to = recipient == null ? key.address() : recipient;
-          return migrate(way, wrapped.get(), to, typed, out);
+          return migrate(way, wrapped.get(), to);
         }
       }
       throw new IOException(
@@ -140,23 +122,19 @@ public final class MigrateCommand implements Callable<Integer> {
               + " holds none of the old bridge's wrapped tokens for --token "
               + token
               + (from == null ? "" : " on chain " + from));
-    } finally {
-      out.flush();
     }
   }
 
   /** The chain of {@code --from} first. */
-  private List<ChainFile> successorFiles(Arguments typed) throws IOException {
-    typed.require(successors.size() == 2, "give --successor twice: once for each chain");
+  private List<ChainFile> successorFiles() throws IOException {
+    require(successors.size() == 2, "give --successor twice: once for each chain");
     ChainFile one = ChainFile.read(successors.getFirst());
     ChainFile other = ChainFile.read(successors.getLast());
-    typed.require(
-        !one.id().equals(other.id()), "both --successor files describe chain " + one.id());
+    require(!one.id().equals(other.id()), "both --successor files describe chain " + one.id());
     if (from == null || from == one.id().value()) {
       return List.of(one, other);
     }
-    typed.require(
-        from == other.id().value(), "--from " + from + " is none of the successor's chains");
+    require(from == other.id().value(), "--from " + from + " is none of the successor's chains");
     return List.of(other, one);
   }
 
@@ -183,23 +161,18 @@ public final class MigrateCommand implements Callable<Integer> {
         bridges.origin(), bridges.newOrigin(), Optional.ofNullable(migrator));
   }
 
-  private int withdrawFees(MigratorContract contract, PrintWriter out) throws IOException {
+  private int withdrawFees(MigratorContract contract) throws IOException {
     if (contract.prepaid().signum() == 0) {
-      out.println("The account has no prepaid fees in this Migrator.");
+      println("The account has no prepaid fees in this Migrator.");
     }
-    return options.carryOut(List.of(contract.withdrawal()), terminal, out).exitCode();
+    return options.carryOut(contract.withdrawal()).exitCode();
   }
 
-  private int migrate(
-      BridgeSuccession bridges,
-      BridgeAddress wrapped,
-      BridgeAddress to,
-      Arguments typed,
-      PrintWriter out)
+  private int migrate(BridgeSuccession bridges, BridgeAddress wrapped, BridgeAddress to)
       throws IOException {
     int decimals = bridges.holder().decimals(wrapped);
     BigInteger balance = bridges.balance(wrapped);
-    BigInteger units = amount == null ? balance : typed.units(amount, decimals);
+    BigInteger units = amount == null ? balance : units(amount, decimals);
     if (units.compareTo(balance) > 0) {
       throw new IOException(
           "the account holds only "
@@ -210,7 +183,7 @@ public final class MigrateCommand implements Callable<Integer> {
     MigratorContract contract = migrator(bridges);
     Migration migration = new Migration(bridges, contract, wrapped, units, to);
     RsmId here = bridges.newHolder().id();
-    out.println(
+    println(
         "On chain "
             + here
             + ", "
@@ -222,39 +195,37 @@ public final class MigrateCommand implements Callable<Integer> {
             + " for "
             + to.toHex()
             + ".");
-    if (!TransferCommand.show(migration.warnings(), out)) {
+    if (!TransferCommand.show(migration.warnings(), out())) {
       return ExitCode.FAILED;
     }
-    out.println(
+    println(
         "The fees are "
-            + TransactionOptions.coins(migration.firstFee())
+            + Amounts.rounded(migration.firstFee())
             + (" " + ChainText.nativeUnit(bridges.newHolder()))
             + (" on " + ChainText.label(bridges.newHolder()) + " and ")
-            + TransactionOptions.coins(migration.secondFee())
+            + Amounts.rounded(migration.secondFee())
             + (" " + ChainText.nativeUnit(bridges.newOrigin()))
             + (" on " + ChainText.label(bridges.newOrigin()))
             + (migration.isNative()
                 ? ", which come out of the amount."
                 : ", which are prepaid twice over."));
-    TransactionOptions.End end = options.carryOut(migration.works(), terminal, out);
-    if (end != TransactionOptions.End.DONE) {
+    TransactionOptions.End end = options.carryOut(migration.works());
+    if (!end.isDone()) {
       return end.exitCode();
     }
-    out.println("sent " + migration.firstLeg() + " through the old bridge");
+    println("sent " + migration.firstLeg() + " through the old bridge");
     if (!migration.isNative()) {
-      out.println(
+      println(
           "Once it has arrived, take the unused fee back: repeat with  --withdraw --from "
               + here
               + " --migrator "
               + contract.address().toHex());
     }
-    out.flush();
-    return !wait || hasArrived(migration, bridges, out) ? ExitCode.OK : ExitCode.FAILED;
+    return !wait || hasArrived(migration, bridges) ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private boolean hasArrived(Migration migration, BridgeSuccession bridges, PrintWriter out)
-      throws IOException {
-    ArrivalWait waiting = new ArrivalWait(timeoutSeconds, out);
+  private boolean hasArrived(Migration migration, BridgeSuccession bridges) throws IOException {
+    ArrivalWait waiting = new ArrivalWait(timeoutSeconds, out());
     ArrivalWait.Result first =
         waiting.await(
             List.of(bridges.holder().file(), bridges.origin().file()), migration.firstLeg());
@@ -262,9 +233,7 @@ public final class MigrateCommand implements Callable<Integer> {
       return false;
     }
     MessageId id = migration.secondLeg(first.transaction());
-    out.println(
-        "sent " + id + " through the successor; commands for it take the successor's files");
-    out.flush();
+    println("sent " + id + " through the successor; commands for it take the successor's files");
     return waiting.await(List.of(bridges.newOrigin(), bridges.newHolder()), id).hasArrived();
   }
 }

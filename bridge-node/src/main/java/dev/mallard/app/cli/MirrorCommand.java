@@ -8,6 +8,7 @@ import dev.mallard.chain.etcd.share.Rules;
 import dev.mallard.chain.etcd.share.Share;
 import dev.mallard.chain.etcd.share.Sharing;
 import dev.mallard.chain.etcd.share.SharingStatus;
+import dev.mallard.chain.ledger.LedgerDesk;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -17,26 +18,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard mirror}: disaster recovery for etcd. */
 @Command(
     name = "mirror",
     description = "Replicate an etcd cluster, and fail over to the copy after a disaster.",
-    mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {LedgerStatusCommand.class, MirrorVerifyCommand.class},
     footer = {"", "First a node has to run beside each member of both: see mallard ledger init."})
-public final class MirrorCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
+public final class MirrorCommand extends CommandGroup {
 
   @Command(
       name = "start",
@@ -44,8 +35,7 @@ public final class MirrorCommand implements Runnable {
         "Make one cluster the copy of another: first all keys, then every change.",
         "Run it again to resynchronize all keys, or with the two swapped after a promotion."
       },
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int start(
       @Option(
               names = "--primary",
@@ -76,49 +66,39 @@ public final class MirrorCommand implements Runnable {
               description = "Accepts a copy without authentication, which can't refuse writes.")
           boolean mayBeUnfenced)
       throws IOException {
-    return LedgerOptions.use(
-        primaryUrl,
-        here ->
-            LedgerOptions.use(
-                copyUrl,
-                there -> {
-                  if (here.rsm().equals(there.rsm())) {
-                    throw new IOException(
-                        "--primary and --copy are both chain "
-                            + here.rsm()
-                            + ": name two clusters, with an id each");
-                  }
-                  Sharing primary = new Sharing(LedgerOptions.etcd(here), here, there.rsm());
-                  List<Share> shares =
-                      prefixes == null && primary.rules().isPrimary()
-                          ? primary.rules().shares()
-                          : Objects.requireNonNullElse(prefixes, List.of("")).stream()
-                              .map(MirrorCommand::share)
-                              .toList();
-                  Optional<List<String>> roles =
-                      Mirror.start(
-                          primary,
-                          new Sharing(LedgerOptions.etcd(there), there, here.rsm()),
-                          shares,
-                          mayOverwrite,
-                          mayBeUnfenced);
-                  return LedgerOptions.done(
-                      spec,
-                      "Chain "
-                          + there.rsm()
-                          + " is the copy of chain "
-                          + here.rsm()
-                          + " now: "
-                          + shares,
-                      roles
-                          .map(taken ->
-                              "Only roles root and mallard may write there"
-                                  + (taken.isEmpty()
-                                      ? "."
-                                      : "; " + String.join(", ", taken) + " no more."))
-                          .orElse("It can't refuse writes; they are reported."),
-                      "Next: mallard mirror status PRIMARY COPY");
-                }));
+    try (LedgerDesk here = LedgerOptions.open(primaryUrl);
+        LedgerDesk there = LedgerOptions.open(copyUrl)) {
+      if (here.rsm().equals(there.rsm())) {
+        throw new IOException(
+            "--primary and --copy are both chain "
+                + here.rsm()
+                + ": name two clusters, with an id each");
+      }
+      Sharing primary = new Sharing(LedgerOptions.etcd(here), here, there.rsm());
+      List<Share> shares =
+          prefixes == null && primary.rules().isPrimary()
+              ? primary.rules().shares()
+              : Objects.requireNonNullElse(prefixes, List.of("")).stream()
+                  .map(MirrorCommand::share)
+                  .toList();
+      Optional<List<String>> roles =
+          Mirror.start(
+              primary,
+              new Sharing(LedgerOptions.etcd(there), there, here.rsm()),
+              shares,
+              mayOverwrite,
+              mayBeUnfenced);
+      return done(
+          "Chain " + there.rsm() + " is the copy of chain " + here.rsm() + " now: " + shares,
+          roles
+              .map(taken ->
+                  "Only roles root and mallard may write there"
+                      + (taken.isEmpty() ? "." : "; " + String.join(", ", taken) + " no more."))
+              .orElse("It can't refuse writes; they are reported."),
+          "Next: mallard mirror status PRIMARY COPY");
+    } catch (IllegalArgumentException refused) {
+      throw new IOException(refused.getMessage(), refused);
+    }
   }
 
   private static Share share(String prefix) {
@@ -132,8 +112,7 @@ public final class MirrorCommand implements Runnable {
         "Promote a copy to primary: it accepts writes and stops replicating the former primary.",
         "The former primary is not contacted: stop its clients from using it."
       },
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int promote(
       @Mixin LedgerOptions place,
       @Option(
@@ -150,9 +129,7 @@ public final class MirrorCommand implements Runnable {
       @Option(names = "--with", paramLabel = "ID", description = LedgerOptions.WITH)
           @Nullable Long with)
       throws IOException {
-    if (quietSeconds < 0) {
-      throw new ParameterException(spec.commandLine(), "--quiet-seconds is negative");
-    }
+    require(quietSeconds >= 0, "--quiet-seconds is negative");
     return place.use(desk -> {
       Sharing copy = LedgerOptions.sharing(desk, with);
       Rules before = copy.rules();
@@ -165,15 +142,14 @@ public final class MirrorCommand implements Runnable {
                 + ": there is nothing to promote");
       }
       if (before.isCopy() && !isForced) {
-        LedgerOptions.done(spec, "Waiting until nothing more arrives ...");
+        println("Waiting until nothing more arrives ...");
       }
       RecoveryPoint point = Mirror.promote(copy, isForced, Duration.ofSeconds(quietSeconds));
       long findings = SharingStatus.of(copy, 1).findingsCount();
       if (before.isPrimary()) {
-        LedgerOptions.done(spec, "Chain " + desk.rsm() + " is a primary already.");
+        println("Chain " + desk.rsm() + " is a primary already.");
       } else {
-        LedgerOptions.done(
-            spec,
+        println(
             "Chain " + desk.rsm() + " is the primary now, and takes writes.",
             "It has of chain "
                 + copy.other()
@@ -191,8 +167,7 @@ public final class MirrorCommand implements Runnable {
   }
 
   private void guide(RevisionBump bump) {
-    LedgerOptions.done(
-        spec,
+    println(
         "",
         bump.isKubernetes()
             ? "Warning: start no Kubernetes API server yet. This cluster needs a revision bump first."

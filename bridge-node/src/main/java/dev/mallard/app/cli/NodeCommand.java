@@ -3,18 +3,13 @@ package dev.mallard.app.cli;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.NodeConfig;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard run}: runs one validator's bridge node until it is told to stop. */
 @Command(
@@ -33,15 +28,12 @@ import picocli.CommandLine.Spec;
       "configuration; a node that a signal stopped has closed its store in order and ends with 128",
       "and the signal's number (143 for SIGTERM, 130 for Ctrl-C)."
     })
-public final class NodeCommand implements Callable<Integer> {
+public final class NodeCommand extends BaseCommand {
   private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
 
   private final NodeStarter starter;
-  private final Map<String, String> environment;
   private final ExitHook exitHook;
   private final CountDownLatch stopped = new CountDownLatch(1);
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Mixin private ConfigOptions options = new ConfigOptions();
 
@@ -52,36 +44,35 @@ public final class NodeCommand implements Callable<Integer> {
 
   /**
    * @param starter brings the node up
-   * @param environment of the process
    */
-  public NodeCommand(NodeStarter starter, Map<String, String> environment, ExitHook exitHook) {
+  public NodeCommand(NodeStarter starter, ExitHook exitHook) {
     this.starter = starter;
-    this.environment = Map.copyOf(environment);
+
     this.exitHook = exitHook;
   }
 
   @Override
   public Integer call() throws InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
+
     if (isExample) {
-      new Arguments(spec).warnOfUnused("with --example-config", "--config", "--set");
-      out.print(ConfigFile.example());
-      out.flush();
+      warnOfUnused("with --example-config", "--config", "--set");
+      out().print(ConfigFile.example());
+      out().flush();
       return ExitCode.OK;
     }
-    PrintWriter err = spec.commandLine().getErr();
-    Optional<NodeConfig> config = options.read(environment, err);
-    return config.isEmpty() ? ExitCode.CONFIG : run(config.get(), err);
+
+    Optional<NodeConfig> config = options.load();
+    return config.isEmpty() ? ExitCode.CONFIG : run(config.get());
   }
 
-  private int run(NodeConfig config, PrintWriter err) throws InterruptedException {
+  private int run(NodeConfig config) throws InterruptedException {
     AutoCloseable node;
     try {
       node = starter.start(config);
     } catch (IOException cannotStart) {
       LOG.error("The node cannot start: {}", cannotStart.getMessage());
-      err.println("mallard: the node cannot start: " + cannotStart.getMessage());
-      err.flush();
+      err().println("mallard: the node cannot start: " + cannotStart.getMessage());
+
       return ExitCode.FAILED;
     }
     exitHook.atExit(new Thread(() -> stop(node), "stop"));

@@ -35,11 +35,10 @@ final class NodeOptions {
    *
    * @param folder of the bridge, which may be a local network's
    */
-  Map<String, NodeApi> nodes(Path folder, Map<String, String> environment, HttpClient http)
-      throws IOException {
+  Map<String, NodeApi> nodes(Path folder, HttpClient http) throws IOException {
     Map<String, NodeApi> nodes = new TreeMap<>();
     for (Path file : files.isEmpty() ? found(folder) : files) {
-      switch (ConfigFile.read(file, environment, Map.of())) {
+      switch (ConfigFile.read(file, System.getenv(), Map.of())) {
         case ConfigReading.Sound sound ->
             nodes.put(
                 nodes.containsKey(nameOf(file)) ? file.toString() : nameOf(file),

@@ -1,7 +1,6 @@
 package dev.mallard.app.cli;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -15,20 +14,12 @@ import picocli.CommandLine.Mixin;
       "Inbox: no message is delivered. Outbox: no message is accepted.",
       "If one chain fails, it goes on with the others and exits with 1."
     })
-public final class PauseCommand implements Callable<Integer> {
-  private final Terminal terminal;
+public final class PauseCommand extends BaseCommand {
 
   @Mixin private PauseOptions switches = new PauseOptions();
 
-  /**
-   * @param terminal who is asked
-   */
-  public PauseCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
-
   @Override
   public Integer call() throws IOException {
-    return switches.turn(/* pauses= */ true, terminal);
+    return switches.turn(/* pauses= */ true);
   }
 }

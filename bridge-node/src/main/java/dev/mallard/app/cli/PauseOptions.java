@@ -9,21 +9,18 @@ import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** What {@code pause} and {@code resume} share: which switches are meant, and turning them. */
-final class PauseOptions {
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec = CommandSpec.create();
+final class PauseOptions extends CommandSupport {
 
   @Option(
       names = "--at",
@@ -55,41 +52,39 @@ final class PauseOptions {
   private boolean hasFailed;
 
   /** A contract's name, in any case. */
-  static final class PartReader extends Converters.Reader<Part> {
+  static final class PartReader implements ITypeConverter<Part> {
     @Override
-    Part read(String text) {
+    public Part convert(String text) {
       return Stream.of(Part.values())
           .filter(part -> part.toString().equalsIgnoreCase(Pasted.trim(text).replace("-", "")))
           .findFirst()
-          .orElseThrow(() -> new IllegalArgumentException("write TokenBridge, Inbox or Outbox"));
+          .orElseThrow(() ->
+              new TypeConversionException("'" + text + "': write TokenBridge, Inbox or Outbox"));
     }
   }
 
   /** In an emergency a chain that fails must not keep the others from pausing. The exit code. */
-  int turn(boolean pauses, Terminal terminal) throws IOException {
-    new Arguments(spec)
-        .require(at == null || !at.equals(with), "--at and --with name the same chain");
+  int turn(boolean pauses) throws IOException {
+    require(at == null || !at.equals(with), "--at and --with name the same chain");
     List<ChainFile> files =
         bridge.at(at).stream().filter(file -> with == null || file.id().value() != with).toList();
     if (files.isEmpty()) {
       throw new IOException(
           "--with names the remote chain, and only its file is here: give the other's with --chain");
     }
-    BridgeKey key = options.open(terminal);
+    BridgeKey key = options.open();
     for (ChainFile file : files) {
       try (ChainEnds chains = new ChainEnds(key)) {
-        turn(pauses, chains.open(List.of(file)).getFirst(), terminal);
+        turn(pauses, chains.open(file));
       } catch (IOException failure) {
         fail("chain " + file.id() + ": " + failure.getMessage());
       }
     }
-    spec.commandLine().getOut().flush();
     boolean lacksRole = isAnyForeign && (at != null || !isAnyGuarded);
     return hasFailed || lacksRole ? ExitCode.FAILED : ExitCode.OK;
   }
 
-  private void turn(boolean pauses, ChainEnd end, Terminal terminal) throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
+  private void turn(boolean pauses, ChainEnd end) throws IOException {
     List<PauseSwitch> turned = new ArrayList<>();
     List<Step> steps = new ArrayList<>();
     boolean isAnyMeant = false;
@@ -101,7 +96,7 @@ final class PauseOptions {
       Optional<String> other = one.otherGuardian(pauses);
       if (other.isPresent()) {
         isAnyForeign = true;
-        out.println(
+        println(
             "Not "
                 + (pauses ? "paused" : "resumed")
                 + " for chain "
@@ -119,18 +114,18 @@ final class PauseOptions {
       }
     }
     if (!isAnyMeant) {
-      out.println("There is no pause to end on chain " + end.file().id() + ".");
+      println("There is no pause to end on chain " + end.file().id() + ".");
     }
     if (pauses && !steps.isEmpty()) {
-      out.println(
+      println(
           "A pause ends within 7 days. The next must wait nine times its length, and at least 9 hours.");
     }
     TransactionPlan work = end.plan(steps);
-    TransactionOptions.End result = options.carryOut(List.of(work), terminal, out);
+    TransactionOptions.End result = options.carryOut(work);
     hasFailed |= result == TransactionOptions.End.REFUSED;
-    if (result == TransactionOptions.End.DONE) {
+    if (result.isDone()) {
       for (PauseSwitch one : turned) {
-        out.println(one.state());
+        println(one.state());
       }
     }
   }
@@ -150,8 +145,6 @@ final class PauseOptions {
 
   private void fail(String why) {
     hasFailed = true;
-    spec.commandLine().getOut().flush();
-    spec.commandLine().getErr().println("mallard: " + why);
-    spec.commandLine().getErr().flush();
+    err().println("mallard: " + why);
   }
 }

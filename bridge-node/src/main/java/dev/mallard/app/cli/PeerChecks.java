@@ -15,14 +15,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Visits peers: whether they are where they should be, and accept this node. */
-final class PeerChecks {
+record PeerChecks(PeerProbe probe) {
   private static final int VISITS_MAX = 8;
-
-  private final PeerProbe probe;
-
-  PeerChecks(PeerProbe probe) {
-    this.probe = probe;
-  }
 
   /**
    * Whom to visit.

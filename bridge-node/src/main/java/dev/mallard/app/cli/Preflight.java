@@ -19,7 +19,6 @@ final class Preflight {
         .warnings()
         .forEach(
             warning -> out.println("Warning, chain " + chain.chainId() + ": " + warning + "."));
-    out.flush();
     List<String> problems = problems(report);
     if (!problems.isEmpty()) {
       throw new IOException(

@@ -7,12 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** Overrides of a chain's profile on the command line. */
-final class ProfileOptions {
+final class ProfileOptions extends CommandSupport {
   @Option(
       names = "--finality",
       paramLabel = "RULE",
@@ -27,27 +25,25 @@ final class ProfileOptions {
   private Map<String, String> settings = new HashMap<>();
 
   /** The flags on top of a file's overrides; a wrong one is a usage error. */
-  ChainProfile over(ChainProfile base, CommandLine command) {
+  ChainProfile over(ChainProfile base) {
     Map<ProfileKey, String> values = new HashMap<>(base.settings());
-    settings.forEach((name, value) -> values.put(key(name, command), value));
+    settings.forEach((name, value) -> values.put(key(name), value));
     if (finality != null) {
-      if (settings.containsKey(ProfileKey.FINALITY.toString())) {
-        throw new ParameterException(
-            command, "give --finality or --profile finality=..., not both");
-      }
+      require(
+          !settings.containsKey(ProfileKey.FINALITY.toString()),
+          "give --finality or --profile finality=..., not both");
       values.put(ProfileKey.FINALITY, finality);
     }
     return ChainProfile.read(
         key -> Optional.ofNullable(values.get(key)),
         (key, remedy) -> {
-          throw new ParameterException(command, key + " '" + values.get(key) + "': " + remedy);
+          throw usageError(key + " '" + values.get(key) + "': " + remedy);
         });
   }
 
-  private static ProfileKey key(String name, CommandLine command) {
+  private ProfileKey key(String name) {
     return ProfileKey.find(name)
         .orElseThrow(() ->
-            new ParameterException(
-                command, "--profile '" + name + "' is none of " + List.of(ProfileKey.values())));
+            usageError("--profile '" + name + "' is none of " + List.of(ProfileKey.values())));
   }
 }

@@ -13,26 +13,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard reconcile}: two organisations share keys. */
 @Command(
     name = "reconcile",
     description = "Synchronize selected keys of an etcd cluster with another owner's, both ways.",
-    mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = LedgerStatusCommand.class,
     footer = {"", "First the two have to be connected: see mallard ledger."})
-public final class ReconcileCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
+public final class ReconcileCommand extends CommandGroup {
 
   @Command(
       name = "start",
@@ -40,8 +30,7 @@ public final class ReconcileCommand implements Runnable {
         "Declare this side's rules. Synchronization starts once both sides' rules match.",
         "Each prefix option may be given more than once."
       },
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      mixinStandardHelpOptions = true)
   int start(
       @Mixin LedgerOptions place,
       @Option(
@@ -71,10 +60,7 @@ public final class ReconcileCommand implements Runnable {
             .flatMap(each -> each)
             .sorted(Comparator.comparing(Share::here))
             .toList();
-    if (shares.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(), "give a prefix with --ours, --theirs or --both");
-    }
+    require(!shares.isEmpty(), "give a prefix with --ours, --theirs or --both");
     return place.use(desk -> {
       Sharing sharing = LedgerOptions.sharing(desk, with);
       Rules rules = Rules.of(Rules.Kind.RECONCILE, shares);
@@ -82,8 +68,7 @@ public final class ReconcileCommand implements Runnable {
         sharing.checkNothingLost(rules);
       }
       sharing.declare(rules);
-      return LedgerOptions.done(
-          spec,
+      return done(
           "Declared. Keys cross once chain " + sharing.other() + " has run this:",
           "  mallard reconcile start LEDGER"
               + shares.stream().map(ReconcileCommand::theirOption).collect(Collectors.joining()));

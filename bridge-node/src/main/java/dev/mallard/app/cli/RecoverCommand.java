@@ -10,19 +10,13 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.recovery.Divergence;
 import dev.mallard.evm.recovery.FalseCertificates;
 import dev.mallard.evm.recovery.Rewind;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard recover}: the steps after a forgery that need no administrator. */
 @Command(
@@ -34,23 +28,7 @@ import picocli.CommandLine.Spec;
       "Each needs both chain files, and RPCs that are up to date and have all logs since the",
       "deployment. Begin with `mallard recover status`; docs/SECURITY.md has the runbook."
     })
-public final class RecoverCommand implements Runnable {
-  private final Terminal terminal;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  private RecoverCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
-
-  /**
-   * The command with its subcommands.
-   *
-   * @param terminal who is asked
-   */
-  public static CommandLine commandLine(Terminal terminal) {
-    return new CommandLine(new RecoverCommand(terminal));
-  }
+public final class RecoverCommand extends CommandGroup {
 
   /** What a subcommand does with one stream; false if the command is to fail. */
   @FunctionalInterface
@@ -103,10 +81,7 @@ public final class RecoverCommand implements Runnable {
     }
   }
 
-  @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-  }
+  record Report(boolean ok, List<Object> streams) {}
 
   @Command(
       name = "status",
@@ -116,19 +91,18 @@ public final class RecoverCommand implements Runnable {
       },
       mixinStandardHelpOptions = true)
   int status(@Mixin Streams streams, @Mixin JsonOption json) throws IOException {
-    JsonArray rows = new JsonArray();
+    List<Object> rows = new ArrayList<>();
     int code =
         streams.visit((source, destination) -> {
           RecoveryStatus status = new RecoveryStatus(Divergence.read(source, destination));
           if (json.isChosen()) {
-            rows.add(JsonOption.object(status.toJson()));
+            rows.add(status.toJson());
           } else {
-            status.lines().forEach(json.text()::println);
-            json.text().flush();
+            status.lines().forEach(json::printText);
           }
           return status.isSound();
         });
-    json.print(new JsonObject().put("ok", code == ExitCode.OK).put("streams", rows));
+    json.print(new Report(code == ExitCode.OK, rows));
     return code;
   }
 
@@ -140,7 +114,7 @@ public final class RecoverCommand implements Runnable {
       },
       mixinStandardHelpOptions = true)
   int report(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
-    BridgeKey key = options.open(terminal);
+    BridgeKey key = options.open();
     return streams.visit((source, destination) -> {
       TransactionPlan work =
           FalseCertificates.read(Divergence.read(source, destination))
@@ -157,7 +131,7 @@ public final class RecoverCommand implements Runnable {
       },
       mixinStandardHelpOptions = true)
   int unwind(@Mixin Streams streams, @Mixin TransactionOptions options) throws IOException {
-    BridgeKey key = options.open(terminal);
+    BridgeKey key = options.open();
     return streams.visit((source, destination) -> {
       TransactionPlan work =
           Rewind.finishing(
@@ -172,12 +146,10 @@ public final class RecoverCommand implements Runnable {
 
   private boolean carryOut(TransactionPlan work, TransactionOptions options, String ifEmpty)
       throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
     if (work.steps().isEmpty()) {
-      out.println(ifEmpty);
-      out.flush();
+      println(ifEmpty);
       return true;
     }
-    return options.carryOut(List.of(work), terminal, out) != TransactionOptions.End.REFUSED;
+    return options.carryOut(work) != TransactionOptions.End.REFUSED;
   }
 }

@@ -12,21 +12,18 @@ import dev.mallard.evm.transfer.Claimables;
 import dev.mallard.evm.transfer.DelayedPayouts;
 import dev.mallard.evm.transfer.DelayedPayouts.Payout;
 import dev.mallard.stake.BridgeAddress;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard release}: pays what a pause or a rate limit has delayed. */
 @Command(
@@ -36,10 +33,7 @@ import picocli.CommandLine.Spec;
       "Any account may pay the gas; tokens go only to each payout's recipient."
     },
     footer = {"", "Exits with 1 if the named payout cannot be released, or if a chain fails."})
-public final class ReleaseCommand implements Callable<Integer> {
-  private final Terminal terminal;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class ReleaseCommand extends BaseCommand {
 
   @Parameters(
       paramLabel = "ID",
@@ -71,23 +65,30 @@ public final class ReleaseCommand implements Callable<Integer> {
 
   private Optional<BigInteger> number = Optional.empty();
   private Optional<MessageId> transfer = Optional.empty();
-  private final JsonArray listed = new JsonArray();
+  private final List<Listed> listed = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
   private boolean isAnyFound;
   private boolean isRefused;
 
-  /**
-   * @param terminal who is asked
-   */
-  public ReleaseCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
+  record Report(boolean ok, List<Listed> payouts, List<String> errors) {}
+
+  record Listed(
+      RsmId chain,
+      BigInteger number,
+      long remote,
+      long index,
+      String token,
+      BigInteger amount,
+      String recipient,
+      boolean ready,
+      Optional<Instant> readyAt,
+      Optional<String> obstacle) {}
 
   @Override
   public Integer call() throws IOException {
     List<ChainFile> files = chains();
     Optional<BridgeKey> key =
-        isListing ? Optional.empty() : Optional.of(options.open(terminal, bridge.user()));
+        isListing ? Optional.empty() : Optional.of(options.open(bridge.user()));
     for (ChainFile file : files) {
       try (ChainClient client = ChainEnds.connect(file)) {
         DeployedChain chain = new DeployedChain(file, client);
@@ -103,25 +104,18 @@ public final class ReleaseCommand implements Callable<Integer> {
           throw failure;
         }
         errors.add("chain " + file.id() + ": " + failure.getMessage());
-        json.text().flush();
-        spec.commandLine().getErr().println("mallard: " + errors.getLast());
-        spec.commandLine().getErr().flush();
+        err().println("mallard: " + errors.getLast());
       }
     }
     if (!isAnyFound && errors.isEmpty()) {
-      json.text()
-          .println(
-              text == null
-                  ? "No payout is waiting."
-                  : "No payout is waiting for "
-                      + text
-                      + ": it has not arrived, or was paid or cancelled.");
+      json.printText(
+          text == null
+              ? "No payout is waiting."
+              : "No payout is waiting for "
+                  + text
+                  + ": it has not arrived, or was paid or cancelled.");
     }
-    json.print(
-        new JsonObject()
-            .put("ok", errors.isEmpty())
-            .put("payouts", listed)
-            .put("errors", new JsonArray(errors)));
+    json.print(new Report(errors.isEmpty(), listed, errors));
     boolean isMissing = text != null && !isAnyFound && !isListing;
     return errors.isEmpty() && !isRefused && !isMissing ? ExitCode.OK : ExitCode.FAILED;
   }
@@ -130,24 +124,23 @@ public final class ReleaseCommand implements Callable<Integer> {
   private List<ChainFile> chains() throws IOException {
     Optional<String> typed = Optional.ofNullable(text).map(Pasted::trim);
     number = typed.filter(id -> id.matches("[0-9]{1,19}")).map(BigInteger::new);
-    transfer = typed.filter(id -> number.isEmpty()).map(id -> MessageCommand.id(id, spec));
-    Arguments arguments = new Arguments(spec);
-    arguments.require(isListing || !json.isChosen(), "--json goes with --list");
-    arguments.require(
+    transfer = typed.filter(id -> number.isEmpty()).map(id -> messageId(id));
+    require(isListing || !json.isChosen(), "--json goes with --list");
+    require(
         to == null || (number.isPresent() && !isListing),
         "--to needs a payout's number, and no --list");
     if (isListing) {
-      arguments.warnOfUnused("with --list", TransactionOptions.NAMES);
+      warnOfUnused("with --list", TransactionOptions.NAMES);
     }
     List<ChainFile> files = bridge.at(at);
-    arguments.require(
+    require(
         number.isEmpty() || files.size() == 1,
         "each chain numbers its own payouts: name one with --at");
     if (transfer.isEmpty()) {
       return files;
     }
     List<ChainFile> ends = bridge.of(transfer.get()).stream().filter(files::contains).toList();
-    arguments.require(!ends.isEmpty(), "--at " + at + " is no chain of " + transfer.get());
+    require(!ends.isEmpty(), "--at " + at + " is no chain of " + transfer.get());
     return ends;
   }
 
@@ -177,44 +170,41 @@ public final class ReleaseCommand implements Callable<Integer> {
         ready.add(payout);
       } else {
         isRefused |= text != null;
-        json.text().println(delayed.refusal(payout, obstacle.get()));
+        json.printText(delayed.refusal(payout, obstacle.get()));
       }
     }
     TransactionPlan work = delayed.releasing(ready, payer, instead);
-    isRefused |=
-        options.carryOut(List.of(work), terminal, json.text()) == TransactionOptions.End.REFUSED;
+    isRefused |= options.carryOut(work) == TransactionOptions.End.REFUSED;
   }
 
   private void list(DeployedChain chain, List<Payout> payouts) throws IOException {
     DelayedPayouts delayed = new DelayedPayouts(chain);
     for (Payout payout : payouts) {
       Optional<String> obstacle = delayed.obstacle(payout);
-      json.text()
-          .println(
-              "Payout "
-                  + payout.number()
-                  + " on chain "
-                  + chain.file().id()
-                  + ", from chain "
-                  + payout.remote()
-                  + ": "
-                  + delayed.amount(payout)
-                  + " to "
-                  + payout.recipient());
-      json.text().println("  " + obstacle.map(why -> "waits: " + why).orElse("ready"));
-      JsonObject row =
-          new JsonObject()
-              .put("chain", chain.file().id().value())
-              .put("number", payout.number().toString())
-              .put("remote", payout.remote())
-              .put("index", payout.index())
-              .put("token", payout.token())
-              .put("amount", payout.amount().toString())
-              .put("recipient", payout.recipient())
-              .put("ready", obstacle.isEmpty());
-      payout.limitEnd().ifPresent(time -> row.put("readyAt", time.toString()));
-      obstacle.ifPresent(why -> row.put("obstacle", why));
-      listed.add(row);
+      json.printText(
+          "Payout "
+              + payout.number()
+              + " on chain "
+              + chain.file().id()
+              + ", from chain "
+              + payout.remote()
+              + ": "
+              + delayed.amount(payout)
+              + " to "
+              + payout.recipient());
+      json.printText("  " + obstacle.map(why -> "waits: " + why).orElse("ready"));
+      listed.add(
+          new Listed(
+              chain.file().id(),
+              payout.number(),
+              payout.remote(),
+              payout.index(),
+              payout.token(),
+              payout.amount(),
+              payout.recipient(),
+              obstacle.isEmpty(),
+              payout.limitEnd(),
+              obstacle));
     }
   }
 }

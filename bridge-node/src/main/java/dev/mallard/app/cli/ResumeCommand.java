@@ -1,7 +1,6 @@
 package dev.mallard.app.cli;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -13,20 +12,12 @@ import picocli.CommandLine.Mixin;
       "",
       "Payouts that arrived during the pause still wait: pay them with `mallard release`."
     })
-public final class ResumeCommand implements Callable<Integer> {
-  private final Terminal terminal;
+public final class ResumeCommand extends BaseCommand {
 
   @Mixin private PauseOptions switches = new PauseOptions();
 
-  /**
-   * @param terminal who is asked
-   */
-  public ResumeCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
-
   @Override
   public Integer call() throws IOException {
-    return switches.turn(/* pauses= */ false, terminal);
+    return switches.turn(/* pauses= */ false);
   }
 }

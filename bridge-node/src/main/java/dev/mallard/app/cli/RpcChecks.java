@@ -9,25 +9,16 @@ import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /**
  * Tries every RPC URL: reachable, the right chain, fresh, knows finality, and has the contracts.
  */
-final class RpcChecks {
-  private final NodeConfig.Chain chain;
-  private final EvmChain contracts;
-  private final LongSupplier wallClock;
-
-  RpcChecks(NodeConfig.Chain chain, EvmChain contracts, LongSupplier wallClock) {
-    this.chain = chain;
-    this.contracts = contracts;
-    this.wallClock = wallClock;
-  }
+record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
 
   List<CheckRow> run() {
     List<CheckRow> rows = new ArrayList<>();
@@ -86,7 +77,7 @@ final class RpcChecks {
     if (head.isEmpty()) {
       return CheckRow.fail(part, "has no block", "wait until the chain's node has synchronised");
     }
-    long age = Math.max(0, wallClock.getAsLong() / 1_000 - head.get().timestampSeconds());
+    long age = Math.max(0, Instant.now().getEpochSecond() - head.get().timestampSeconds());
     String detail =
         String.format(Locale.ROOT, "newest block %d is %d s old", head.get().ref().number(), age);
     if (!report.profile().hasEmptyBlocks().orElse(true)) {

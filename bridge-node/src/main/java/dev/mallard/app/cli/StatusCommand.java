@@ -1,138 +1,117 @@
 package dev.mallard.app.cli;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.message.MessageTracker;
+import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.http.HttpClient;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.Callable;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.JsonNode;
 
 /** {@code mallard status}: a bridge at a glance. */
 @Command(
     name = "status",
     description = {"Show message counts and node health.", "Exits with 1 if a node is not ready."})
-public final class StatusCommand implements Callable<Integer> {
-  private final Map<String, String> environment;
+public final class StatusCommand extends BaseCommand {
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private NodeOptions nodes = new NodeOptions();
   @Mixin private JsonOption json = new JsonOption();
 
-  /**
-   * @param environment of the process
-   */
-  public StatusCommand(Map<String, String> environment) {
-    this.environment = Map.copyOf(environment);
-  }
+  record Report(boolean ok, List<Traffic> streams, List<Node> nodes) {}
+
+  record Traffic(
+      RsmId source,
+      RsmId destination,
+      @JsonUnwrapped Optional<Counts> counts,
+      Optional<String> error) {}
+
+  record Counts(long sent, long arrived, long inFlight) {}
+
+  record Node(
+      String name,
+      String url,
+      boolean ready,
+      Optional<String> problem,
+      Optional<JsonNode> status) {}
 
   @Override
   public Integer call() throws IOException {
-    PrintWriter out = json.text();
+
     List<ChainFile> chains = bridge.found();
     try (HttpClient http = NodeApi.newHttpClient()) {
-      Map<String, NodeApi> asked = nodes.nodes(bridge.folder(), environment, http);
+      Map<String, NodeApi> asked = nodes.nodes(bridge.folder(), http);
       if (chains.size() < 2 && asked.isEmpty()) {
         throw new IOException(
             "there is neither a node.toml here nor the files of several chains: name them with --config"
                 + " or --chain, or start a local network with `mallard testnet up`");
       }
-      JsonArray streams = chains.size() > 1 ? showTraffic(chains, out) : new JsonArray();
-      JsonArray rows = new JsonArray();
-      boolean isReady =
-          json.isChosen()
-              ? describe(asked, rows)
-              : asked.size() == 1 ? showOne(asked, out) : showAll(asked, out);
-      json.print(new JsonObject().put("ok", isReady).put("streams", streams).put("nodes", rows));
+      List<Traffic> streams = chains.size() > 1 ? showTraffic(chains) : List.of();
+      json.printText("");
+      if (asked.size() == 1 && !json.isChosen()) {
+        return showWhole(asked.values().iterator().next());
+      }
+      List<Node> rows = new ArrayList<>();
+      asked.forEach((name, node) -> rows.add(show(name, node)));
+      boolean isReady = rows.stream().allMatch(Node::ready);
+      json.print(new Report(isReady, streams, rows));
       return isReady ? ExitCode.OK : ExitCode.FAILED;
     }
   }
 
-  /** A row for each way; what a chain that is away would say is left open. */
-  private static JsonArray showTraffic(List<ChainFile> chains, PrintWriter out) {
-    TextTable table = new TextTable(List.of("from", "to", "sent", "arrived", "on their way"));
-    Set<String> troubles = new LinkedHashSet<>();
-    JsonArray streams = new JsonArray();
+  /** A row for each direction; the counts of an unreachable chain are left open. */
+  private List<Traffic> showTraffic(List<ChainFile> chains) {
+    List<Traffic> streams = new ArrayList<>();
     for (ChainFile from : chains) {
-      for (ChainFile to : chains) {
-        if (!from.equals(to)) {
-          List<String> row = new ArrayList<>(List.of("chain " + from.id(), "chain " + to.id()));
-          JsonObject stream =
-              new JsonObject().put("source", from.id().value()).put("destination", to.id().value());
-          try (MessageTracker records = MessageTracker.open(from, to)) {
-            MessageTracker.Count count = records.count();
-            row.add(Long.toString(count.sent()));
-            row.add(Long.toString(count.arrived()));
-            long inFlight = Math.max(0, count.sent() - count.arrived());
-            row.add(Long.toString(inFlight));
-            stream
-                .put("sent", count.sent())
-                .put("arrived", count.arrived())
-                .put("inFlight", inFlight);
-          } catch (IOException away) {
-            row.addAll(List.of("?", "?", "?"));
-            troubles.add(String.valueOf(away.getMessage()));
-            stream.put("error", String.valueOf(away.getMessage()));
-          }
-          table.row(row);
-          streams.add(stream);
-        }
-      }
+      chains.stream().filter(to -> !to.equals(from)).forEach(to -> streams.add(count(from, to)));
     }
-    table.lines().forEach(out::println);
-    out.println("(messages, receipts among them)");
-    troubles.forEach(out::println);
+    TextTable table = new TextTable(List.of("from", "to", "sent", "arrived", "on their way"));
+    for (Traffic stream : streams) {
+      String from = "chain " + stream.source();
+      String to = "chain " + stream.destination();
+      stream
+          .counts()
+          .ifPresentOrElse(
+              counts -> table.row(from, to, counts.sent(), counts.arrived(), counts.inFlight()),
+              () -> table.row(from, to, "?", "?", "?"));
+    }
+    table.lines().forEach(json::printText);
+    json.printText("(messages, receipts among them)");
+    streams.stream().flatMap(stream -> stream.error().stream()).distinct().forEach(json::printText);
     return streams;
   }
 
-  /** Adds each node with its {@code /v1/status}; whether all are ready. */
-  private static boolean describe(Map<String, NodeApi> nodes, JsonArray rows) {
-    boolean isReady = true;
-    for (Map.Entry<String, NodeApi> node : nodes.entrySet()) {
-      String unready = node.getValue().unready();
-      JsonObject row =
-          new JsonObject()
-              .put("name", node.getKey())
-              .put("url", node.getValue().url())
-              .put("ready", unready.isEmpty());
-      if (!unready.isEmpty()) {
-        row.put("problem", unready);
-      }
-      node.getValue().status().ifPresent(status -> row.put("status", JsonOption.object(status)));
-      rows.add(row);
-      isReady &= unready.isEmpty();
+  private static Traffic count(ChainFile from, ChainFile to) {
+    try (MessageTracker tracker = MessageTracker.open(from, to)) {
+      MessageTracker.Count count = tracker.count();
+      Counts counts =
+          new Counts(count.sent(), count.arrived(), Math.max(0, count.sent() - count.arrived()));
+      return new Traffic(from.id(), to.id(), Optional.of(counts), Optional.empty());
+    } catch (IOException unreachable) {
+      String error = String.valueOf(unreachable.getMessage());
+      return new Traffic(from.id(), to.id(), Optional.empty(), Optional.of(error));
     }
-    return isReady;
   }
 
-  /** What the node itself says, whole. */
-  private static boolean showOne(Map<String, NodeApi> nodes, PrintWriter out) {
-    NodeApi node = nodes.values().iterator().next();
-    out.println();
-    out.println(
-        node.statusText()
-            .orElse("no node answers at " + node.url() + ": start it with `mallard run`"));
-    return node.isReady();
+  /** What the node itself says. */
+  private int showWhole(NodeApi node) {
+    String absent = "no node answers at " + node.url() + ": start it with `mallard run`";
+    println(node.statusText().orElse(absent));
+    return node.isReady() ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private static boolean showAll(Map<String, NodeApi> nodes, PrintWriter out) {
-    boolean isReady = true;
-    out.println();
-    for (Map.Entry<String, NodeApi> node : nodes.entrySet()) {
-      String unready = node.getValue().unready();
-      out.println(node.getKey() + "  " + (unready.isEmpty() ? "ready" : "NOT READY  " + unready));
-      isReady &= unready.isEmpty();
-    }
-    return isReady;
+  private Node show(String name, NodeApi node) {
+    Optional<String> problem = Optional.of(node.unready()).filter(why -> !why.isEmpty());
+    json.printText(name + "  " + problem.map(why -> "NOT READY  " + why).orElse("ready"));
+    Optional<JsonNode> status = json.isChosen() ? node.status() : Optional.empty();
+    return new Node(name, node.url(), problem.isEmpty(), problem, status);
   }
 }

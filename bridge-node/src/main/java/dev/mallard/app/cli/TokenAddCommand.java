@@ -9,14 +9,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard token add}: registers a token on its origin chain, and wraps it on others. */
 @Command(
@@ -26,13 +23,9 @@ import picocli.CommandLine.Spec;
       "Name, symbol and decimals are read from the token, and are permanent."
     },
     footer = {"", TokenCommand.WHO})
-final class TokenAddCommand implements Callable<Integer> {
+final class TokenAddCommand extends BaseCommand {
   private static final String IF_MISSING =
       "For a token that reports none; otherwise it must be the token's own.";
-
-  private final Terminal terminal;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
       paramLabel = "TOKEN",
@@ -71,20 +64,14 @@ final class TokenAddCommand implements Callable<Integer> {
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private TokenChanges changes = new TokenChanges();
 
-  TokenAddCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
-
   @Override
   public Integer call() throws IOException {
-    Arguments typed = new Arguments(spec);
-    TokenChoice choice = new TokenChoice(typed);
-    BridgeAddress address =
-        choice.address("TOKEN", token).orElseGet(() -> typed.address("TOKEN", token));
-    typed.require(
+    TokenChoice choice = new TokenChoice(this);
+    BridgeAddress address = choice.address("TOKEN", token).orElseGet(() -> address("TOKEN", token));
+    require(
         decimals == null || (decimals >= 0 && decimals <= TokenMetadata.DECIMALS_MAX),
         "--decimals " + decimals + " is not from 0 to " + TokenMetadata.DECIMALS_MAX);
-    typed.require(
+    require(
         from != null || !address.equals(BridgeAddress.ZERO),
         "each chain has a native token: name its chain with --from");
     TokenMetadata given =
@@ -93,7 +80,7 @@ final class TokenAddCommand implements Callable<Integer> {
     List<ChainFile> files = bridge.chains();
     List<ChainFile> named = to.stream().map(id -> choice.chain("--to", id, files)).toList();
     List<ChainFile> origins = from == null ? files : List.of(choice.chain("--from", from, files));
-    try (ChainEnds chains = new ChainEnds(changes.key(terminal))) {
+    try (ChainEnds chains = new ChainEnds(changes.key())) {
       List<ChainEnd> ends =
           chains.open(
               files.stream()
@@ -101,14 +88,12 @@ final class TokenAddCommand implements Callable<Integer> {
                   .toList());
       ChainEnd origin =
           origin(ends.stream().filter(end -> origins.contains(end.file())).toList(), address);
-      typed.require(
+      require(
           !named.contains(origin.file()),
           "--to " + origin.file().id() + " is the token's origin chain: name another one");
       return changes.carryOut(
           TokenSetup.adding(origin, address, destinations(origin, ends, named), given),
-          "The token is registered. Next: mallard token list, and mallard token limit",
-          terminal,
-          spec.commandLine());
+          "The token is registered. Next: mallard token list, and mallard token limit");
     }
   }
 
@@ -125,12 +110,11 @@ final class TokenAddCommand implements Callable<Integer> {
     if (found.isEmpty()) {
       throw new IOException("there is no contract at " + address.toHex() + " on any of the chains");
     }
-    new Arguments(spec)
-        .require(
-            found.size() == 1,
-            "several chains have a contract at "
-                + address.toHex()
-                + ": name the token's origin chain with --from");
+    require(
+        found.size() == 1,
+        "several chains have a contract at "
+            + address.toHex()
+            + ": name the token's origin chain with --from");
     return found.getFirst();
   }
 

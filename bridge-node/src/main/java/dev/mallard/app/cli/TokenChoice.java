@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import picocli.CommandLine.ParameterException;
 
 /** Reads which token and which chain a user means; a wrong one is a usage error. */
-record TokenChoice(Arguments typed) {
+record TokenChoice(CommandSupport typed) {
   static final String NATIVE = "native";
 
   /** Also a damaged address, which must not be taken for a symbol. */
@@ -49,8 +48,7 @@ record TokenChoice(Arguments typed) {
         .filter(chain -> chain.id().value() == id)
         .findFirst()
         .orElseThrow(() ->
-            new ParameterException(
-                typed.spec().commandLine(),
+            typed.usageError(
                 (option + " " + id + " is none of the chains here: ")
                     + chains.stream().map(ChainFile::id).toList()));
   }

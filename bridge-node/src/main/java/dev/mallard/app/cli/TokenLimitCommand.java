@@ -15,15 +15,11 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard token limit}: sets or removes a token's rate limit in one direction. */
 @Command(
@@ -33,13 +29,9 @@ import picocli.CommandLine.Spec;
       "The destination delays what exceeds it, by a week at most."
     },
     footer = {"", TokenCommand.WHO})
-final class TokenLimitCommand implements Callable<Integer> {
+final class TokenLimitCommand extends BaseCommand {
   /** What the TokenBridge stores of a capacity and a rate. */
   private static final int BITS_MAX = 128;
-
-  private final Terminal terminal;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
       paramLabel = "TOKEN",
@@ -80,19 +72,14 @@ final class TokenLimitCommand implements Callable<Integer> {
 
   private record Direction(ChainFile source, ChainFile destination) {}
 
-  TokenLimitCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
-
   @Override
   public Integer call() throws IOException {
-    Arguments typed = new Arguments(spec);
-    typed.require(
+    require(
         isRemoved ? capacity == null && perDay == null : capacity != null,
         "give either --capacity, with or without --per-day, or --none");
     List<ChainFile> files = bridge.chains();
-    Entry entry = entry(files, typed);
-    Direction direction = direction(entry, typed);
+    Entry entry = entry(files);
+    Direction direction = direction(entry);
     BigInteger atOnce = BigInteger.ZERO;
     BigInteger perSecond = BigInteger.ZERO;
     BigDecimal wanted = capacity;
@@ -102,31 +89,29 @@ final class TokenLimitCommand implements Callable<Integer> {
       perSecond =
           (perDay == null ? atOnce : units("--per-day", perDay, metadata))
               .divide(TokenSetup.DAY_SECONDS);
-      typed.require(
+      require(
           perSecond.signum() > 0,
           "--per-day must be at least "
               + metadata.format(TokenSetup.DAY_SECONDS)
               + ", one smallest unit a second");
     }
-    try (ChainEnds chains = new ChainEnds(changes.key(terminal))) {
-      ChainEnd end = chains.open(List.of(direction.destination())).getFirst();
+    try (ChainEnds chains = new ChainEnds(changes.key())) {
+      ChainEnd end = chains.open(direction.destination());
       return changes.carryOut(
           List.of(TokenSetup.limiting(entry, direction.source(), end, atOnce, perSecond)),
-          isRemoved ? "There is no limit." : "The limit is set.",
-          terminal,
-          spec.commandLine());
+          isRemoved ? "There is no limit." : "The limit is set.");
     }
   }
 
-  private Entry entry(List<ChainFile> files, Arguments typed) throws IOException {
-    TokenChoice choice = new TokenChoice(typed);
+  private Entry entry(List<ChainFile> files) throws IOException {
+    TokenChoice choice = new TokenChoice(this);
     Optional<BridgeAddress> address = choice.address("TOKEN", token);
     Optional<ChainFile> source =
         Optional.ofNullable(from).map(id -> choice.chain("--from", id, files));
     if (to != null) {
       ChainFile _ = choice.chain("--to", to, files);
     }
-    typed.require(
+    require(
         source.isPresent() || !address.equals(Optional.of(BridgeAddress.ZERO)),
         "each chain has a native token: name its chain with --from");
     try (TokenCatalog catalog = TokenCatalog.open(files)) {
@@ -142,7 +127,7 @@ final class TokenLimitCommand implements Callable<Integer> {
   }
 
   /** A token crosses only between its origin chain and one other chain. */
-  private Direction direction(Entry entry, Arguments typed) {
+  private Direction direction(Entry entry) {
     boolean isReturn =
         isNamed(entry.origin(), to) || (from != null && !isNamed(entry.origin(), from));
     List<Direction> found = new ArrayList<>();
@@ -157,10 +142,8 @@ final class TokenLimitCommand implements Callable<Integer> {
       }
     }
     String name = ChainText.token(entry.origin(), entry.address());
-    typed.require(
-        !found.isEmpty(), name + " does not cross in that direction: see `mallard token list`");
-    typed.require(
-        found.size() == 1, name + " is wrapped on several chains: give both --from and --to");
+    require(!found.isEmpty(), name + " does not cross in that direction: see `mallard token list`");
+    require(found.size() == 1, name + " is wrapped on several chains: give both --from and --to");
     return found.getFirst();
   }
 
@@ -172,12 +155,11 @@ final class TokenLimitCommand implements Callable<Integer> {
     String subject = option + " " + amount.toPlainString();
     try {
       BigInteger units = Amounts.units(amount, metadata.decimals().orElse(0));
-      Arguments typed = new Arguments(spec);
-      typed.require(units.signum() > 0, subject + " is not above 0; --none removes a limit");
-      typed.require(units.bitLength() <= BITS_MAX, subject + " is more than a limit can hold");
+      require(units.signum() > 0, subject + " is not above 0; --none removes a limit");
+      require(units.bitLength() <= BITS_MAX, subject + " is more than a limit can hold");
       return units;
     } catch (IllegalArgumentException wrong) {
-      throw new ParameterException(spec.commandLine(), subject + ": " + wrong.getMessage(), wrong);
+      throw usageError(subject + ": " + wrong.getMessage());
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.mallard.app.cli;
 
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.evm.admin.TokenSetup;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
@@ -9,13 +11,13 @@ import dev.mallard.evm.transfer.TokenCatalog;
 import dev.mallard.evm.transfer.TokenCatalog.Entry;
 import dev.mallard.evm.transfer.TokenCatalog.Wrapped;
 import dev.mallard.stake.BridgeAddress;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.io.PrintWriter;
+import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -24,9 +26,35 @@ import picocli.CommandLine.Mixin;
     name = "list",
     description = "List the tokens that the chains have registered, with their rate limits.",
     footer = {"", "Needs no key and no bridge node; it reads the TokenBridge's logs."})
-final class TokenListCommand implements Callable<Integer> {
-  @Mixin private JsonOption output = new JsonOption();
+final class TokenListCommand extends BaseCommand {
+  @Mixin private JsonOption json = new JsonOption();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
+
+  record Report(List<Token> tokens) {}
+
+  @JsonPropertyOrder("origin")
+  record Token(
+      @JsonUnwrapped Contract origin,
+      boolean isRegistered,
+      List<WrappedToken> wrapped,
+      List<String> warnings) {}
+
+  @JsonPropertyOrder("contract")
+  record WrappedToken(
+      @JsonUnwrapped Contract contract, Optional<Limit> limit, Optional<Limit> returnLimit) {}
+
+  record Contract(
+      RsmId chain, BridgeAddress address, String symbol, String name, OptionalInt decimals) {
+    static Contract of(ChainFile chain, BridgeAddress address, TokenMetadata token) {
+      return new Contract(chain.id(), address, token.symbol(), token.name(), token.decimals());
+    }
+  }
+
+  record Limit(BigInteger capacity, BigInteger perSecond, BigInteger available) {
+    static Limit of(RateLimit limit) {
+      return new Limit(limit.capacity(), limit.perSecond(), limit.room());
+    }
+  }
 
   @Override
   public Integer call() throws IOException {
@@ -34,23 +62,22 @@ final class TokenListCommand implements Callable<Integer> {
     try (TokenCatalog catalog = TokenCatalog.open(bridge.chains())) {
       entries = catalog.all();
     }
-    PrintWriter out = output.text();
-    entries.forEach(entry -> print(entry, out));
-    out.flush();
-    output.print(new JsonObject().put("tokens", JsonOption.array(entries, TokenListCommand::json)));
+    entries.forEach(this::print);
+    json.print(new Report(entries.stream().map(TokenListCommand::describe).toList()));
     return ExitCode.OK;
   }
 
-  private static void print(Entry entry, PrintWriter out) {
+  private void print(Entry entry) {
     TokenMetadata token = entry.metadata();
-    out.println((token.symbol().isEmpty() ? "unnamed" : token.symbol()) + ": " + token.describe());
-    out.println("  origin   " + place(entry.origin(), entry.address()));
+    json.printText(
+        (token.symbol().isEmpty() ? "unnamed" : token.symbol()) + ": " + token.describe());
+    json.printText("  origin   " + place(entry.origin(), entry.address()));
     for (Wrapped wrapped : entry.wrapped()) {
-      out.println("  wrapped  " + place(wrapped.chain(), wrapped.address()));
-      out.println(limit(entry.origin(), wrapped.chain(), wrapped.limit(), token));
-      out.println(limit(wrapped.chain(), entry.origin(), wrapped.returnLimit(), token));
+      json.printText("  wrapped  " + place(wrapped.chain(), wrapped.address()));
+      json.printText(limit(entry.origin(), wrapped.chain(), wrapped.limit(), token));
+      json.printText(limit(wrapped.chain(), entry.origin(), wrapped.returnLimit(), token));
     }
-    entry.warnings().forEach(warning -> out.println("  Warning: " + warning + "."));
+    entry.warnings().forEach(warning -> json.printText("  Warning: " + warning + "."));
   }
 
   private static String place(ChainFile chain, BridgeAddress address) {
@@ -69,35 +96,14 @@ final class TokenListCommand implements Callable<Integer> {
             .orElse("none");
   }
 
-  private static JsonObject json(Entry entry) {
-    JsonArray wrapped = new JsonArray();
+  private static Token describe(Entry entry) {
+    List<WrappedToken> wrapped = new ArrayList<>();
     for (Wrapped one : entry.wrapped()) {
-      JsonObject json = json(one.chain(), one.address(), one.metadata());
-      one.limit().ifPresent(limit -> json.put("limit", json(limit)));
-      one.returnLimit().ifPresent(limit -> json.put("returnLimit", json(limit)));
-      wrapped.add(json);
+      Contract contract = Contract.of(one.chain(), one.address(), one.metadata());
+      wrapped.add(
+          new WrappedToken(contract, one.limit().map(Limit::of), one.returnLimit().map(Limit::of)));
     }
-    return json(entry.origin(), entry.address(), entry.metadata())
-        .put("isRegistered", entry.isRegistered())
-        .put("wrapped", wrapped)
-        .put("warnings", new JsonArray(entry.warnings()));
-  }
-
-  private static JsonObject json(ChainFile chain, BridgeAddress address, TokenMetadata token) {
-    JsonObject json =
-        new JsonObject()
-            .put("chain", chain.id().value())
-            .put("address", address.toHex())
-            .put("symbol", token.symbol())
-            .put("name", token.name());
-    token.decimals().ifPresent(decimals -> json.put("decimals", decimals));
-    return json;
-  }
-
-  private static JsonObject json(RateLimit limit) {
-    return new JsonObject()
-        .put("capacity", limit.capacity().toString())
-        .put("perSecond", limit.perSecond().toString())
-        .put("available", limit.room().toString());
+    Contract origin = Contract.of(entry.origin(), entry.address(), entry.metadata());
+    return new Token(origin, entry.isRegistered(), wrapped, entry.warnings());
   }
 }

@@ -9,10 +9,7 @@ import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.client.Wallet;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,8 +24,8 @@ import picocli.CommandLine.Option;
  * What commands that send transactions have in common: whose account pays, and that they say what
  * they will do and what it costs before they do it.
  */
-final class TransactionOptions {
-  private static final MathContext SHOWN = new MathContext(3, RoundingMode.UP);
+final class TransactionOptions extends CommandSupport {
+  private final Terminal terminal = Terminal.ofProcess();
 
   @Option(
       names = "--key",
@@ -58,6 +55,10 @@ final class TransactionOptions {
     ONLY_SHOWN,
     REFUSED;
 
+    boolean isDone() {
+      return this == DONE;
+    }
+
     int exitCode() {
       return this == REFUSED ? ExitCode.FAILED : ExitCode.OK;
     }
@@ -68,12 +69,12 @@ final class TransactionOptions {
   }
 
   /** Opens the keystore. */
-  BridgeKey open(Terminal terminal) throws IOException {
-    return open(terminal, Optional.empty());
+  BridgeKey open() throws IOException {
+    return open(Optional.empty());
   }
 
   /** Opens the keystore, or the given one if none was chosen. */
-  BridgeKey open(Terminal terminal, Optional<Path> usual) throws IOException {
+  BridgeKey open(Optional<Path> usual) throws IOException {
     Path key =
         Optional.ofNullable(chosen)
             .or(() -> usual)
@@ -118,8 +119,18 @@ final class TransactionOptions {
     return key.resolveSibling((dot < 0 ? name : name.substring(0, dot)) + ".password");
   }
 
+  /** For the plan and its progress: standard error if {@code --json} takes standard output. */
+  PrintWriter dialog() {
+    return command().getParseResult().matchedOptionValue("--json", false) ? err() : out();
+  }
+
+  End carryOut(TransactionPlan work) throws IOException {
+    return carryOut(List.of(work));
+  }
+
   /** Shows what is left to do, asks, and does it. */
-  End carryOut(List<TransactionPlan> works, Terminal terminal, PrintWriter out) throws IOException {
+  End carryOut(List<TransactionPlan> works) throws IOException {
+    PrintWriter out = dialog();
     List<TransactionPlan> open = new ArrayList<>();
     for (TransactionPlan work : works) {
       TransactionPlan left = work.open();
@@ -131,12 +142,11 @@ final class TransactionOptions {
     if (open.isEmpty()) {
       return End.DONE;
     }
-    out.flush();
     if (dryRun) {
       return End.ONLY_SHOWN;
     }
     // Without a key of one's own there is nothing of one's own to spend.
-    if (!yes && chosen != null && !isAgreed(terminal)) {
+    if (!yes && chosen != null && !isAgreed()) {
       return End.REFUSED;
     }
     for (TransactionPlan work : open) {
@@ -148,13 +158,10 @@ final class TransactionOptions {
 
   /** Shows each line at once. */
   static Consumer<String> progress(PrintWriter out) {
-    return line -> {
-      out.println("  " + line);
-      out.flush();
-    };
+    return line -> out.println("  " + line);
   }
 
-  private static boolean isAgreed(Terminal terminal) throws IOException {
+  private boolean isAgreed() throws IOException {
     return terminal
         .ask("Go on? [y/N] ")
         .orElseThrow(() -> new IOException("there is no terminal to confirm on: add --yes"))
@@ -171,7 +178,12 @@ final class TransactionOptions {
     for (Step step : work.steps()) {
       out.println("  - " + step.what());
     }
-    out.println("  for about " + coins(cost) + " native tokens; it has " + coins(balance) + ".");
+    out.println(
+        "  for about "
+            + Amounts.rounded(cost)
+            + " native tokens; it has "
+            + Amounts.rounded(balance)
+            + ".");
     if (balance.compareTo(cost) < 0) {
       throw new IOException(
           "account "
@@ -179,20 +191,10 @@ final class TransactionOptions {
               + " on chain "
               + work.chain().chainId()
               + " has "
-              + coins(balance)
+              + Amounts.rounded(balance)
               + " native tokens and needs about "
-              + coins(cost)
+              + Amounts.rounded(cost)
               + ": send it some with `mallard key send`");
     }
-  }
-
-  /** Wei as people read them. */
-  static String coins(BigInteger wei) {
-    return Amounts.ofWei(wei, SHOWN);
-  }
-
-  /** What people write as wei. */
-  static BigInteger wei(BigDecimal coins) {
-    return Amounts.units(coins, Amounts.NATIVE_DECIMALS);
   }
 }

@@ -25,15 +25,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard transfer}: sends value across a bridge, any bridge. */
 @Command(
@@ -42,7 +38,7 @@ import picocli.CommandLine.Spec;
       "Send native or ERC-20 tokens to another chain. With --wait, exit with 0 only if the recipient has them.",
       "For a Safe or another smart account, --sender prints the calls, and --follow finds the transfer."
     })
-public final class TransferCommand implements Callable<Integer> {
+public final class TransferCommand extends BaseCommand {
   private static final String COIN = TokenChoice.NATIVE;
   private static final List<String> OF_A_KEY = List.of("--key", "--password-file");
   private static final List<String> OF_A_NEW_TRANSFER =
@@ -51,9 +47,7 @@ public final class TransferCommand implements Callable<Integer> {
   private static final long MILLIS = 1000;
   private static final long CALL_GAS = 150_000;
 
-  private final Terminal terminal;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+  private final TokenChoice choice = new TokenChoice(this);
 
   @Option(
       names = "--amount",
@@ -136,19 +130,11 @@ public final class TransferCommand implements Callable<Integer> {
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
-  /**
-   * @param terminal who is asked
-   */
-  public TransferCommand(Terminal terminal) {
-    this.terminal = terminal;
-  }
-
   @Override
   public Integer call() throws IOException {
-    typed().require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " is not above 0");
-    // The plan must be seen before the question, also with --json.
-    TransferReport report =
-        new TransferReport(output.isChosen() ? spec.commandLine().getErr() : output.text());
+    require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " is not above 0");
+
+    TransferReport report = new TransferReport(options.dialog());
     boolean isWell;
     if (followed != null) {
       isWell = follow(followed.strip(), report);
@@ -157,14 +143,13 @@ public final class TransferCommand implements Callable<Integer> {
     } else {
       isWell = send(report);
     }
-    report.out().flush();
     output.print(report.json());
     return isWell ? ExitCode.OK : ExitCode.FAILED;
   }
 
   private boolean send(TransferReport report) throws IOException {
     List<ChainFile> chains = ordered(bridge.chains());
-    BridgeKey key = options.open(terminal, bridge.user());
+    BridgeKey key = options.open(bridge.user());
     try (ChainClient source = ChainClient.connect(chains.getFirst())) {
       ChainEnd here = new ChainEnd(chains.getFirst(), source, Wallet.open(source, key));
       TransferRequest request = request(chains, source, key.address());
@@ -173,9 +158,8 @@ public final class TransferCommand implements Callable<Integer> {
         return false;
       }
       Transfer transfer = new Transfer(here, chains.getLast(), request);
-      TransactionOptions.End end =
-          options.carryOut(List.of(transfer.work(calls)), terminal, report.out());
-      return end == TransactionOptions.End.DONE
+      TransactionOptions.End end = options.carryOut(transfer.work(calls));
+      return end.isDone()
           ? track(chains.getFirst(), List.of(transfer.sent()), chains, report)
           : end == TransactionOptions.End.ONLY_SHOWN;
     }
@@ -183,12 +167,11 @@ public final class TransferCommand implements Callable<Integer> {
 
   private boolean printCalls(BridgeAddress account, TransferReport report) throws IOException {
     refuse(OF_A_KEY, "--sender");
-    typed().require(!wait, "--sender sends nothing: wait afterwards, with --follow HASH --wait");
-    typed()
-        .require(
-            recipient != null,
-            "--sender needs --recipient: a smart account's address may belong to nobody on the other"
-                + " chain");
+    require(!wait, "--sender sends nothing: wait afterwards, with --follow HASH --wait");
+    require(
+        recipient != null,
+        "--sender needs --recipient: a smart account's address may belong to nobody on the other"
+            + " chain");
     List<ChainFile> chains = ordered(bridge.chains());
     try (ChainClient source = ChainClient.connect(chains.getFirst())) {
       List<Call> calls = plan(chains, source, request(chains, source, account), account, report);
@@ -202,12 +185,11 @@ public final class TransferCommand implements Callable<Integer> {
   private boolean follow(String hash, TransferReport report) throws IOException {
     refuse(OF_A_KEY, "--follow");
     refuse(OF_A_NEW_TRANSFER, "--follow");
-    typed()
-        .require(
-            hash.matches("(?i)0x[0-9a-f]{64}"),
-            "--follow '" + hash + "' is no transaction hash: it has 0x and 64 hex digits");
+    require(
+        hash.matches("(?i)0x[0-9a-f]{64}"),
+        "--follow '" + hash + "' is no transaction hash: it has 0x and 64 hex digits");
     List<ChainFile> chains = bridge.chains();
-    for (ChainFile source : from == null ? chains : List.of(chain("--from", from, chains))) {
+    for (ChainFile source : from == null ? chains : List.of(choice.chain("--from", from, chains))) {
       Optional<List<TransferSent>> found = TransferSent.find(source, hash.toLowerCase(Locale.ROOT));
       if (found.isPresent()) {
         List<TransferSent> sent =
@@ -231,10 +213,7 @@ public final class TransferCommand implements Callable<Integer> {
 
   private void refuse(List<String> names, String beside) {
     for (String name : names) {
-      typed()
-          .require(
-              !spec.commandLine().getParseResult().hasMatchedOption(name),
-              name + " has no meaning with " + beside + ", which sends nothing");
+      require(!isGiven(name), name + " has no meaning with " + beside + ", which sends nothing");
     }
   }
 
@@ -291,7 +270,6 @@ public final class TransferCommand implements Callable<Integer> {
   /** Prints warnings; whether none of them is fatal. */
   static boolean show(List<Quote.Warning> warnings, PrintWriter out) {
     warnings.forEach(warning -> out.println("  " + warning.text() + " " + warning.remedy()));
-    out.flush();
     return warnings.stream().noneMatch(Quote.Warning::isFatal);
   }
 
@@ -299,13 +277,13 @@ public final class TransferCommand implements Callable<Integer> {
   private List<ChainFile> ordered(List<ChainFile> chains) {
     ChainFile source =
         from != null
-            ? chain("--from", from, chains)
+            ? choice.chain("--from", from, chains)
             : chains.stream().filter(chain -> !isOf(chain, to)).findFirst().orElseThrow();
     ChainFile destination =
         to != null
-            ? chain("--to", to, chains)
+            ? choice.chain("--to", to, chains)
             : chains.stream().filter(chain -> !chain.equals(source)).findFirst().orElseThrow();
-    typed().require(!source.equals(destination), "--from and --to name the same chain: name two");
+    require(!source.equals(destination), "--from and --to name the same chain: name two");
     return List.of(source, destination);
   }
 
@@ -313,13 +291,9 @@ public final class TransferCommand implements Callable<Integer> {
     return id != null && chain.id().value() == id;
   }
 
-  private ChainFile chain(String option, Long id, List<ChainFile> chains) {
-    return new TokenChoice(typed()).chain(option, id, chains);
-  }
-
   /** The token's address on the source chain. */
   private BridgeAddress token(List<ChainFile> chains) throws IOException {
-    TokenChoice choice = new TokenChoice(typed());
+
     Optional<BridgeAddress> address = choice.address("--token", token);
     if (address.isPresent()) {
       return address.get();
@@ -357,16 +331,15 @@ public final class TransferCommand implements Callable<Integer> {
       throws IOException {
     Bytes call = bytes();
     BridgeAddress sent = token(chains);
-    BigInteger units = typed().units(amount, decimals(chains, source, sent));
-    typed()
-        .require(
-            gas == null || (gas >= 0 && gas <= Integer.MAX_VALUE),
-            "--gas " + gas + " is no amount of gas");
-    typed().require(deadline >= 0, "--deadline " + deadline + " is in the past");
+    BigInteger units = units(amount, decimals(chains, source, sent));
+    require(
+        gas == null || (gas >= 0 && gas <= Integer.MAX_VALUE),
+        "--gas " + gas + " is no amount of gas");
+    require(deadline >= 0, "--deadline " + deadline + " is in the past");
     return new TransferRequest(
         sent,
         units,
-        recipient == null ? account : typed().address("--recipient", recipient),
+        recipient == null ? account : address("--recipient", recipient),
         deadline == 0 ? 0 : System.currentTimeMillis() / MILLIS + deadline,
         gas != null ? gas : call.isEmpty() ? 0 : CALL_GAS,
         call);
@@ -374,15 +347,10 @@ public final class TransferCommand implements Callable<Integer> {
 
   private Bytes bytes() {
     try {
-      typed().require(data.startsWith("0x"), "--data '" + data + "' doesn't begin with 0x");
+      require(data.startsWith("0x"), "--data '" + data + "' doesn't begin with 0x");
       return Bytes.fromHexString(data);
     } catch (IllegalArgumentException notHex) {
-      throw new ParameterException(
-          spec.commandLine(), "--data '" + data + "' is not hexadecimal", notHex);
+      throw usageError("--data '" + data + "' is not hexadecimal");
     }
-  }
-
-  private Arguments typed() {
-    return new Arguments(spec);
   }
 }

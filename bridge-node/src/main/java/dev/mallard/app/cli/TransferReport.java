@@ -1,24 +1,47 @@
 package dev.mallard.app.cli;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.mallard.config.Amounts;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.transfer.TransferCalls.Call;
 import dev.mallard.evm.transfer.TransferSent;
 import dev.mallard.guide.Quote;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.PrintWriter;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 
 /** Prints what {@code mallard transfer} finds, and collects it for {@code --json}. */
 final class TransferReport {
   private final PrintWriter out;
-  private final JsonArray warnings = new JsonArray();
-  private final JsonArray calls = new JsonArray();
-  private final JsonArray transfers = new JsonArray();
-  private final JsonObject json = new JsonObject();
+  private final List<Quote.Warning> warnings = new ArrayList<>();
+  private final List<PlannedCall> calls = new ArrayList<>();
+  private final List<Transfer> transfers = new ArrayList<>();
+  private Optional<Fee> fee = Optional.empty();
+
+  @JsonPropertyOrder("fee")
+  record Report(
+      @JsonUnwrapped Optional<Fee> fee,
+      List<Quote.Warning> warnings,
+      List<PlannedCall> calls,
+      List<Transfer> transfers) {}
+
+  record Fee(RsmId chain, BigInteger fee) {}
+
+  record PlannedCall(String description, BridgeAddress to, BigInteger value, String data) {}
+
+  record Transfer(
+      String id,
+      BridgeAddress sender,
+      String transaction,
+      ArrivalWait.State state,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String delivery) {}
 
   /**
    * @param out for people
@@ -32,34 +55,22 @@ final class TransferReport {
   }
 
   void fee(ChainFile source, BigInteger wei) {
-    json.put("chain", source.id().value()).put("fee", wei.toString());
+    fee = Optional.of(new Fee(source.id(), wei));
     out.println(
-        ("The fee is " + TransactionOptions.coins(wei) + " " + ChainText.nativeUnit(source))
+        ("The fee is " + Amounts.rounded(wei) + " " + ChainText.nativeUnit(source))
             + "; twice that is sent, and the excess is returned at once. Gas comes on top.");
   }
 
   /** Whether none of them is fatal. */
   boolean warnings(List<Quote.Warning> found) {
-    for (Quote.Warning warning : found) {
-      warnings.add(
-          new JsonObject()
-              .put("code", warning.code())
-              .put("text", warning.text())
-              .put("remedy", warning.remedy())
-              .put("isFatal", warning.isFatal()));
-    }
+    warnings.addAll(found);
     return TransferCommand.show(found, out);
   }
 
   /** Only collects them. */
   void calls(List<Call> planned) {
     for (Call call : planned) {
-      calls.add(
-          new JsonObject()
-              .put("description", call.what())
-              .put("to", call.to().toHex())
-              .put("value", call.value().toString())
-              .put("data", call.data()));
+      calls.add(new PlannedCall(call.what(), call.to(), call.value(), call.data()));
     }
   }
 
@@ -81,24 +92,20 @@ final class TransferReport {
   void sent(ChainFile source, TransferSent sent) {
     out.println("sent " + sent.id());
     ChainText.transactionUrl(source, sent.transaction()).ifPresent(url -> out.println("  " + url));
-    out.flush();
   }
 
   /** Only collects it. */
   void ended(TransferSent sent, ArrivalWait.Result result) {
-    JsonObject transfer =
-        new JsonObject()
-            .put("id", sent.id().toString())
-            .put("sender", sent.sender().toHex())
-            .put("transaction", sent.transaction())
-            .put("state", result.state().name().toLowerCase(Locale.ROOT));
-    if (!result.transaction().isEmpty()) {
-      transfer.put("delivery", result.transaction());
-    }
-    transfers.add(transfer);
+    transfers.add(
+        new Transfer(
+            sent.id().toString(),
+            sent.sender(),
+            sent.transaction(),
+            result.state(),
+            result.transaction()));
   }
 
-  JsonObject json() {
-    return json.put("warnings", warnings).put("calls", calls).put("transfers", transfers);
+  Report json() {
+    return new Report(fee, warnings, calls, transfers);
   }
 }

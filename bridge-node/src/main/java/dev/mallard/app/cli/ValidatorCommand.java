@@ -3,6 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.config.Amounts;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.TransactionPlan;
@@ -15,19 +16,15 @@ import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard validator}: who validates a chain, and how that changes while it runs. */
 @Command(
@@ -40,35 +37,15 @@ import picocli.CommandLine.Spec;
       "Who validates changes only from one epoch to the next; status says when.",
       "The others are paid by the account that owns the bond, which is --key."
     })
-public final class ValidatorCommand implements Runnable {
+public final class ValidatorCommand extends CommandGroup {
   private static final String UNUSED_KEY =
       "You vouch that the key never served another deployment on this chain: the chain's logs are not searched for it.";
 
-  private final Terminal terminal;
-  private final Map<String, String> environment;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  private ValidatorCommand(Terminal terminal, Map<String, String> environment) {
-    this.terminal = terminal;
-    this.environment = Map.copyOf(environment);
-  }
-
-  /**
-   * The command with its subcommands.
-   *
-   * @param terminal who is asked
-   * @param environment of the process
-   */
-  public static CommandLine commandLine(Terminal terminal, Map<String, String> environment) {
-    return new CommandLine(new ValidatorCommand(terminal, environment))
-        .addSubcommand(new ValidatorStatusCommand(environment))
-        .addSubcommand(new ValidatorFeesCommand(terminal, environment));
-  }
-
   @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
+  public CommandLine withSubcommands() {
+    return new CommandLine(this)
+        .addSubcommand(new ValidatorStatusCommand())
+        .addSubcommand(new ValidatorFeesCommand());
   }
 
   @Command(
@@ -111,7 +88,7 @@ public final class ValidatorCommand implements Runnable {
         config,
         options,
         owned -> {
-          Preflight.require(owned.chain(), spec.commandLine().getOut());
+          Preflight.require(owned.chain(), out());
           Endpoint endpoint =
               owned
                   .node()
@@ -124,7 +101,7 @@ public final class ValidatorCommand implements Runnable {
           requireUnused(owned, owned.key().address(), isUnused);
           return List.of(
               owned.registration().joining(owned.key(), endpoint, possible),
-              owned.registration().funding(TransactionOptions.wei(fund)));
+              owned.registration().funding(Amounts.toWei(fund)));
         });
   }
 
@@ -134,7 +111,7 @@ public final class ValidatorCommand implements Runnable {
     BondPlan plan = owned.registration().plan(outlook, wanted);
     new LimitsText(outlook)
         .explain(plan, outlook.member(owned.key().address()).orElseThrow(), wanted)
-        .forEach(spec.commandLine().getOut()::println);
+        .forEach(this::println);
     return plan instanceof BondPlan.Part part ? part.bond() : wanted;
   }
 
@@ -142,13 +119,8 @@ public final class ValidatorCommand implements Runnable {
   private void requireUnused(Owned owned, BridgeAddress key, boolean isVouchedFor)
       throws IOException {
     if (!isVouchedFor && !owned.registration(key).isRegistered()) {
-      new KeyReuse(owned.chain(), owned.contracts().registry(), this::warn).requireSafe(key);
+      new KeyReuse(owned.chain(), owned.contracts().registry(), err()::println).requireSafe(key);
     }
-  }
-
-  private void warn(String line) {
-    spec.commandLine().getErr().println(line);
-    spec.commandLine().getErr().flush();
   }
 
   private static BigInteger bond(Optional<BigDecimal> chosen, Registration registration)
@@ -162,13 +134,13 @@ public final class ValidatorCommand implements Runnable {
       return BigInteger.ZERO;
     }
     BigInteger least = registration.bondMin();
-    BigInteger given = chosen.map(TransactionOptions::wei).orElse(least);
+    BigInteger given = chosen.map(Amounts::toWei).orElse(least);
     if (given.compareTo(least) < 0) {
       throw new IOException(
           "--bond "
-              + TransactionOptions.coins(given)
+              + Amounts.rounded(given)
               + " is below the registry's least bond, "
-              + TransactionOptions.coins(least));
+              + Amounts.rounded(least));
     }
     return given;
   }
@@ -191,7 +163,7 @@ public final class ValidatorCommand implements Runnable {
           EpochOutlook outlook = owned.outlook();
           new LimitsText(outlook)
               .leaving(outlook.member(owned.key().address()).orElseThrow())
-              .ifPresent(this::warn);
+              .ifPresent(err()::println);
           return List.of(leaving);
         });
   }
@@ -231,7 +203,7 @@ public final class ValidatorCommand implements Runnable {
       @Option(names = "--unused-key", description = UNUSED_KEY) boolean isUnused,
       @Mixin TransactionOptions options)
       throws IOException {
-    BridgeKey next = TransactionOptions.open(terminal, keystore, null);
+    BridgeKey next = TransactionOptions.open(Terminal.ofProcess(), keystore, null);
     String account = next.address().toHex();
     return change(
         config,
@@ -244,8 +216,7 @@ public final class ValidatorCommand implements Runnable {
           TransactionPlan replacement = owned.registration().replacement(next);
           requireUnused(owned, next.address(), isUnused);
           return List.of(
-              owned.registration(next.address()).funding(TransactionOptions.wei(fund)),
-              replacement);
+              owned.registration(next.address()).funding(Amounts.toWei(fund)), replacement);
         },
         "From the next epoch on " + account + " validates in its place. Start that key's node now.",
         "If others reach it elsewhere: mallard validator join --config NEW/node.toml",
@@ -308,8 +279,7 @@ public final class ValidatorCommand implements Runnable {
   private int change(
       ConfigOptions config, TransactionOptions options, Change change, String... more)
       throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
-    Optional<NodeConfig> read = config.read(environment, spec.commandLine().getErr());
+    Optional<NodeConfig> read = config.load();
     if (read.isEmpty()) {
       return ExitCode.CONFIG;
     }
@@ -319,30 +289,27 @@ public final class ValidatorCommand implements Runnable {
     try (ChainClient chain =
         ChainClient.connect(
             contracts.rpcUrls().getFirst(), contracts.profile(), contracts.outbox())) {
-      Owned owned =
-          new Owned(node, contracts, chain, Wallet.open(chain, options.open(terminal)), key);
-      TransactionOptions.End end = options.carryOut(change.works(owned), terminal, out);
-      if (end == TransactionOptions.End.DONE) {
+      Owned owned = new Owned(node, contracts, chain, Wallet.open(chain, options.open()), key);
+      TransactionOptions.End end = options.carryOut(change.works(owned));
+      if (end.isDone()) {
         EpochOutlook outlook = owned.outlook();
-        new ValidatorText(outlook).advice(key.address(), 0).forEach(out::println);
+        new ValidatorText(outlook).advice(key.address(), 0).forEach(this::println);
         if (outlook.member(key.address()).orElseThrow().isListed()) {
-          tellAccount(chain, key.address(), out);
+          tellAccount(chain, key.address());
         }
-        List.of(more).forEach(out::println);
+        List.of(more).forEach(this::println);
       }
-      out.flush();
       return end.exitCode();
     }
   }
 
-  private static void tellAccount(ChainClient chain, BridgeAddress key, PrintWriter out)
-      throws IOException {
+  private void tellAccount(ChainClient chain, BridgeAddress key) throws IOException {
     BigInteger balance = chain.balance(key.toHex());
-    out.println(
+    println(
         "Its deliveries are paid by its account, which has "
-            + TransactionOptions.coins(balance)
+            + Amounts.rounded(balance)
             + " native tokens"
             + (balance.signum() == 0 ? ": send it some, or run this again with --fund 1." : "."));
-    out.println("Next: mallard check --live, until only peers fail; then mallard run");
+    println("Next: mallard check --live, until only peers fail; then mallard run");
   }
 }

@@ -3,6 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.SigningDomain;
+import dev.mallard.config.Amounts;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
@@ -12,23 +13,15 @@ import dev.mallard.evm.validator.EpochFees;
 import dev.mallard.evm.validator.FeeAccount;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard validator fees}. */
 @Command(
@@ -42,14 +35,10 @@ import picocli.CommandLine.Spec;
       "Without node.toml, give --bridge-key, and the chains with --chain or --dir.",
       "If one chain fails, it goes on with the others and exits with 1."
     })
-final class ValidatorFeesCommand implements Callable<Integer> {
+final class ValidatorFeesCommand extends BaseCommand {
   /** Epochs that one run reads on each chain. */
   private static final long EPOCHS_MAX = 1_000;
 
-  private final Terminal terminal;
-  private final Map<String, String> environment;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ConfigOptions config = new ConfigOptions();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
 
@@ -78,38 +67,59 @@ final class ValidatorFeesCommand implements Callable<Integer> {
   @Mixin private TransactionOptions options = new TransactionOptions();
   @Mixin private JsonOption json = new JsonOption();
 
-  private final JsonArray accounts = new JsonArray();
-  private final JsonArray errors = new JsonArray();
-  private final JsonArray notes = new JsonArray();
+  private final List<Account> accounts = new ArrayList<>();
+  private final List<String> errors = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
 
   private Optional<BridgeKey> payer = Optional.empty();
 
-  ValidatorFeesCommand(Terminal terminal, Map<String, String> environment) {
-    this.terminal = terminal;
-    this.environment = Map.copyOf(environment);
+  record Report(
+      boolean ok,
+      BridgeAddress bridgeKey,
+      List<Account> accounts,
+      List<String> notes,
+      List<String> errors) {}
+
+  record Account(
+      long chain,
+      RsmId validatorOf,
+      long firstEpoch,
+      long lastEpoch,
+      BigInteger due,
+      BigInteger claimed,
+      List<Earned> epochs) {
+    Account withClaimed(BigInteger wei) {
+      return new Account(chain, validatorOf, firstEpoch, lastEpoch, due, wei, epochs);
+    }
+  }
+
+  record Earned(
+      long epoch, BigInteger byStake, BigInteger forDeliveries, BigInteger paid, BigInteger due) {
+    static Earned of(EpochFees fees) {
+      return new Earned(
+          fees.epoch(), fees.byStake(), fees.forDeliveries(), fees.paid(), fees.due());
+    }
   }
 
   @Override
   public Integer call() throws IOException {
     Optional<BridgeAddress> key = chosenKey;
-    if (toEpoch.filter(epoch -> epoch < 1).isPresent()) {
-      throw new ParameterException(spec.commandLine(), "--to-epoch: the first epoch is 1");
-    }
+    require(toEpoch.orElse(1L) >= 1, "--to-epoch: the first epoch is 1");
     boolean isOwn =
-        spec.commandLine().getParseResult().hasMatchedOption("--config")
+        isGiven("--config")
             || (Files.exists(config.file()) && (key.isEmpty() || !bridge.isChosen()));
     if (!claims) {
-      new Arguments(spec).warnOfUnused("without --claim", TransactionOptions.NAMES);
-      new Arguments(spec).warnOfUnused("without --claim", "--include-small");
+      warnOfUnused("without --claim", TransactionOptions.NAMES);
+      warnOfUnused("without --claim", "--include-small");
     }
     if (!isOwn) {
-      new Arguments(spec).warnOfUnused("without a node.toml", "--set");
+      warnOfUnused("without a node.toml", "--set");
       return ofFiles(
           key.orElseThrow(() ->
               new IOException(
                   "there is no node.toml here: name one with --config, or a validator with --bridge-key")));
     }
-    Optional<NodeConfig> node = config.read(environment, spec.commandLine().getErr());
+    Optional<NodeConfig> node = config.load();
     if (node.isEmpty()) {
       return ExitCode.CONFIG;
     }
@@ -164,11 +174,11 @@ final class ValidatorFeesCommand implements Callable<Integer> {
   }
 
   private int visit(List<FeeChain> chains, BridgeAddress key, Homes homes) throws IOException {
-    payer = claims ? Optional.of(options.open(terminal)) : Optional.empty();
-    out().println("Fees of bridge key " + key.toHex() + ", in the paying chain's native tokens.");
+    payer = claims ? Optional.of(options.open()) : Optional.empty();
+    report("Fees of bridge key " + key.toHex() + ", in the paying chain's native tokens.");
     boolean isComplete = true;
     for (FeeChain chain : chains) {
-      out().println();
+      report("");
       try (ChainClient client = chain.connect()) {
         for (RsmId home : homes.on(chain, client)) {
           isComplete &= settle(client, home, FeeAccount.open(client, chain.inbox(), home, key));
@@ -176,19 +186,10 @@ final class ValidatorFeesCommand implements Callable<Integer> {
       } catch (IOException failed) {
         isComplete = false;
         errors.add("chain " + chain.id() + ": " + failed.getMessage());
-        out().flush();
-        spec.commandLine().getErr().println("chain " + chain.id() + ": " + failed.getMessage());
-        spec.commandLine().getErr().flush();
+        err().println("chain " + chain.id() + ": " + failed.getMessage());
       }
     }
-    out().flush();
-    json.print(
-        new JsonObject()
-            .put("ok", isComplete)
-            .put("bridgeKey", key.toHex())
-            .put("accounts", accounts)
-            .put("notes", notes)
-            .put("errors", errors));
+    json.print(new Report(isComplete, key, accounts, notes, errors));
     return isComplete ? ExitCode.OK : ExitCode.FAILED;
   }
 
@@ -202,89 +203,69 @@ final class ValidatorFeesCommand implements Callable<Integer> {
     }
     long first = Math.max(1, last - EPOCHS_MAX + 1);
     List<EpochFees> earned = account.read(first, last);
-    JsonObject row =
-        new JsonObject()
-            .put("chain", client.chainId())
-            .put("validatorOf", home.value())
-            .put("firstEpoch", first)
-            .put("lastEpoch", last)
-            .put("due", due(earned))
-            .put("claimed", "0")
-            .put("epochs", JsonOption.array(earned, ValidatorFeesCommand::describe));
-    accounts.add(row);
+    List<Earned> rows = earned.stream().map(Earned::of).toList();
+    accounts.add(
+        new Account(client.chainId(), home, first, last, due(earned), BigInteger.ZERO, rows));
     String epochs = last == 1 ? ", epoch 1:" : ", epochs " + first + " to " + last + ":";
-    out().println(title + epochs + (earned.isEmpty() ? " nothing earned." : ""));
+    report(title + epochs + (earned.isEmpty() ? " nothing earned." : ""));
     if (!earned.isEmpty()) {
-      FeesText.table(earned).forEach(out()::println);
+      FeesText.table(earned).forEach(this::report);
     }
     if (first > 1) {
-      out().println("Older epochs were not read: add --to-epoch " + (first - 1) + " for them.");
+      report("Older epochs were not read: add --to-epoch " + (first - 1) + " for them.");
     }
     List<EpochFees> due = earned.stream().filter(fees -> fees.due().signum() > 0).toList();
     if (due.isEmpty()) {
       return true;
     }
     if (payer.isEmpty()) {
-      out().println("To claim what is due, add --claim --key FILE.");
+      report("To claim what is due, add --claim --key FILE.");
       return true;
     }
-    return claim(client, account, due, payer.get(), row);
+    return claim(client, account, due, payer.get());
   }
 
-  private static String due(List<EpochFees> epochs) {
-    return epochs.stream().map(EpochFees::due).reduce(BigInteger.ZERO, BigInteger::add).toString();
+  private static BigInteger due(List<EpochFees> epochs) {
+    return epochs.stream().map(EpochFees::due).reduce(BigInteger.ZERO, BigInteger::add);
   }
 
-  private static JsonObject describe(EpochFees fees) {
-    return new JsonObject()
-        .put("epoch", fees.epoch())
-        .put("byStake", fees.byStake().toString())
-        .put("forDeliveries", fees.forDeliveries().toString())
-        .put("paid", fees.paid().toString())
-        .put("due", fees.due().toString());
-  }
-
-  private boolean claim(
-      ChainClient client, FeeAccount account, List<EpochFees> due, BridgeKey from, JsonObject row)
+  private boolean claim(ChainClient client, FeeAccount account, List<EpochFees> due, BridgeKey from)
       throws IOException {
     BigInteger least = includesSmall ? BigInteger.ZERO : account.claimCost();
     List<EpochFees> small = due.stream().filter(fees -> fees.due().compareTo(least) < 0).toList();
     List<EpochFees> worthwhile = due.stream().filter(fees -> !small.contains(fees)).toList();
     if (!small.isEmpty()) {
-      out()
-          .println(
-              "Skipping "
-                  + (small.size() == 1 ? "1 epoch" : small.size() + " epochs")
-                  + " with less due than the "
-                  + TransactionOptions.coins(least)
-                  + " native tokens that a claim may cost; --include-small claims that too.");
+      report(
+          "Skipping "
+              + (small.size() == 1 ? "1 epoch" : small.size() + " epochs")
+              + " with less due than the "
+              + Amounts.rounded(least)
+              + " native tokens that a claim may cost; --include-small claims that too.");
     }
     if (worthwhile.isEmpty()) {
       return true;
     }
     TransactionOptions.End end =
-        options.carryOut(
-            List.of(account.claim(Wallet.open(client, from), worthwhile)), terminal, out());
-    if (end == TransactionOptions.End.DONE) {
-      row.put("claimed", due(worthwhile));
-      out()
-          .println(
-              "Claimed "
-                  + FeesText.sum(worthwhile, EpochFees::due)
-                  + " native tokens for the bridge key's account on chain "
-                  + client.chainId()
-                  + ".");
+        options.carryOut(account.claim(Wallet.open(client, from), worthwhile));
+    if (end.isDone()) {
+      accounts.add(accounts.removeLast().withClaimed(due(worthwhile)));
+      report(
+          "Claimed "
+              + FeesText.sum(worthwhile, EpochFees::due)
+              + " native tokens for the bridge key's account on chain "
+              + client.chainId()
+              + ".");
     }
     return end != TransactionOptions.End.REFUSED;
   }
 
   private void note(String line) {
-    out().println(line);
+    report(line);
     notes.add(line);
   }
 
   /** With {@code --json} a claim still shows its plan and its transactions, on standard error. */
-  private PrintWriter out() {
-    return claims && json.isChosen() ? spec.commandLine().getErr() : json.text();
+  private void report(String line) {
+    (claims ? options.dialog() : json.text()).println(line);
   }
 }

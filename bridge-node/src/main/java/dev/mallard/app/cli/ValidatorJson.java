@@ -1,79 +1,88 @@
 package dev.mallard.app.cli;
 
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.evm.validator.EpochOutlook.Member;
 import dev.mallard.evm.validator.StakeLimits;
 import dev.mallard.stake.BridgeAddress;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
-/** A chain's validator set for programs. */
-final class ValidatorJson {
-  private ValidatorJson() {}
+/** A chain's validator set as {@code --json} shows it. */
+@JsonPropertyOrder({"chain", "contractsVersion", "epoch", "stake", "hasStakingModule", "started"})
+record ValidatorJson(
+    long chain,
+    String contractsVersion,
+    long epoch,
+    BigInteger stake,
+    boolean hasStakingModule,
+    @JsonUnwrapped Optional<Started> started,
+    Optional<Limits> limits,
+    Optional<Instant> canEndWithoutSilentAt,
+    List<Validator> validators,
+    List<Validator> formerKeys,
+    List<String> warnings) {
 
-  static JsonObject of(EpochOutlook outlook) {
-    JsonObject json =
-        new JsonObject()
-            .put("chain", outlook.chain())
-            .put("contractsVersion", outlook.version().toString())
-            .put("epoch", outlook.epoch())
-            .put("stake", outlook.total().toString())
-            .put("hasStakingModule", outlook.isStakeElsewhere());
-    if (outlook.epoch() > 0) {
-      json.put("startedAt", outlook.startedAt().toString())
-          .put("isConfirmed", outlook.isKnownEverywhere())
-          .put("canEnd", outlook.obstacle().isEmpty());
-      outlook.obstacle().ifPresent(why -> json.put("obstacle", why));
-    }
-    outlook.limits().ifPresent(limits -> json.put("limits", limits(limits)));
-    outlook
-        .endWithoutSilent()
-        .ifPresent(time -> json.put("canEndWithoutSilentAt", time.toString()));
-    return json.put("validators", JsonOption.array(outlook.members(), one -> member(outlook, one)))
-        .put("formerKeys", JsonOption.array(outlook.formerKeys(), one -> member(outlook, one)))
-        .put("warnings", new JsonArray(outlook.version().weaknesses()));
+  /** From the first epoch on. */
+  record Started(
+      Instant startedAt, boolean isConfirmed, boolean canEnd, Optional<String> obstacle) {}
+
+  record Limits(BigInteger stakeFloor, boolean needsAdmission, @JsonUnwrapped Optional<Cap> cap) {}
+
+  record Cap(BigInteger allowance, BigInteger allowanceLeft, long allowanceSeconds) {}
+
+  record Validator(
+      BridgeAddress bridgeKey,
+      BigInteger stake,
+      BigInteger bonded,
+      boolean isActive,
+      boolean isStaying,
+      boolean isTombstoned,
+      boolean hasHeartbeat,
+      Optional<Instant> eligibleAt,
+      Optional<Instant> unbondsAt) {}
+
+  static ValidatorJson of(EpochOutlook outlook) {
+    Started started =
+        new Started(
+            outlook.startedAt(),
+            outlook.isKnownEverywhere(),
+            outlook.obstacle().isEmpty(),
+            outlook.obstacle());
+    return new ValidatorJson(
+        outlook.chain(),
+        outlook.version().toString(),
+        outlook.epoch(),
+        outlook.total(),
+        outlook.isStakeElsewhere(),
+        outlook.epoch() > 0 ? Optional.of(started) : Optional.empty(),
+        outlook.limits().map(ValidatorJson::limits),
+        outlook.endWithoutSilent(),
+        outlook.members().stream().map(one -> validator(outlook, one)).toList(),
+        outlook.formerKeys().stream().map(one -> validator(outlook, one)).toList(),
+        outlook.version().weaknesses());
   }
 
-  private static JsonObject limits(StakeLimits limits) {
-    JsonObject json =
-        new JsonObject()
-            .put("stakeFloor", limits.floor().toString())
-            .put("needsAdmission", limits.needsAdmission());
-    limits
-        .cap()
-        .ifPresent(cap ->
-            json.put("allowance", cap.allowance().toString())
-                .put("allowanceLeft", cap.room().toString())
-                .put("allowanceSeconds", cap.period().toSeconds()));
-    return json;
+  private static Limits limits(StakeLimits limits) {
+    return new Limits(
+        limits.floor(),
+        limits.needsAdmission(),
+        limits.cap().map(cap -> new Cap(cap.allowance(), cap.room(), cap.period().toSeconds())));
   }
 
-  private static JsonObject member(EpochOutlook outlook, Member member) {
-    JsonObject json =
-        new JsonObject()
-            .put("bridgeKey", member.key().toHex())
-            .put("stake", member.stake().toString())
-            .put("bonded", member.bonded().toString())
-            .put("isActive", member.isActive())
-            .put("isStaying", outlook.isStaying(member))
-            .put("isTombstoned", member.isSlashed())
-            .put("hasHeartbeat", member.isAwake());
-    if (member.isListed()) {
-      json.put("eligibleAt", member.countsFrom().toString());
-    }
-    member.freeAt().ifPresent(time -> json.put("unbondsAt", time.toString()));
-    return json;
-  }
-
-  /**
-   * What one node's operator must know.
-   *
-   * @param held bundles at the node that its chain has not executed
-   */
-  static JsonObject node(EpochOutlook outlook, BridgeAddress key, long held) {
-    return new JsonObject()
-        .put("bridgeKey", key.toHex())
-        .put("mayStop", outlook.member(key).orElseThrow().hasLeft() && held == 0)
-        .put("advice", new JsonArray(new ValidatorText(outlook).advice(key, held)));
+  private static Validator validator(EpochOutlook outlook, Member member) {
+    return new Validator(
+        member.key(),
+        member.stake(),
+        member.bonded(),
+        member.isActive(),
+        outlook.isStaying(member),
+        member.isSlashed(),
+        member.isAwake(),
+        member.isListed() ? Optional.of(member.countsFrom()) : Optional.empty(),
+        member.freeAt());
   }
 }

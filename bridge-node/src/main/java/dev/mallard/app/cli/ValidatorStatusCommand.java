@@ -9,21 +9,15 @@ import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard validator status}. */
 @Command(
@@ -36,38 +30,33 @@ import picocli.CommandLine.Spec;
       "",
       "Without node.toml it shows the chains of --chain or --dir, or those of the local network."
     })
-final class ValidatorStatusCommand implements Callable<Integer> {
-  private final Map<String, String> environment;
+final class ValidatorStatusCommand extends BaseCommand {
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ConfigOptions config = new ConfigOptions();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private JsonOption json = new JsonOption();
 
-  private final JsonArray sets = new JsonArray();
+  private final List<ValidatorJson> sets = new ArrayList<>();
 
-  ValidatorStatusCommand(Map<String, String> environment) {
-    this.environment = Map.copyOf(environment);
-  }
+  record Report(List<ValidatorJson> chains, Optional<OwnNode> node) {}
+
+  /** What one node's operator must know. */
+  record OwnNode(BridgeAddress bridgeKey, boolean mayStop, List<String> advice) {}
 
   @Override
   public Integer call() throws IOException {
-    PrintWriter out = json.text();
-    JsonObject document = new JsonObject().put("chains", sets);
-    boolean isOwn =
-        spec.commandLine().getParseResult().hasMatchedOption("--config")
-            || (!bridge.isChosen() && Files.exists(config.file()));
+    Optional<OwnNode> own = Optional.empty();
+    boolean isOwn = isGiven("--config") || (!bridge.isChosen() && Files.exists(config.file()));
     List<ChainFile> chains = isOwn ? List.of() : bridge.found();
-    new Arguments(spec)
-        .warnOfUnused(
-            isOwn ? "with --config" : "without a node.toml",
-            isOwn ? List.of("--chain", "--dir") : List.of("--set"));
+    warnOfUnused(
+        isOwn ? "with --config" : "without a node.toml",
+        isOwn ? List.of("--chain", "--dir") : List.of("--set"));
     if (isOwn) {
-      Optional<NodeConfig> node = config.read(environment, spec.commandLine().getErr());
+      Optional<NodeConfig> node = config.load();
       if (node.isEmpty()) {
         return ExitCode.CONFIG;
       }
-      document.put("node", showOwn(node.get(), out));
+      own = Optional.of(showOwn(node.get()));
     } else if (chains.isEmpty()) {
       throw new IOException(
           "there is neither a node.toml here nor the file of a chain: name one with --config or --chain,"
@@ -75,37 +64,34 @@ final class ValidatorStatusCommand implements Callable<Integer> {
     } else {
       for (ChainFile chain : chains) {
         if (!chain.equals(chains.getFirst())) {
-          out.println();
+          json.printText("");
         }
-        show(chain.rpc(), chain.registry(), Optional.empty(), out);
+        show(chain.rpc(), chain.registry(), Optional.empty());
       }
     }
-    json.print(document);
+    json.print(new Report(sets, own));
     return ExitCode.OK;
   }
 
-  private JsonObject showOwn(NodeConfig node, PrintWriter out) throws IOException {
+  private OwnNode showOwn(NodeConfig node) throws IOException {
     BridgeAddress key = node.identity().key().open(SignatureSchemes.fastest()).address();
     EvmChain chain = EvmChain.require(node.chain());
-    EpochOutlook outlook =
-        show(chain.rpcUrls().getFirst(), chain.registry(), Optional.of(key), out);
-    out.println();
+    EpochOutlook outlook = show(chain.rpcUrls().getFirst(), chain.registry(), Optional.of(key));
+    json.printText("");
     long held = held(node);
-    new ValidatorText(outlook).advice(key, held).forEach(out::println);
-    return ValidatorJson.node(outlook, key, held);
+    List<String> advice = new ValidatorText(outlook).advice(key, held);
+    advice.forEach(json::printText);
+    return new OwnNode(key, outlook.member(key).orElseThrow().hasLeft() && held == 0, advice);
   }
 
-  private EpochOutlook show(
-      URI rpc, BridgeAddress registry, Optional<BridgeAddress> own, PrintWriter out)
+  private EpochOutlook show(URI rpc, BridgeAddress registry, Optional<BridgeAddress> own)
       throws IOException {
     try (ChainClient chain = ChainClient.connect(rpc)) {
       EpochOutlook outlook = EpochOutlook.read(registry, chain, own);
       sets.add(ValidatorJson.of(outlook));
       ValidatorText text = new ValidatorText(outlook);
-      text.lines().forEach(out::println);
-      out.flush();
-      text.warnings().forEach(spec.commandLine().getErr()::println);
-      spec.commandLine().getErr().flush();
+      text.lines().forEach(json::printText);
+      text.warnings().forEach(err()::println);
       return outlook;
     }
   }

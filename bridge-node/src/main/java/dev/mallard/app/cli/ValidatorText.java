@@ -1,5 +1,6 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.config.Amounts;
 import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.evm.validator.EpochOutlook.Member;
 import dev.mallard.stake.BridgeAddress;
@@ -103,7 +104,7 @@ final class ValidatorText {
   }
 
   private String amount(BigInteger wei) {
-    return isInWei ? wei.toString() : TransactionOptions.coins(wei);
+    return isInWei ? wei.toString() : Amounts.rounded(wei);
   }
 
   private String next(Member member) {

@@ -4,22 +4,27 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,12 +33,27 @@ final class CommandsTest {
   @TempDir private Path folder = Path.of("");
   private String file = "";
 
+  /** Bound and not listening, so that its port refuses connections. */
+  private final Socket reserved = new Socket();
+
+  private String closed = "";
+
   @BeforeEach
   void writeConfiguration() throws IOException {
     write("bridge-key.json", "{}");
     write("bridge-key.password", "hunter2-hunter2");
-    String example = ConfigFile.example().replace("bridge.example.net:7001", "127.0.0.1:1");
+    reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    closed = "127.0.0.1:" + reserved.getLocalPort();
+    String example =
+        ConfigFile.example()
+            .replace("bridge.example.net:7001", closed)
+            .replace("port = 8001", "port = " + reserved.getLocalPort());
     file = write("node.toml", example).toString();
+  }
+
+  @AfterEach
+  void releasePort() throws IOException {
+    reserved.close();
   }
 
   private Path write(String name, String text) throws IOException {
@@ -41,7 +61,7 @@ final class CommandsTest {
   }
 
   private CommandRun check(NodeParts parts, String... arguments) {
-    return CommandRun.of(new CheckCommand(parts, Map.of()), arguments);
+    return CommandRun.of(new CheckCommand(parts), arguments);
   }
 
   private static FakeParts registered() {
@@ -96,20 +116,20 @@ final class CommandsTest {
             "--json",
             "--live",
             "--set",
-            "chain.rpc-urls=http://127.0.0.1:1");
+            "chain.rpc-urls=http://" + closed);
     assertEquals(ExitCode.FAILED, live.exitCode());
     JsonObject row = new JsonObject(live.out()).getJsonArray("checks").getJsonObject(0);
-    assertEquals("rpc http://127.0.0.1:1", row.getString("name"));
+    assertEquals("rpc http://" + closed, row.getString("name"));
     assertEquals("failure", row.getString("result"));
   }
 
   @Test
   void twoNodesInOneFolderAreBothAsked() throws IOException {
-    String text = Files.readString(Path.of(file)).replace("port = 8001", "port = 1");
+    String text = Files.readString(Path.of(file));
     String first = write("first.toml", text).toString();
     String second = write("second.toml", text).toString();
     CommandRun run =
-        CommandRun.of(new DoctorCommand(Map.of()), "--config", first, "--config", second, "--json");
+        CommandRun.of(new DoctorCommand(), "--config", first, "--config", second, "--json");
     assertEquals(2, new JsonObject(run.out()).getJsonArray("nodes").size(), run.out());
   }
 
@@ -199,7 +219,7 @@ final class CommandsTest {
       assertTrue(run.out().contains("no contract at"), run.out());
       assertTrue(run.out().contains("is no validator in the StakeRegistry"), run.out());
       assertTrue(run.out().contains("FAIL  contracts: no Inbox here"), run.out());
-      assertTrue(run.out().contains("FAIL  a node of chain 31338: 127.0.0.1:1"), run.out());
+      assertTrue(run.out().contains("FAIL  a node of chain 31338: " + closed), run.out());
       assertTrue(run.out().contains("WARN  connection to chain 31338: could not"), run.out());
       long failures = run.out().lines().filter(line -> line.matches("(FAIL|WARN) .*")).count();
       long remedies = run.out().lines().filter(line -> line.startsWith("      -> ")).count();
@@ -210,10 +230,53 @@ final class CommandsTest {
   @Test
   void anRpcThatIsAwayIsOneRowWithARemedy() throws Exception {
     CommandRun run =
-        check(
-            registered(), "--config", file, "--live", "--set", "chain.rpc-urls=http://127.0.0.1:1");
+        check(registered(), "--config", file, "--live", "--set", "chain.rpc-urls=http://" + closed);
     assertEquals(ExitCode.FAILED, run.exitCode());
-    assertTrue(run.out().contains("FAIL  rpc http://127.0.0.1:1: does not answer"), run.out());
+    assertTrue(run.out().contains("FAIL  rpc http://" + closed + ": does not answer"), run.out());
+  }
+
+  @Test
+  void aLiveCheckShowsWhatTheRunningNodeReports() throws IOException {
+    String failing =
+        """
+        {"health": [{"component": "store", "ok": true},
+                    {"component": "peers", "ok": false, "detail": "none", "remedy": "wait"}]}
+        """;
+    assertTrue(liveBeside(200, failing).contains("FAIL  node, peers: none\n      -> wait\n"));
+    assertTrue(liveBeside(200, "{\"health\": []}").contains("ok    node: runs, and is well"));
+  }
+
+  @Test
+  void aRefusedRequestIsNoHealthyNode() throws IOException {
+    assertTrue(liveBeside(401, "{\"status\": 401}").contains("node: does not run here yet"));
+  }
+
+  /** The output of a live check while the REST port gives this response. */
+  private String liveBeside(int status, String body) throws IOException {
+    HttpServer node =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext(
+        "/v1/status",
+        exchange -> {
+          byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(status, bytes.length);
+          exchange.getResponseBody().write(bytes);
+          exchange.close();
+        });
+    node.start();
+    try {
+      String port = "--set=api.port=" + node.getAddress().getPort();
+      return check(
+              registered(),
+              "--config",
+              file,
+              "--live",
+              port,
+              "--set=chain.rpc-urls=http://" + closed)
+          .out();
+    } finally {
+      node.stop(0);
+    }
   }
 
   private CommandRun live(NodeParts parts, FakeRpc rpc) {
@@ -221,7 +284,7 @@ final class CommandsTest {
   }
 
   private static NodeCommand node(NodeStarter starter, ExitHook exitHook) {
-    return new NodeCommand(starter, Map.of(), exitHook);
+    return new NodeCommand(starter, exitHook);
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.mallard.app.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.api.json.Json;
 import dev.mallard.chain.MessageId;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.stake.BridgeAddress;
@@ -30,7 +31,8 @@ final class GatewayOutcomeTest {
               .withGateway(GATEWAY);
       assertEquals(GatewayOutcome.NONE, GatewayOutcome.ofRecipient(ID, file, OTHER.toHex()));
       GatewayOutcome unread = GatewayOutcome.ofRecipient(ID, file, GATEWAY.toHex());
-      assertEquals(Set.of("gatewayError"), unread.addTo(ID, new JsonObject()).fieldNames());
+      assertEquals(
+          Set.of("gatewayError"), new JsonObject(Json.write(unread.toJson(ID))).fieldNames());
       assertTrue(unread.addTo(ID, REPORT).getLast().contains("is unknown"));
     }
   }

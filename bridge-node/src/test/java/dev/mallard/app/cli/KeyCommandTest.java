@@ -125,9 +125,7 @@ final class KeyCommandTest {
             ADDRESS + " " + ADDRESS + chain + "1", "named twice",
             "0x" + "0".repeat(40) + chain + "1", "the zero address")
         .forEach((line, cause) ->
-            assertRefused(
-                CommandRun.of(new KeySendCommand(Terminal.ofProcess()), line.split(" ", -1)),
-                cause));
+            assertRefused(CommandRun.of(new KeySendCommand(), line.split(" ", -1)), cause));
   }
 
   @Test

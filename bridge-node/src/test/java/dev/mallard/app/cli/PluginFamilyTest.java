@@ -76,7 +76,7 @@ final class PluginFamilyTest {
 
   @Test
   void itsLiveChecksAreRows() throws Exception {
-    List<CheckRow> rows = new LiveCheck(config(), FakeParts.sound(), () -> 0).run();
+    List<CheckRow> rows = new LiveCheck(config(), FakeParts.sound()).run();
     assertTrue(rows.contains(CheckRow.fail("licence", "expired", "renew it")), rows::toString);
   }
 

@@ -20,7 +20,7 @@ final class LocalNode {
 
   /** Takes a node's arguments; runs in the node's folder. */
   public static void main(String[] arguments) {
-    NodeCommand node = new NodeCommand(LocalNode::start, System.getenv(), ExitHook.ofProcess());
+    NodeCommand node = new NodeCommand(LocalNode::start, ExitHook.ofProcess());
     System.exit(new CommandLine(CommandSpec.create()).addSubcommand(node).execute(arguments));
   }
 

@@ -25,7 +25,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,7 +83,7 @@ final class OperatorMistakesTest {
   private static String check(String config, String... more) {
     StringWriter out = new StringWriter();
     int code =
-        new CommandLine(new CheckCommand(new ConfiguredParts(), Map.of()))
+        new CommandLine(new CheckCommand(new ConfiguredParts()))
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(out))
             .execute(

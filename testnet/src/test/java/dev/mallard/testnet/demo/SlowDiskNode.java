@@ -25,7 +25,6 @@ final class SlowDiskNode {
                         return new SlowDisk(disk);
                       }
                     }),
-            System.getenv(),
             ExitHook.ofProcess());
     System.exit(new CommandLine(CommandSpec.create()).addSubcommand(node).execute(arguments));
   }
