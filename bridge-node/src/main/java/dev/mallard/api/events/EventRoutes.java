@@ -82,7 +82,7 @@ public final class EventRoutes {
     if (!exchange.checkParameters() || id.isEmpty()) {
       return;
     }
-    if (EventStream.FINAL.equals(exchange.request().headers().get("Last-Event-ID"))) {
+    if (exchange.request().header("Last-Event-ID").equals(Optional.of(EventStream.FINAL))) {
       exchange.writer().send(Response.empty(204)); // which tells a browser not to come back
     } else {
       watch.add(EventStream.of(exchange.writer(), id.get(), limits));

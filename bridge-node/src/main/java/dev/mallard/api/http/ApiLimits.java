@@ -1,6 +1,6 @@
 package dev.mallard.api.http;
 
-import java.util.Locale;
+import dev.mallard.limit.Bounds;
 
 /**
  * What REST clients may use ([G-4]).
@@ -37,42 +37,12 @@ public record ApiLimits(
   }
 
   public ApiLimits {
-    checkPositive("memoryBytes", memoryBytes);
-    checkPositive("secondsMax", secondsMax);
-    checkPositive("requestLineBytesMax", requestLineBytesMax);
-    checkPositive("headerBytesMax", headerBytesMax);
-    checkPositive("requestsPerSecond", requestsPerSecond);
-    checkPositive("clientsMax", clientsMax);
-    checkPositive("readThreads", readThreads);
-    if (requestsBurst < requestsPerSecond) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "requestsBurst %d < requestsPerSecond %d: the rate could never be reached",
-              requestsBurst,
-              requestsPerSecond));
-    }
-    if (events.pollSecondsMax() > secondsMax) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "pollSecondsMax %d > secondsMax %d: who waits would be cut off before",
-              events.pollSecondsMax(),
-              secondsMax));
-    }
-    if (readsWaitingMax < readThreads) {
-      throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "readsWaitingMax %d < readThreads %d: threads would have nothing to do",
-              readsWaitingMax,
-              readThreads));
-    }
-  }
-
-  private static void checkPositive(String name, int value) {
-    if (value <= 0) {
-      throw new IllegalArgumentException(name + " is " + value + ", must be positive");
-    }
+    Bounds.checkPositive("memoryBytes", memoryBytes);
+    Bounds.checkPositive("requestLineBytesMax", requestLineBytesMax);
+    Bounds.checkPositive("headerBytesMax", headerBytesMax);
+    Bounds.checkPositive("clientsMax", clientsMax);
+    Bounds.checkOrder("requestsPerSecond", requestsPerSecond, "requestsBurst", requestsBurst);
+    Bounds.checkOrder("pollSecondsMax", events.pollSecondsMax(), "secondsMax", secondsMax);
+    Bounds.checkOrder("readThreads", readThreads, "readsWaitingMax", readsWaitingMax);
   }
 }
