@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 public abstract class BaseCommand extends CommandSupport implements Callable<Integer> {
 
   /** Prints the last lines of a command that has succeeded. */
-  final int done(String... lines) {
+  protected final int done(String... lines) {
     println(lines);
     return ExitCode.OK;
   }

@@ -19,7 +19,7 @@ public abstract class CommandSupport {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   /** The command that runs; that may be a method of this one. */
-  final CommandLine command() {
+  protected final CommandLine command() {
     return spec.commandLine().getParseResult().asCommandLineList().getLast();
   }
 
@@ -49,7 +49,7 @@ public abstract class CommandSupport {
     options.stream().filter(this::isGiven).forEach(name -> warn(name + " has no effect " + why));
   }
 
-  final boolean isGiven(String option) {
+  protected final boolean isGiven(String option) {
     return command().getParseResult().hasMatchedOption(option);
   }
 

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.cli.ExitCode;
 import dev.mallard.testnet.attack.Attack;
 import dev.mallard.testnet.attack.Attack.Attacker;
 import dev.mallard.testnet.attack.AttackResult;
@@ -7,22 +8,16 @@ import dev.mallard.testnet.attack.AttackRun;
 import dev.mallard.testnet.attack.AttackText;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard testnet attack}. */
 @Command(
@@ -30,15 +25,13 @@ import picocli.CommandLine.Spec;
     description = {
       "Attack the nodes of a running network, and report how they respond.",
       "Honest transfers go on meanwhile. Exits with 0 only if all nodes withstood."
-    },
-    mixinStandardHelpOptions = true)
-final class AttackCommand implements Callable<Integer> {
+    })
+final class AttackCommand extends DevCommand {
   private static final int SECONDS_MAX = 3600;
 
   /** "Everything is as before ten seconds after the end." */
   private static final Duration RECOVERY = Duration.ofSeconds(10);
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private FolderOption folder = new FolderOption();
 
   @Parameters(
@@ -69,38 +62,33 @@ final class AttackCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
+
     List<Attack> attacks = chosen();
     if (list) {
-      AttackText.list(attacks).forEach(out::println);
-      out.flush();
-      return Exit.OK;
+      AttackText.list(attacks).forEach(out()::println);
+      return ExitCode.OK;
     }
-    Range.check(spec.commandLine(), "--seconds", seconds, 1, SECONDS_MAX);
-    OutputFile.check(spec, "--json", json);
+    within("--seconds", seconds, 1, SECONDS_MAX);
+    checkWritable("--json", json);
     List<AttackResult> results = new ArrayList<>();
-    boolean restored = run(attacks, results, out);
-    out.println();
-    AttackText.of(results).forEach(out::println);
-    Path file = json;
-    if (file != null) {
-      Files.writeString(file, AttackText.json(results), StandardCharsets.UTF_8);
-      out.println("written to " + file);
+    boolean restored = run(attacks, results);
+    println("");
+    AttackText.of(results).forEach(out()::println);
+    if (json != null) {
+      Files.writeString(json, AttackText.json(results));
+      println("written to " + json);
     }
     boolean held = restored && results.stream().allMatch(AttackResult::isHeld);
-    out.println(held ? "The nodes withstood." : "The nodes did NOT withstand.");
-    out.flush();
-    return held ? Exit.OK : Exit.FAILED;
+    println(held ? "The nodes withstood." : "The nodes did NOT withstand.");
+    return exitCode(held);
   }
 
   private List<Attack> chosen() {
     List<Attack> all = Attack.all();
     for (String name : names) {
-      if (all.stream().noneMatch(attack -> attack.name().equals(name))) {
-        throw new ParameterException(
-            spec.commandLine(),
-            "there is no attack '" + name + "'; see ./mallard testnet attack --list");
-      }
+      require(
+          all.stream().anyMatch(attack -> attack.name().equals(name)),
+          "there is no attack '" + name + "'; see ./mallard testnet attack --list");
     }
     return all.stream()
         .filter(attack ->
@@ -110,11 +98,10 @@ final class AttackCommand implements Callable<Integer> {
         .toList();
   }
 
-  private boolean run(List<Attack> attacks, List<AttackResult> results, PrintWriter out)
-      throws IOException {
+  private boolean run(List<Attack> attacks, List<AttackResult> results) throws IOException {
     LocalNetwork network = LocalNetwork.adopt(folder.folder()).requireContracts();
     Duration time = Duration.ofSeconds(seconds);
-    try (AttackRun run = new AttackRun(network, line -> print(out, line), RECOVERY)) {
+    try (AttackRun run = new AttackRun(network, out()::println, RECOVERY)) {
       run.prepare();
       if (allAtOnce) {
         results.add(run.run("all at once", attacks, time));
@@ -125,10 +112,5 @@ final class AttackCommand implements Callable<Integer> {
       }
       return run.restore();
     }
-  }
-
-  private static void print(PrintWriter out, String line) {
-    out.println(line);
-    out.flush();
   }
 }

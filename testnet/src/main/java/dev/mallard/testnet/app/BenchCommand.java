@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.cli.ExitCode;
 import dev.mallard.testnet.bench.Bench;
 import dev.mallard.testnet.bench.BenchComparison;
 import dev.mallard.testnet.bench.BenchFile;
@@ -14,15 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard bench}. */
 @Command(
@@ -42,24 +39,25 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 final class BenchCommand {
 
-  /** Where the figures go besides the screen. */
-  static final class Outputs {
+  /** A benchmark, and where its figures go besides the screen. */
+  abstract static class Run extends DevCommand {
     @Option(names = "--json", paramLabel = "FILE", description = "Writes the figures as JSON.")
     private @Nullable Path json;
 
     @Option(names = "--html", paramLabel = "FILE", description = "Writes them as a page with bars.")
     private @Nullable Path html;
 
-    void check(CommandSpec spec) {
-      OutputFile.check(spec, "--json", json);
-      OutputFile.check(spec, "--html", html);
+    Bench bench(int rounds) {
+      checkWritable("--json", json);
+      checkWritable("--html", html);
+      return new Bench(out(), this::write, rounds, isTerminal());
     }
 
     /** Writes what there is, and once more with the real path, which takes real chains. */
-    void finish(BenchReport report, CommandSpec spec) throws IOException {
+    int finish(BenchReport report) throws IOException {
       write(report);
-      write(
-          report.with(RealPath.measure(spec.commandLine().getOut(), spec.commandLine().getErr())));
+      write(report.with(RealPath.measure(out(), err())));
+      return ExitCode.OK;
     }
 
     private void write(BenchReport report) throws IOException {
@@ -77,14 +75,10 @@ final class BenchCommand {
       name = "quick",
       description =
           "Two clusters of four replicas, small and large messages, and then real chains: five"
-              + " minutes.",
-      mixinStandardHelpOptions = true)
-  static final class Quick implements Callable<Integer> {
+              + " minutes.")
+  static final class Quick extends Run {
     private static final int ROUNDS = 1;
     private static final int REPLICAS_MAX = 30;
-
-    @Spec private CommandSpec spec = CommandSpec.create();
-    @Mixin private Outputs outputs = new Outputs();
 
     @Option(
         names = "--bytes",
@@ -126,16 +120,11 @@ final class BenchCommand {
 
     @Override
     public Integer call() throws IOException {
-      outputs.check(spec);
-      Range.check(spec.commandLine(), "--replicas", replicas, 1, REPLICAS_MAX);
+      within("--replicas", replicas, 1, REPLICAS_MAX);
       for (int size : bytes) {
-        Range.check(
-            spec.commandLine(), "--bytes", size, Bench.MESSAGE_BYTES_MIN, Bench.MESSAGE_BYTES_MAX);
+        within("--bytes", size, Bench.MESSAGE_BYTES_MIN, Bench.MESSAGE_BYTES_MAX);
       }
-      Bench bench =
-          new Bench(spec.commandLine().getOut(), outputs::write, ROUNDS, DemoCommand.isTerminal());
-      outputs.finish(bench.quick(bytes, replicas, between.network()), spec);
-      return Exit.OK;
+      return finish(bench(ROUNDS).quick(bytes, replicas, between.network()));
     }
   }
 
@@ -147,32 +136,21 @@ final class BenchCommand {
             + " have nothing else to do.",
         "Slow networks need root, the tools ip and tc, and Debian's package vde2; without them the"
             + " rest is run. Kafka is fetched with Maven (45 MB)."
-      },
-      mixinStandardHelpOptions = true)
-  static final class Full implements Callable<Integer> {
+      })
+  static final class Full extends Run {
     private static final int ROUNDS = 3;
-
-    @Spec private CommandSpec spec = CommandSpec.create();
-    @Mixin private Outputs outputs = new Outputs();
 
     @Override
     public Integer call() throws IOException {
-      outputs.check(spec);
-      outputs.finish(
-          new Bench(spec.commandLine().getOut(), outputs::write, ROUNDS, DemoCommand.isTerminal())
-              .full(),
-          spec);
-      return Exit.OK;
+      return finish(bench(ROUNDS).full());
     }
   }
 
   /** {@code mallard bench show}. */
   @Command(
       name = "show",
-      description = "Render a run saved with --json as tables, a page, or one file per chart.",
-      mixinStandardHelpOptions = true)
-  static final class Show implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+      description = "Render a run saved with --json as tables, a page, or one file per chart.")
+  static final class Show extends DevCommand {
 
     @Parameters(paramLabel = "RUN", description = "The file.")
     private Path run = Path.of("");
@@ -185,10 +163,10 @@ final class BenchCommand {
 
     @Override
     public Integer call() throws IOException {
-      OutputFile.check(spec, "--html", html);
+      checkWritable("--html", html);
       BenchReport report = BenchFile.read(run);
       if (html == null && svg == null) {
-        BenchText.print(report, spec.commandLine().getOut());
+        BenchText.print(report, out());
       }
       if (html != null) {
         Files.writeString(html, BenchPage.of(report));
@@ -199,7 +177,7 @@ final class BenchCommand {
               Files.createDirectories(svg).resolve(picture.getKey() + ".svg"), picture.getValue());
         }
       }
-      return Exit.OK;
+      return ExitCode.OK;
     }
   }
 
@@ -207,9 +185,8 @@ final class BenchCommand {
   @Command(
       name = "parts",
       description =
-          "Run microbenchmarks: codec, hash chain, quacks, schedule, journal. Five" + " minutes.",
-      mixinStandardHelpOptions = true)
-  static final class Parts implements Callable<Integer> {
+          "Run microbenchmarks: codec, hash chain, quacks, schedule, journal. Five minutes.")
+  static final class Parts extends DevCommand {
     @Parameters(
         arity = "0..1",
         paramLabel = "PART",
@@ -220,17 +197,13 @@ final class BenchCommand {
     @Override
     public Integer call() throws IOException {
       PartsBench.run(part);
-      return Exit.OK;
+      return ExitCode.OK;
     }
   }
 
   /** {@code mallard bench compare}. */
-  @Command(
-      name = "compare",
-      description = "Compare two runs saved with --json.",
-      mixinStandardHelpOptions = true)
-  static final class Compare implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
+  @Command(name = "compare", description = "Compare two runs saved with --json.")
+  static final class Compare extends DevCommand {
 
     @Parameters(index = "0", paramLabel = "BEFORE", description = "The earlier run.")
     private Path before = Path.of("");
@@ -240,9 +213,8 @@ final class BenchCommand {
 
     @Override
     public Integer call() throws IOException {
-      BenchComparison.print(
-          BenchFile.read(before), BenchFile.read(after), spec.commandLine().getOut());
-      return Exit.OK;
+      BenchComparison.print(BenchFile.read(before), BenchFile.read(after), out());
+      return ExitCode.OK;
     }
   }
 }

@@ -1,31 +1,24 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.demo.Burst;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** {@code mallard testnet burst}. */
 @Command(
     name = "burst",
     description =
         "Send a burst of transfers from the first chain to the second, and measure how the bridge"
-            + " keeps up.",
-    mixinStandardHelpOptions = true)
-final class BurstCommand implements Callable<Integer> {
+            + " keeps up.")
+final class BurstCommand extends DevCommand {
   private static final int TRANSFERS_MAX = 20_000;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private FolderOption folder = new FolderOption();
 
   @Option(
@@ -57,20 +50,12 @@ final class BurstCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Range.check(spec.commandLine(), "--transfers", transfers, 1, TRANSFERS_MAX);
-    PrintWriter out = json.text();
-    LocalNetwork network = LocalNetwork.view(folder.folder()).requireContracts();
-    Burst.Result result =
-        Burst.run(
-            network,
-            transfers,
-            kind.shape(),
-            line -> {
-              out.println(line);
-              out.flush();
-            });
-    result.lines().forEach(out::println);
-    json.print(JsonMapper.shared().<JsonNode>valueToTree(result));
-    return Exit.OK;
+    within("--transfers", transfers, 1, TRANSFERS_MAX);
+
+    LocalNetwork network = folder.network().requireContracts();
+    Burst.Result result = Burst.run(network, transfers, kind.shape(), json::printText);
+    result.lines().forEach(json::printText);
+    json.print(result);
+    return ExitCode.OK;
   }
 }

@@ -11,19 +11,14 @@ import dev.mallard.testnet.etcd.ReconcileDemo;
 import dev.mallard.testnet.localnet.ChainFamily;
 import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkPlan;
-import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard demo}. */
 @Command(
@@ -36,12 +31,10 @@ import picocli.CommandLine.Spec;
       "With --chains etcd,etcd or etcd,evm keys of real etcd clusters cross instead; that needs Go 1.26.",
       "With --chains cometbft,evm messages and receipts cross between CometBFT without contracts and an EVM chain.",
       "Exits with 0 only if every check holds."
-    },
-    mixinStandardHelpOptions = true)
-final class DemoCommand implements Callable<Integer> {
+    })
+final class DemoCommand extends DevCommand {
   private static final int HALT_SECONDS_MAX = 600;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private StartOptions start = new StartOptions();
 
   @Option(
@@ -94,7 +87,7 @@ final class DemoCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    NetworkPlan plan = start.plan(folder());
+    NetworkPlan plan = parsed(() -> start.plan(folder()));
     long clusters = plan.chains().stream().filter(ChainFamily.ETCD::equals).count();
     require(app == null || clusters == 2, "--app goes with --chains etcd,etcd");
     NetworkRun.Scenario scenario;
@@ -114,14 +107,15 @@ final class DemoCommand implements Callable<Integer> {
         plan = plan.with(MirrorDemo.LEDGERS);
       }
     }
-    NetworkRun run = new NetworkRun(spec, json, keep);
+    checkWritable("--json", json);
+    NetworkRun run = new NetworkRun(out(), err(), json, keep);
     return run.finish(run.play(plan, scenario));
   }
 
   private void refuseTransferOptions(String family) {
     for (String option : List.of("--transfers", "--halt", "--seed")) {
       require(
-          !spec.commandLine().getParseResult().hasMatchedOption(option),
+          !isGiven(option),
           option + " is for chains that transfer tokens: leave it out with " + family);
     }
   }
@@ -134,44 +128,21 @@ final class DemoCommand implements Callable<Integer> {
   }
 
   private NetworkRun.Scenario transfers(NetworkPlan plan) {
-    List<Order> orders = orders(plan.chains().size());
-    require(
-        haltSeconds >= 0 && haltSeconds <= HALT_SECONDS_MAX,
-        "--halt " + haltSeconds + " is not between 0 and " + HALT_SECONDS_MAX);
+    List<Order> orders = parsed(() -> DemoTraffic.of(transfers, plan.chains().size(), seed));
+    Duration halt = Duration.ofSeconds(within("--halt", haltSeconds, 0, HALT_SECONDS_MAX));
     long begin = System.nanoTime();
     return (network, view) -> {
       long startMillis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
       try (TokenBridgeClient bridge = TokenBridgeClient.open(network.state())) {
-        Duration halt = Duration.ofSeconds(haltSeconds);
+
         return new DemoScript(network, bridge, view, halt, startMillis).run(orders);
       }
     };
   }
 
-  private void require(boolean isRight, String otherwise) {
-    if (!isRight) {
-      throw new ParameterException(spec.commandLine(), otherwise);
-    }
-  }
-
-  private List<Order> orders(int chains) {
-    try {
-      return DemoTraffic.of(transfers, chains, seed);
-    } catch (IllegalArgumentException wrong) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(wrong.getMessage()), wrong);
-    }
-  }
-
-  @SuppressWarnings("SystemConsoleNull") // Error Prone and NullAway disagree about it.
-  static boolean isTerminal() {
-    Console console = System.console();
-    return console != null && console.isTerminal();
-  }
-
   private NetworkFolder folder() {
-    Path chosen = dir;
-    if (chosen != null) {
-      return new NetworkFolder(chosen);
+    if (dir != null) {
+      return new NetworkFolder(dir);
     }
     return keep ? new NetworkFolder(Path.of(NetworkFolder.DEFAULT)) : NetworkFolder.temporary();
   }

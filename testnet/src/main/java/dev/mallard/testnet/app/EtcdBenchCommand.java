@@ -11,13 +11,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard bench etcd}. */
 @Command(
@@ -25,13 +21,10 @@ import picocli.CommandLine.Spec;
     description = {
       "Benchmark the etcd mirror: throughput beside etcd's own make-mirror, the primary's WAL, and"
           + " how a snapshot scales. Needs Go 1.26."
-    },
-    mixinStandardHelpOptions = true)
-final class EtcdBenchCommand implements Callable<Integer> {
+    })
+final class EtcdBenchCommand extends DevCommand {
   private static final int SECONDS_MAX = 30;
   private static final int KEYS_MAX = 5_000_000;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--protection",
@@ -82,7 +75,8 @@ final class EtcdBenchCommand implements Callable<Integer> {
     check("--seconds", List.of(seconds), SECONDS_MAX, Part.SNAPSHOT);
     check("--keys", keys, KEYS_MAX, Part.THROUGHPUT);
     List<Integer> sizes = members == null ? List.of(1, 3) : List.of(members);
-    NetworkRun run = new NetworkRun(spec, json, /* isKept= */ false);
+    checkWritable("--json", json);
+    NetworkRun run = new NetworkRun(out(), err(), json, /* isKept= */ false);
     Scorecard report = new Scorecard();
     if (part != Part.SNAPSHOT) {
       Duration each = Duration.ofSeconds(seconds);
@@ -100,26 +94,14 @@ final class EtcdBenchCommand implements Callable<Integer> {
   }
 
   private void check(String option, List<Integer> values, int max, Part unusedBy) {
-    if (part == unusedBy && spec.commandLine().getParseResult().hasMatchedOption(option)) {
-      throw new ParameterException(spec.commandLine(), option + " has no meaning for this --part");
-    }
-    if (values.isEmpty()) {
-      throw new ParameterException(spec.commandLine(), option + " names no number");
-    }
-    for (int value : values) {
-      if (value < 1 || value > max) {
-        throw new ParameterException(
-            spec.commandLine(), option + " " + value + " is not between 1 and " + max);
-      }
-    }
+    require(part != unusedBy || !isGiven(option), option + " has no meaning for this --part");
+    require(!values.isEmpty(), option + " names no number");
+    values.forEach(value -> within(option, value, 1, max));
   }
 
   private NetworkPlan plan(int size) {
-    try {
-      return NetworkPlan.ofMembers(NetworkFolder.temporary(), ChainFamily.parse("etcd"), size)
-          .with(new NetworkPlan.LedgerOptions(protection, /* hasLogin= */ false));
-    } catch (IllegalArgumentException wrong) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(wrong.getMessage()), wrong);
-    }
+    return parsed(
+            () -> NetworkPlan.ofMembers(NetworkFolder.temporary(), ChainFamily.parse("etcd"), size))
+        .with(new NetworkPlan.LedgerOptions(protection, /* hasLogin= */ false));
   }
 }

@@ -1,6 +1,8 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkFolder;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -14,8 +16,12 @@ final class FolderOption {
   private @Nullable Path dir;
 
   NetworkFolder folder() {
-    Path chosen = dir;
-    return new NetworkFolder(chosen == null ? Path.of(NetworkFolder.DEFAULT) : chosen);
+    return new NetworkFolder(dir == null ? Path.of(NetworkFolder.DEFAULT) : dir);
+  }
+
+  /** The network in that folder. */
+  LocalNetwork network() throws IOException {
+    return LocalNetwork.view(folder());
   }
 
   /** How a user repeats the choice in another command. */

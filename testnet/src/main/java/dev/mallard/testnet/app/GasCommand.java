@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
-import java.util.concurrent.Callable;
+import dev.mallard.app.cli.ExitCode;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
 /**
@@ -12,17 +12,13 @@ import picocli.CommandLine.Unmatched;
  */
 @Command(
     name = "gas",
-    description = "Measure the gas cost of deliveries; --json FILE writes it as JSON.",
-    mixinStandardHelpOptions = true)
-final class GasCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
-  @Unmatched private java.util.List<String> ignored = new java.util.ArrayList<>();
+    description = "Measure the gas cost of deliveries; --json FILE writes it as JSON.")
+final class GasCommand extends DevCommand {
+  @Unmatched private List<String> ignored = new ArrayList<>();
 
   @Override
   public Integer call() {
-    spec.commandLine()
-        .getErr()
-        .println("mallard gas is a command of the launcher ./mallard in the repository: use that");
-    return Exit.FAILED;
+    err().println("mallard gas is a command of the launcher ./mallard in the repository: use that");
+    return ExitCode.FAILED;
   }
 }

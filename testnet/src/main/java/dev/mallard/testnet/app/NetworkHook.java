@@ -2,6 +2,7 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.testnet.localnet.Await;
 import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -14,7 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * {@link #release} once the network may outlive the program, or has been ended.
  */
 final class NetworkHook {
-  private static final Duration REMOVAL_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(2);
 
   private final AtomicReference<Optional<LocalNetwork>> guarded =
       new AtomicReference<>(Optional.empty());
@@ -41,25 +42,17 @@ final class NetworkHook {
 
   private void end(LocalNetwork network) {
     err.println("stopping the network in " + network.folder().root());
-    err.flush();
+
     network.close();
-    String[] problem = {""};
+    NetworkFolder folder = network.folder();
     // What was being written when the signal came may appear once more.
-    Await.until(REMOVAL_PATIENCE, () -> isRemoved(network, problem));
-    if (!problem[0].isEmpty()) {
-      err.println("cannot remove " + network.folder().root() + ": " + problem[0]);
-      err.flush();
-    }
+    Await.failure(REMOVAL_TIMEOUT, Await.POLL, () -> isRemoved(folder))
+        .filter(error -> !error.isEmpty())
+        .ifPresent(error -> err.println("cannot remove " + folder.root() + error));
   }
 
-  private static boolean isRemoved(LocalNetwork network, String[] problem) {
-    try {
-      network.folder().remove();
-      problem[0] = "";
-      return !Files.exists(network.folder().logs());
-    } catch (IOException e) {
-      problem[0] = String.valueOf(e.getMessage());
-      return false;
-    }
+  private static boolean isRemoved(NetworkFolder folder) throws IOException {
+    folder.remove();
+    return !Files.exists(folder.logs());
   }
 }

@@ -4,7 +4,6 @@ import dev.mallard.client.NodeFigures;
 import dev.mallard.testnet.demo.NodeWatch;
 import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.localnet.ChainNodeStatus;
-import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.util.Locale;
 import tools.jackson.databind.JsonNode;
@@ -16,14 +15,14 @@ import tools.jackson.databind.node.ObjectNode;
 final class NetworkJson {
   private NetworkJson() {}
 
-  static JsonNode of(LocalNetwork network, CpuSample cpu, boolean isHealthy) {
+  static JsonNode of(NetworkStatus status) {
     ObjectNode json =
         JsonMapper.shared()
             .createObjectNode()
-            .put("ok", isHealthy)
-            .put("folder", network.folder().root().toString());
+            .put("ok", status.isHealthy())
+            .put("folder", status.network().folder().root().toString());
     ArrayNode chains = json.putArray("chains");
-    for (NetworkState.Side side : network.state().sides()) {
+    for (NetworkState.Side side : status.network().state().sides()) {
       ObjectNode chain = chains.addObject().put("chain", side.chainId()).put("rpc", side.rpcUrl());
       side.contracts()
           .ifPresent(contracts ->
@@ -34,24 +33,23 @@ final class NetworkJson {
                   .put("token", contracts.token()));
     }
     ArrayNode chainNodes = json.putArray("chainNodes");
-    for (ChainNodeStatus sight : ChainNodeStatus.of(network.state())) {
+    for (ChainNodeStatus node : status.chainNodes()) {
       ObjectNode row =
-          process(chainNodes, sight.node().process())
-              .put("state", sight.condition().toLowerCase(Locale.ROOT))
-              .put("rpc", sight.node().rpcUrl());
-      sight.block().ifPresent(block -> row.put("block", block));
+          process(chainNodes, node.node().process())
+              .put("state", node.condition().toLowerCase(Locale.ROOT))
+              .put("rpc", node.node().rpcUrl());
+      node.block().ifPresent(block -> row.put("block", block));
     }
     ArrayNode nodes = json.putArray("nodes");
-    NodeWatch watch = new NodeWatch(network);
-    watch.refresh();
-    for (NodeWatch.Watched watched : watch.nodes()) {
+
+    for (NodeWatch.Watched watched : status.nodes()) {
       ObjectNode row =
           process(nodes, watched.node().process())
               .put("chain", watched.chainId())
               .put("url", watched.node().restUrl())
               .put("reachable", watched.answers())
               .put("ready", watched.figures().map(NodeFigures::ready).orElse(false));
-      cpu.percent(watched.node()).ifPresent(percent -> row.put("cpuPercent", percent));
+      status.cpuOf(watched.node()).ifPresent(percent -> row.put("cpuPercent", percent));
       watched.figures().ifPresent(figures -> add(row, figures));
     }
     return json;

@@ -7,11 +7,9 @@ import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.NetworkStarter;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** Plays scenarios on networks of their own. A network's folder stays if something has failed. */
 final class NetworkRun {
@@ -27,11 +25,10 @@ final class NetworkRun {
     Report play(LocalNetwork network, ProgressView view) throws IOException;
   }
 
-  NetworkRun(CommandSpec spec, @Nullable Path json, boolean isKept) {
-    OutputFile.check(spec, "--json", json);
-    this.out = spec.commandLine().getOut();
-    this.hook = new NetworkHook(spec.commandLine().getErr());
-    this.view = new ProgressView(out, DemoCommand.isTerminal(), System::currentTimeMillis);
+  NetworkRun(PrintWriter out, PrintWriter err, @Nullable Path json, boolean isKept) {
+    this.out = out;
+    this.hook = new NetworkHook(err);
+    this.view = new ProgressView(out, DevCommand.isTerminal(), System::currentTimeMillis);
     this.json = json;
     this.isKept = isKept;
   }
@@ -72,12 +69,12 @@ final class NetworkRun {
     report.lines().forEach(out::println);
     out.println();
     if (json != null) {
-      Files.writeString(json, report.toJson(), StandardCharsets.UTF_8);
+      Files.writeString(json, report.toJson());
       out.println("written to " + json);
     }
     out.println(report.isHeld() ? "Every check held." : "NOT every check held.");
     out.print(epilogue);
     out.flush();
-    return report.isHeld() ? Exit.OK : Exit.FAILED;
+    return DevCommand.exitCode(report.isHeld());
   }
 }

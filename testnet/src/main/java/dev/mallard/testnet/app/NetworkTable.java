@@ -1,86 +1,55 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.JsonOption;
 import dev.mallard.client.NodeFigures;
 import dev.mallard.testnet.demo.NodeWatch;
 import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.localnet.ChainNodeStatus;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.NetworkFolder;
 import dev.mallard.testnet.localnet.NetworkState;
 import dev.mallard.text.TextTable;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** A network at a glance. */
-final class NetworkTable {
-  private NetworkTable() {}
+record NetworkTable(NetworkStatus status) {
 
-  /**
-   * Prints the network of a folder; the exit code says whether it is healthy.
-   *
-   * @param sample for how long processor time is measured; zero for not at all
-   */
-  static int print(NetworkFolder folder, Duration sample, JsonOption json)
-      throws IOException, InterruptedException {
-    LocalNetwork network = LocalNetwork.view(folder);
-    List<NetworkState.Node> nodes =
-        network.state().sides().stream().flatMap(side -> side.nodes().stream()).toList();
-    CpuSample cpu = sample.isZero() ? CpuSample.none() : CpuSample.over(sample, nodes);
-    boolean isHealthy = isHealthy(network);
-    if (json.isChosen()) {
-      json.print(NetworkJson.of(network, cpu, isHealthy));
-    } else {
-      lines(network, cpu).forEach(json.text()::println);
-      json.text().flush();
-    }
-    return isHealthy ? Exit.OK : Exit.FAILED;
-  }
-
-  static List<String> lines(LocalNetwork network, CpuSample cpu) {
-    NodeWatch watch = new NodeWatch(network);
-    watch.refresh();
+  List<String> lines() {
     List<String> lines = new ArrayList<>();
-    lines.add("Network in " + network.folder().root());
-    lines.addAll(chains(network.state()));
+    lines.add("Network in " + status.network().folder().root());
+    lines.addAll(chains());
     lines.add("");
-    lines.addAll(chainNodes(network.state()));
+    lines.addAll(chainNodes());
     lines.add("");
-    lines.addAll(nodes(watch, cpu));
-    lines.addAll(complaints(watch));
+    lines.addAll(nodes());
+    for (NodeWatch.Watched watched : status.nodes()) {
+      List<String> silent =
+          List.of("does not answer; its log is " + watched.node().process().log());
+      for (String complaint : watched.figures().map(NodeFigures::complaints).orElse(silent)) {
+        lines.add("! " + watched.node().name() + "  " + complaint);
+      }
+    }
     return lines;
   }
 
-  private static List<String> chains(NetworkState state) {
+  private List<String> chains() {
     TextTable table = new TextTable(List.of("chain", "token bridge", "token"));
-    for (NetworkState.Side side : state.sides()) {
+    for (NetworkState.Side side : status.network().state().sides()) {
       table.row(
-          List.of(
-              Long.toString(side.chainId()),
-              side.contracts().map(NetworkState.Contracts::bridge).orElse("-"),
-              side.contracts().map(NetworkState.Contracts::token).orElse("-")));
+          side.chainId(),
+          side.contracts().map(NetworkState.Contracts::bridge).orElse("-"),
+          side.contracts().map(NetworkState.Contracts::token).orElse("-"));
     }
     return table.lines();
   }
 
-  private static List<String> chainNodes(NetworkState state) {
+  private List<String> chainNodes() {
     TextTable table = new TextTable(List.of("chain node", "state", "block", "memory", "RPC"));
-    for (ChainNodeStatus sight : ChainNodeStatus.of(state)) {
-      NetworkState.Running process = sight.node().process();
-      OptionalLong block = sight.block();
-      table.row(
-          List.of(
-              process.name(),
-              sight.condition(),
-              block.isPresent() ? Long.toString(block.getAsLong()) : "-",
-              memory(process),
-              sight.node().rpcUrl()));
+    for (ChainNodeStatus each : status.chainNodes()) {
+      NetworkState.Running process = each.node().process();
+      String block = each.block().isPresent() ? Long.toString(each.block().getAsLong()) : "-";
+      table.row(process.name(), each.condition(), block, memory(process), each.node().rpcUrl());
     }
     return table.lines();
   }
@@ -90,7 +59,7 @@ final class NetworkTable {
     return rss < 0 ? "-" : rss + " MiB";
   }
 
-  private static List<String> nodes(NodeWatch watch, CpuSample cpu) {
+  private List<String> nodes() {
     TextTable table =
         new TextTable(
             List.of(
@@ -105,65 +74,27 @@ final class NetworkTable {
                 "cpu",
                 "memory",
                 "REST"));
-    for (NodeWatch.Watched watched : watch.nodes()) {
-      table.row(row(watched, cpu));
+    for (NodeWatch.Watched watched : status.nodes()) {
+      NetworkState.Node node = watched.node();
+      Optional<NodeFigures> figures = watched.figures();
+      table.row(
+          node.name(),
+          figures.map(NodeFigures::stake).filter(stake -> !stake.isEmpty()).orElse(node.stake()),
+          figures.map(f -> f.ready() ? "ready" : "NOT READY").orElse("DOWN"),
+          figures.map(f -> Long.toString(f.finalizedBlock())).orElse("-"),
+          sum(figures.map(NodeFigures::sources), NodeFigures.Source::built),
+          sum(figures.map(NodeFigures::sources), NodeFigures.Source::quacked),
+          sum(figures.map(NodeFigures::destinations), NodeFigures.Destination::held),
+          sum(figures.map(NodeFigures::destinations), NodeFigures.Destination::executed),
+          status.cpuOf(node).map(share -> String.format(Locale.ROOT, "%.2f %%", share)).orElse("-"),
+          memory(node.process()),
+          node.restUrl());
     }
     return table.lines();
   }
 
-  private static List<String> row(NodeWatch.Watched watched, CpuSample cpu) {
-    NetworkState.Node node = watched.node();
-    Optional<NodeFigures> figures = watched.figures();
-    return List.of(
-        node.process().name(),
-        figures.map(NodeFigures::stake).filter(stake -> !stake.isEmpty()).orElse(node.stake()),
-        health(figures),
-        figures.map(f -> Long.toString(f.finalizedBlock())).orElse("-"),
-        sum(figures, NodeFigures::sources, NodeFigures.Source::built),
-        sum(figures, NodeFigures::sources, NodeFigures.Source::quacked),
-        sum(figures, NodeFigures::destinations, NodeFigures.Destination::held),
-        sum(figures, NodeFigures::destinations, NodeFigures.Destination::executed),
-        cpu.of(node),
-        memory(node.process()),
-        node.restUrl());
-  }
-
   /** Over all streams of one direction. */
-  private static <T> String sum(
-      Optional<NodeFigures> figures,
-      Function<NodeFigures, List<T>> streams,
-      ToLongFunction<T> figure) {
-    return figures
-        .map(f -> Long.toString(streams.apply(f).stream().mapToLong(figure).sum()))
-        .orElse("-");
-  }
-
-  private static String health(Optional<NodeFigures> figures) {
-    return figures.map(f -> f.ready() ? "ready" : "NOT READY").orElse("DOWN");
-  }
-
-  private static List<String> complaints(NodeWatch watch) {
-    List<String> lines = new ArrayList<>();
-    for (NodeWatch.Watched watched : watch.nodes()) {
-      for (String complaint : watched.figures().map(NodeFigures::complaints).orElse(List.of())) {
-        lines.add("! " + watched.node().process().name() + "  " + complaint);
-      }
-      if (watched.figures().isEmpty()) {
-        lines.add(
-            "! "
-                + watched.node().process().name()
-                + "  does not answer; its log is "
-                + watched.node().process().log());
-      }
-    }
-    return lines;
-  }
-
-  static boolean isHealthy(LocalNetwork network) {
-    NodeWatch watch = new NodeWatch(network);
-    watch.refresh();
-    return watch.nodes().stream()
-            .allMatch(node -> node.figures().map(NodeFigures::ready).orElse(false))
-        && ChainNodeStatus.of(network.state()).stream().allMatch(node -> node.block().isPresent());
+  private static <T> String sum(Optional<List<T>> streams, ToLongFunction<T> figure) {
+    return streams.map(all -> Long.toString(all.stream().mapToLong(figure).sum())).orElse("-");
   }
 }

@@ -6,15 +6,11 @@ import dev.mallard.testnet.bench.scale.ScaleReport;
 import dev.mallard.testnet.bench.scale.ScaleSettings;
 import dev.mallard.testnet.bench.scale.ScaleText;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard bench scale}. */
 @Command(
@@ -24,9 +20,8 @@ import picocli.CommandLine.Spec;
           + " latency, control messages and CPU: fault-free, with 1/3 silent, and with a backlog.",
       "One node runs alone with the shipped JVM options. Exits with 1 if it exceeds its memory, or"
           + " if a correct peer meets a rate limit."
-    },
-    mixinStandardHelpOptions = true)
-final class ScaleCommand implements Callable<Integer> {
+    })
+final class ScaleCommand extends DevCommand {
   private static final int VALIDATORS_MIN = 4;
   private static final int VALIDATORS_MAX = 1_000;
   private static final int BUNDLES_MAX = 10_000;
@@ -38,8 +33,6 @@ final class ScaleCommand implements Callable<Integer> {
   private static final int BUNDLES_USUAL = 30;
   private static final int BUNDLES_USUAL_LARGE = 16;
   private static final int BACKLOG_MIB_MAX = 128;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--validators",
@@ -83,7 +76,7 @@ final class ScaleCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    OutputFile.check(spec, "--json", json);
+    checkWritable("--json", json);
     int size = within("--validators", validators, VALIDATORS_MIN, VALIDATORS_MAX);
     int millis =
         blockMillis == null
@@ -99,17 +92,13 @@ final class ScaleCommand implements Callable<Integer> {
             backlogMiB == null
                 ? Math.max(1, BACKLOG_MIB_OF_ALL / (size * (remotes + 1)))
                 : within("--backlog", backlogMiB, 1, BACKLOG_MIB_MAX));
-    PrintWriter out = spec.commandLine().getOut();
-    ScaleReport report = ScaleBench.run(settings, out);
-    out.print(ScaleText.of(report));
-    out.flush();
+
+    ScaleReport report = ScaleBench.run(settings, out());
+    out().print(ScaleText.of(report));
+    out().flush();
     if (json != null) {
       Files.writeString(json, report.json());
     }
-    return report.passes() ? Exit.OK : Exit.FAILED;
-  }
-
-  private int within(String option, int value, int min, int max) {
-    return Range.check(spec.commandLine(), option, value, min, max);
+    return exitCode(report.passes());
   }
 }

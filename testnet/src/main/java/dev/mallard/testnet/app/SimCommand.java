@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.cli.ExitCode;
 import dev.mallard.chain.TextFile;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.Shrinker;
@@ -22,23 +23,17 @@ import dev.mallard.testnet.sim.trace.view.TraceText;
 import dev.mallard.testnet.sim.trace.view.Window;
 import dev.mallard.testnet.sim.world.Mutant;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard sim}. */
 @Command(
@@ -48,12 +43,11 @@ import picocli.CommandLine.Spec;
           + " virtual time and fault injection.",
       "Every guarantee is checked after every step. Exits with 0 if all held, with 1 if one was"
           + " broken; docs/SIMULATOR.md tells how to read what it prints."
-    },
-    mixinStandardHelpOptions = true)
-final class SimCommand implements Callable<Integer> {
+    })
+final class SimCommand extends DevCommand {
   private static final long SEEDS_MAX = 1_000_000_000;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+  private static final List<String> MODES =
+      List.of("--seeds", "--seed", "--plan", "--shrink", "--mutants", "--scale");
 
   @ArgGroup(multiplicity = "1")
   private What what = new What();
@@ -86,49 +80,28 @@ final class SimCommand implements Callable<Integer> {
         names = "--scale",
         description = "Measures the core at 4 to 1000 replicas a side; takes some minutes.")
     private boolean scale;
-
-    /** The option that was chosen. */
-    String mode() {
-      if (seed != null) {
-        return "--seed";
-      }
-      if (plan != null) {
-        return "--plan";
-      }
-      if (shrink != null) {
-        return "--shrink";
-      }
-      if (scale) {
-        return "--scale";
-      }
-      return mutants ? "--mutants" : "--seeds";
-    }
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
-    RunLog log = new RunLog(out);
-    options.check(spec, what.mode());
-    OutputFile.check(spec, "--json", options.json);
-    OutputFile.check(spec, "--svg", options.svg);
-    OutputFile.check(spec, "--save", options.save);
-    int code;
+    // The parser has made sure of exactly one.
+    options.check(MODES.stream().filter(this::isGiven).findFirst().orElseThrow());
+    checkWritable("--json", options.json);
+    checkWritable("--svg", options.svg);
+    checkWritable("--save", options.save);
     if (what.seed != null) {
-      code = tell(draw(what.seed), out);
-    } else if (what.plan != null) {
-      code = tell(saved(what.plan), out);
-    } else if (what.shrink != null) {
-      code = shrink(draw(what.shrink), log);
-    } else if (what.mutants) {
-      code = mutants(log);
-    } else if (what.scale) {
-      code = scale(out);
-    } else {
-      code = seeds(log);
+      return tell(draw(what.seed));
     }
-    out.flush();
-    return code;
+    if (what.plan != null) {
+      return tell(saved(what.plan));
+    }
+    if (what.shrink != null) {
+      return shrink(draw(what.shrink));
+    }
+    if (what.mutants) {
+      return mutants();
+    }
+    return what.scale ? scale() : seeds();
   }
 
   // --- plans ---
@@ -138,26 +111,21 @@ final class SimCommand implements Callable<Integer> {
   }
 
   private Optional<List<StakeTable>> tables() {
-    try {
-      return options.stakes == null
-          ? Optional.empty()
-          : Optional.of(SideSpec.parse(options.stakes, options.models));
-    } catch (IllegalArgumentException wrong) {
-      throw wrong(String.valueOf(wrong.getMessage()));
-    }
+    return parsed(() ->
+        Optional.ofNullable(options.stakes).map(stakes -> SideSpec.parse(stakes, options.models)));
   }
 
   private SimPlan saved(Path file) {
     try {
       return PlanFile.read(TextFile.read(file));
     } catch (PlanException wrong) {
-      throw wrong("--plan " + file + ": " + wrong.getMessage());
+      throw usageError("--plan " + file + ": " + wrong.getMessage());
     } catch (NoSuchFileException absent) {
-      throw wrong("--plan " + file + ": there is no such file; --save FILE writes one");
+      throw usageError("--plan " + file + ": there is no such file; --save FILE writes one");
     } catch (TextFile.UnusableException unusable) {
-      throw wrong("--plan " + file + ": " + unusable.reason() + "; --save FILE writes a plan");
+      throw usageError("--plan " + file + ": " + unusable.reason() + "; --save FILE writes a plan");
     } catch (IOException unreadable) {
-      throw wrong("--plan " + file + ": cannot be read: " + unreadable.getMessage());
+      throw usageError("--plan " + file + ": cannot be read: " + unreadable.getMessage());
     }
   }
 
@@ -171,37 +139,28 @@ final class SimCommand implements Callable<Integer> {
         .findFirst()
         .map(NamedMutant::mutant)
         .orElseThrow(() ->
-            wrong(
+            usageError(
                 "--mutant: there is no '"
                     + name
                     + "'; there are "
                     + String.join(", ", Mutants.all().stream().map(NamedMutant::name).toList())));
   }
 
-  private ParameterException wrong(String message) {
-    return new ParameterException(spec.commandLine(), message);
-  }
-
   // --- runs ---
 
-  private int seeds(RunLog log) throws IOException, InterruptedException {
-    if (what.seeds < 1 || what.seeds > SEEDS_MAX) {
-      throw wrong("--seeds is " + what.seeds + ", must be 1 to " + SEEDS_MAX);
-    }
-    if (options.from > Long.MAX_VALUE - what.seeds) {
-      throw wrong(
-          "--from is "
-              + options.from
-              + ", must leave room for "
-              + what.seeds
-              + " seeds below 2^63");
-    }
+  private int seeds() throws IOException, InterruptedException {
+    long count = what.seeds;
+    require(
+        count >= 1 && count <= SEEDS_MAX, "--seeds is " + count + ", must be 1 to " + SEEDS_MAX);
+    require(
+        options.from <= Long.MAX_VALUE - count,
+        "--from is " + options.from + ", must leave room for " + count + " seeds below 2^63");
     Optional<List<StakeTable>> tables = tables();
     SeedRuns.Report report =
-        new SeedRuns(seed -> Simulation.plan(seed, tables), log)
-            .run(options.from, what.seeds, options.jobs(spec));
+        new SeedRuns(seed -> Simulation.plan(seed, tables), new RunLog(out()))
+            .run(options.from, count, options.jobs);
     long last = report.from() + report.count() - 1;
-    log.say(
+    println(
         String.format(
             Locale.ROOT,
             "%,d seeds (%d to %d), %,d bundles, %,d events; %.1f ms of CPU a seed, %,.0f events a"
@@ -214,17 +173,17 @@ final class SimCommand implements Callable<Integer> {
             (double) report.cpuMillis() / report.count(),
             1000.0 * report.events() / Math.max(1, report.cpuMillis()),
             report.wallMillis() / 1000.0));
-    log.say(unexercised(report));
+    println(unexercised(report));
     report.failures().stream()
         .findFirst()
         .ifPresent(first ->
-            log.say(
+            println(
                 report.failures().size()
                     + " failed; see the first with ./mallard sim --seed "
                     + first.seed()
                     + " --trace"));
-    write(RunJson.of(report), log);
-    return report.failures().isEmpty() ? Exit.OK : Exit.FAILED;
+    write(RunJson.of(report));
+    return exitCode(report.failures().isEmpty());
   }
 
   private static String unexercised(SeedRuns.Report report) {
@@ -238,14 +197,15 @@ final class SimCommand implements Callable<Integer> {
         : "never exercised: " + String.join(", ", none);
   }
 
-  private int tell(SimPlan plan, PrintWriter out) throws IOException {
+  private int tell(SimPlan plan) throws IOException {
     boolean isTraced = options.isTold() || options.svg != null;
     Simulation.Result result = Simulation.run(plan, mutant(), isTraced);
     TraceText.Detail detail = options.isAll() ? TraceText.Detail.ALL : TraceText.Detail.FOLDED;
     if (options.isTold()) {
-      out.print(TraceText.of(result, detail));
+      out().print(TraceText.of(result, detail));
+      out().flush();
     } else {
-      out.println(
+      println(
           result.violation().map(v -> String.valueOf(v.getMessage())).orElse("all guarantees held")
               + "; "
               + result.bundles()
@@ -256,68 +216,67 @@ final class SimCommand implements Callable<Integer> {
               + " ms of virtual time, digest "
               + Long.toHexString(result.digest()));
     }
-    RunLog log = new RunLog(out);
+
     if (options.svg != null) {
-      Files.writeString(options.svg, TracePicture.of(result, window()), StandardCharsets.UTF_8);
-      log.say("picture written to " + options.svg);
+      Window window = new Window(options.fromMillis, options.toMillis);
+      Files.writeString(options.svg, TracePicture.of(result, window));
+      println("picture written to " + options.svg);
     }
-    save(plan, log);
-    return result.violation().isEmpty() ? Exit.OK : Exit.FAILED;
+    save(plan);
+    return exitCode(result.violation().isEmpty());
   }
 
-  private Window window() {
-    return new Window(options.fromMillis, options.toMillis);
-  }
-
-  private int shrink(SimPlan plan, RunLog log) throws IOException {
-    Optional<Shrinker.Shrunk> shrunk = Shrinker.of(mutant(), options.runs, log::say).shrink(plan);
+  private int shrink(SimPlan plan) throws IOException {
+    Optional<Shrinker.Shrunk> shrunk =
+        Shrinker.of(mutant(), options.runs, this::println).shrink(plan);
     if (shrunk.isEmpty()) {
-      log.say("seed " + plan.seed() + " breaks no guarantee: there is nothing to shrink");
-      return Exit.OK;
+      println("seed " + plan.seed() + " breaks no guarantee: there is nothing to shrink");
+      return ExitCode.OK;
     }
     SimPlan small = shrunk.get().plan();
-    log.say("");
-    log.say(small.describe());
-    log.say(String.valueOf(shrunk.get().violation().getMessage()));
-    save(small, log);
-    return Exit.FAILED;
+    println("");
+    println(small.describe());
+    println(String.valueOf(shrunk.get().violation().getMessage()));
+    save(small);
+    return ExitCode.FAILED;
   }
 
-  private int mutants(RunLog log) throws IOException, InterruptedException {
+  private int mutants() throws IOException, InterruptedException {
     List<MutantRuns.Caught> caught =
-        new MutantRuns(seed -> Simulation.plan(seed, Optional.empty()), log)
-            .run(Mutants.all(), options.runs, options.jobs(spec));
+        new MutantRuns(seed -> Simulation.plan(seed, Optional.empty()), new RunLog(out()))
+            .run(Mutants.all(), options.runs, options.jobs);
     long found = caught.stream().filter(c -> c.violation().isPresent()).count();
-    log.say(
+    println(
         found
             + " of "
             + caught.size()
             + " mutants were found; median "
             + MutantRuns.median(caught)
             + " seeds");
-    write(RunJson.of(caught), log);
-    return found == caught.size() ? Exit.OK : Exit.FAILED;
+    write(RunJson.of(caught));
+    return exitCode(found == caught.size());
   }
 
-  private int scale(PrintWriter out) throws IOException {
-    ScaleReport report = ScaleRun.run(options.scale(spec), spec.commandLine().getErr());
-    out.print(report.toText());
-    RunLog log = new RunLog(out);
-    write(report.toJson(), log);
-    return Exit.OK;
+  private int scale() throws IOException {
+    ScaleReport report = ScaleRun.run(parsed(options::scale), err());
+    out().print(report.toText());
+    out().flush();
+
+    write(report.toJson());
+    return ExitCode.OK;
   }
 
-  private void write(String json, RunLog log) throws IOException {
+  private void write(String json) throws IOException {
     if (options.json != null) {
-      Files.writeString(options.json, json, StandardCharsets.UTF_8);
-      log.say("written to " + options.json);
+      Files.writeString(options.json, json);
+      println("written to " + options.json);
     }
   }
 
-  private void save(SimPlan plan, RunLog log) throws IOException {
+  private void save(SimPlan plan) throws IOException {
     if (options.save != null) {
-      Files.writeString(options.save, PlanFile.write(plan), StandardCharsets.UTF_8);
-      log.say(
+      Files.writeString(options.save, PlanFile.write(plan));
+      println(
           "plan written to "
               + options.save
               + "; run it with ./mallard sim --plan "

@@ -1,19 +1,14 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.testnet.sim.scale.ScaleOptions;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** How {@code mallard sim} does what it was asked to. */
-final class SimOptions {
+final class SimOptions extends CommandSupport {
   private static final int JOBS_MAX = 256;
   private static final int RUNS_MAX = 1_000_000;
 
@@ -29,7 +24,7 @@ final class SimOptions {
       paramLabel = "N",
       defaultValue = "2",
       description = "Threads for --seeds and --mutants (default: ${DEFAULT-VALUE}).")
-  private int jobs;
+  int jobs;
 
   @Option(
       names = "--json",
@@ -114,15 +109,11 @@ final class SimOptions {
       description = "Transfers on each chain for --scale (default: 200, fewer in large sets).")
   private @Nullable Integer transfers;
 
-  /** What --scale goes through. */
-  ScaleOptions scale(CommandSpec spec) {
-    try {
-      ScaleOptions all = ScaleOptions.defaults();
-      ScaleOptions sized = replicas == null ? all : all.withSizes(replicas);
-      return transfers == null ? sized : sized.withTransfers(transfers);
-    } catch (IllegalArgumentException mistake) {
-      throw wrong(spec, String.valueOf(mistake.getMessage()));
-    }
+  /** What --scale goes through; IllegalArgumentException says what is wrong. */
+  ScaleOptions scale() {
+    ScaleOptions all = ScaleOptions.defaults();
+    ScaleOptions sized = replicas == null ? all : all.withSizes(replicas);
+    return transfers == null ? sized : sized.withTransfers(transfers);
   }
 
   /**
@@ -130,78 +121,46 @@ final class SimOptions {
    *
    * @param mode as it was written, such as {@code --seeds}
    */
-  void check(CommandSpec spec, String mode) {
-    Map<String, Set<String>> modesOf =
-        Map.ofEntries(
-            Map.entry("--from", Set.of("--seeds")),
-            Map.entry("--jobs", Set.of("--seeds", "--mutants")),
-            Map.entry("--json", Set.of("--seeds", "--mutants", "--scale")),
-            Map.entry("--trace", Set.of("--seed", "--plan")),
-            Map.entry("--trace-all", Set.of("--seed", "--plan")),
-            Map.entry("--svg", Set.of("--seed", "--plan")),
-            Map.entry("--save", Set.of("--seed", "--plan", "--shrink")),
-            Map.entry("--mutant", Set.of("--seed", "--plan", "--shrink")),
-            Map.entry("--runs", Set.of("--mutants", "--shrink")),
-            Map.entry("--stakes", Set.of("--seeds", "--seed", "--shrink")),
-            Map.entry("--replicas", Set.of("--scale")),
-            Map.entry("--transfers", Set.of("--scale")));
-    for (Map.Entry<String, Set<String>> option : new TreeMap<>(modesOf).entrySet()) {
-      if (isGiven(spec, option.getKey()) && !option.getValue().contains(mode)) {
-        throw wrong(
-            spec,
-            option.getKey()
-                + " does nothing with "
-                + mode
-                + "; it goes with "
-                + text(option.getValue()));
-      }
-    }
-    if (isGiven(spec, "--models") && !isGiven(spec, "--stakes")) {
-      throw wrong(spec, "--models says how much of --stakes may fail; give --stakes too");
-    }
-    if ((isGiven(spec, "--from-ms") || isGiven(spec, "--to-ms")) && svg == null) {
-      throw wrong(spec, "--from-ms and --to-ms choose the part that --svg draws; give --svg too");
-    }
-    if (fromMillis < 0) {
-      throw wrong(spec, "--from-ms is " + fromMillis + ", must be 0 or more");
-    }
-    if (toMillis <= fromMillis) {
-      throw wrong(
-          spec, "--from-ms " + fromMillis + ", --to-ms " + toMillis + ": the end must come later");
-    }
-    if (runs < 1 || runs > RUNS_MAX) {
-      throw wrong(spec, "--runs is " + runs + ", must be 1 to " + RUNS_MAX);
-    }
+  void check(String mode) {
+    onlyWith("--from", mode, "--seeds");
+    onlyWith("--jobs", mode, "--mutants", "--seeds");
+    onlyWith("--json", mode, "--mutants", "--scale", "--seeds");
+    onlyWith("--mutant", mode, "--plan", "--seed", "--shrink");
+    onlyWith("--replicas", mode, "--scale");
+    onlyWith("--runs", mode, "--mutants", "--shrink");
+    onlyWith("--save", mode, "--plan", "--seed", "--shrink");
+    onlyWith("--stakes", mode, "--seed", "--seeds", "--shrink");
+    onlyWith("--svg", mode, "--plan", "--seed");
+    onlyWith("--trace", mode, "--plan", "--seed");
+    onlyWith("--trace-all", mode, "--plan", "--seed");
+    onlyWith("--transfers", mode, "--scale");
+    require(
+        !isGiven("--models") || isGiven("--stakes"),
+        "--models says how much of --stakes may fail; give --stakes too");
+    require(
+        svg != null || !(isGiven("--from-ms") || isGiven("--to-ms")),
+        "--from-ms and --to-ms choose the part that --svg draws; give --svg too");
+    require(fromMillis >= 0, "--from-ms is " + fromMillis + ", must be 0 or more");
+    require(
+        toMillis > fromMillis,
+        "--from-ms " + fromMillis + ", --to-ms " + toMillis + ": the end must come later");
+    require(runs >= 1 && runs <= RUNS_MAX, "--runs is " + runs + ", must be 1 to " + RUNS_MAX);
+    require(jobs >= 1 && jobs <= JOBS_MAX, "--jobs is " + jobs + ", must be 1 to " + JOBS_MAX);
   }
 
-  private static String text(Set<String> modes) {
-    return String.join(", ", new TreeSet<>(modes));
+  private void onlyWith(String option, String mode, String... modes) {
+    require(
+        !isGiven(option) || List.of(modes).contains(mode),
+        option + " does nothing with " + mode + "; it goes with " + String.join(", ", modes));
   }
 
-  private static boolean isGiven(CommandSpec spec, String option) {
-    return spec.commandLine().getParseResult().hasMatchedOption(option);
-  }
-
-  private static ParameterException wrong(CommandSpec spec, String message) {
-    return new ParameterException(spec.commandLine(), message);
-  }
-
-  /** Whether the story is told. */
+  /** Whether the trace is printed. */
   boolean isTold() {
     return trace || traceAll;
   }
 
-  /** Whether it is told with every message. */
+  /** Whether it has every message. */
   boolean isAll() {
     return traceAll;
-  }
-
-  /** Threads, within reason. */
-  int jobs(CommandSpec spec) {
-    if (jobs < 1 || jobs > JOBS_MAX) {
-      throw new ParameterException(
-          spec.commandLine(), "--jobs is " + jobs + ", must be 1 to " + JOBS_MAX);
-    }
-    return jobs;
   }
 }

@@ -1,19 +1,13 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.evm.validator.EpochOutlook;
 import dev.mallard.testnet.epochs.ValidatorClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkState;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.math.BigInteger;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard testnet stake}. */
 @Command(
@@ -22,10 +16,8 @@ import picocli.CommandLine.Spec;
       "Change a validator's stake, effective from the next epoch.",
       "A bond is never paid back in part: for less, the validator leaves and comes back, which takes a minute.",
       "On a BFT chain its operator delegates or undelegates."
-    },
-    mixinStandardHelpOptions = true)
-final class StakeCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
+    })
+final class StakeCommand extends DevCommand {
   @Mixin private FolderOption folder = new FolderOption();
 
   @Parameters(
@@ -42,32 +34,22 @@ final class StakeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (amount.signum() < 0) {
-      throw new ParameterException(
-          spec.commandLine(), "AMOUNT " + amount + " is below 0; write 0 to let the node leave");
-    }
-    LocalNetwork network = LocalNetwork.view(folder.folder()).requireContracts();
+    require(
+        amount.signum() >= 0, "AMOUNT " + amount + " is below 0; write 0 to let the node leave");
+    LocalNetwork network = folder.network().requireContracts();
     NetworkState.Node changed = network.state().node(node);
     NetworkState.Side side =
         network.state().sides().stream()
             .filter(each -> each.nodes().contains(changed))
             .findFirst()
             .orElseThrow();
-    PrintWriter out = spec.commandLine().getOut();
-    try (ValidatorClient desk = new ValidatorClient(network.folder(), side)) {
-      desk.change(changed, amount);
-      EpochOutlook outlook = desk.outlook();
-      out.println(
-          node
-              + (amount.signum() == 0 ? " leaves" : " has a stake of " + amount)
-              + " from the epoch on that follows "
-              + outlook.epoch()
-              + " of chain "
-              + side.chainId()
-              + ".");
-      out.println("See it:  ./mallard validator status" + folder.flag());
-      out.flush();
+    try (ValidatorClient validators = new ValidatorClient(network.folder(), side)) {
+      validators.change(changed, amount);
+      String change = amount.signum() == 0 ? " leaves" : " has a stake of " + amount;
+      String epoch = validators.outlook().epoch() + " of chain " + side.chainId();
+      return done(
+          node + change + " from the epoch on that follows " + epoch + ".",
+          "See it:  ./mallard validator status" + folder.flag());
     }
-    return Exit.OK;
   }
 }

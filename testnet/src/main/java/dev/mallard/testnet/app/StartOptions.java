@@ -6,10 +6,7 @@ import dev.mallard.testnet.localnet.NetworkPlan;
 import dev.mallard.testnet.localnet.StakeSpec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code --chains}, {@code --stakes} and {@code --members}, for commands that start a network. */
 final class StartOptions {
@@ -43,28 +40,20 @@ final class StartOptions {
       description = "Of each etcd cluster: 3 (default) or 5; testnet up also takes 1.")
   private @Nullable Integer members;
 
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec command = CommandSpec.create();
-
-  /** The network that was asked for. */
+  /** The network that was asked for; IllegalArgumentException says what is wrong. */
   NetworkPlan plan(NetworkFolder folder) {
-    try {
-      List<ChainFamily> families = ChainFamily.parse(chains);
-      if (families.contains(ChainFamily.ETCD)) {
-        if (stakes != null) {
-          throw new IllegalArgumentException(
-              "--stakes is for chains that transfer tokens: leave it out with etcd");
-        }
-        return NetworkPlan.ofMembers(folder, families, members == null ? 3 : members);
+    List<ChainFamily> families = ChainFamily.parse(chains);
+    if (families.contains(ChainFamily.ETCD)) {
+      if (stakes != null) {
+        throw new IllegalArgumentException(
+            "--stakes is for chains that transfer tokens: leave it out with etcd");
       }
-      if (members != null) {
-        throw new IllegalArgumentException("--members is for etcd; other chains take --stakes");
-      }
-      String written = stakes == null ? StakeSpec.usual(families.size()) : stakes;
-      return new NetworkPlan(folder, StakeSpec.parse(written, families.size()), families);
-    } catch (IllegalArgumentException wrong) {
-      throw new ParameterException(
-          command.commandLine(), String.valueOf(wrong.getMessage()), wrong);
+      return NetworkPlan.ofMembers(folder, families, members == null ? 3 : members);
     }
+    if (members != null) {
+      throw new IllegalArgumentException("--members is for etcd; other chains take --stakes");
+    }
+    String written = stakes == null ? StakeSpec.usual(families.size()) : stakes;
+    return new NetworkPlan(folder, StakeSpec.parse(written, families.size()), families);
   }
 }

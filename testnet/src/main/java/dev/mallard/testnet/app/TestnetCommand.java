@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.localnet.CometChain;
 import dev.mallard.testnet.localnet.EtcdChain;
@@ -11,25 +12,17 @@ import dev.mallard.testnet.localnet.NetworkStarter;
 import dev.mallard.testnet.localnet.NetworkState;
 import dev.mallard.testnet.localnet.NetworkStop;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code mallard testnet}: networks that live until they are stopped. */
 @Command(
     name = "testnet",
     description = "Manage a local network of chains and bridge nodes, and inject faults.",
-    mixinStandardHelpOptions = true,
     subcommands = {
       AttackCommand.class,
       BurstCommand.class,
@@ -39,15 +32,14 @@ import picocli.CommandLine.Spec;
       ChurnCommand.class
     },
     synopsisSubcommandLabel = "COMMAND")
-final class TestnetCommand implements Runnable {
+final class TestnetCommand extends DevCommand {
   private static final int SAMPLE_SECONDS_MAX = 3600;
   private static final String NAMES = "As `mallard testnet status` shows them.";
 
-  @Spec private CommandSpec spec = CommandSpec.create();
-
   @Override
-  public void run() {
-    spec.commandLine().usage(spec.commandLine().getOut());
+  public Integer call() {
+    command().usage(out());
+    return ExitCode.OK;
   }
 
   @Command(
@@ -55,44 +47,41 @@ final class TestnetCommand implements Runnable {
       description = "Start a network and wait until every node is ready.",
       mixinStandardHelpOptions = true)
   int up(@Mixin FolderOption folder, @Mixin StartOptions start) throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
-    NetworkPlan plan = start.plan(folder.folder());
-    NetworkHook hook = new NetworkHook(spec.commandLine().getErr());
+    NetworkPlan plan = parsed(() -> start.plan(folder.folder()));
+    NetworkHook hook = new NetworkHook(err());
     LocalNetwork network;
     try {
-      network = NetworkStarter.start(plan, out::println, hook::guard);
+      network = NetworkStarter.start(plan, out()::println, hook::guard);
     } finally {
       // What failed is stopped already; its logs stay.
       hook.release();
     }
-    NetworkTable.lines(network, CpuSample.none()).forEach(out::println);
-    out.println();
+    new NetworkTable(NetworkStatus.of(network, Duration.ZERO)).lines().forEach(out()::println);
+    println("");
     if (network.state().ledgers().isEmpty()) {
-      DappText.lines(network.state()).forEach(out::println);
-      out.println();
-      out.println("Send something across:  ./mallard transfer --wait" + folder.flag());
+      DappText.lines(network.state()).forEach(out()::println);
+      println("");
+      println("Send something across:  ./mallard transfer --wait" + folder.flag());
     } else if (network.state().ledgers().getFirst().isComet()) {
       NetworkState.Side comet = network.state().ledgers().getFirst();
       String to = "--chain=" + network.state().others(comet).getFirst().chainId();
       List<String> send = CometChain.command(comet.chainNodeOf(0), "send hello", to);
-      out.println("Send (docs/COMETBFT.md): " + String.join(" ", send));
+      println("Send (docs/COMETBFT.md): " + String.join(" ", send));
     } else {
-      printLedgers(network.state().ledgers(), out);
+      printLedgers(network.state().ledgers());
     }
-    out.println("Stop it:                ./mallard testnet down" + folder.flag());
-    out.flush();
-    return Exit.OK;
+    return done("Stop it:                ./mallard testnet down" + folder.flag());
   }
 
-  private static void printLedgers(List<NetworkState.Side> ledgers, PrintWriter out) {
-    out.println("Ledgers (docs/ETCD.md):");
+  private void printLedgers(List<NetworkState.Side> ledgers) {
+    println("Ledgers (docs/ETCD.md):");
     for (NetworkState.Side side : ledgers) {
-      out.println("  chain " + side.chainId() + "   " + side.rpcUrl());
-      out.println("    " + String.join(" ", EtcdChain.ctl(side.chainNodeOf(0), "put KEY VALUE")));
+      println("  chain " + side.chainId() + "   " + side.rpcUrl());
+      println("    " + String.join(" ", EtcdChain.ctl(side.chainNodeOf(0), "put KEY VALUE")));
     }
-    out.println();
+    println("");
     String first = ledgers.getFirst().rpcUrl();
-    out.println(
+    println(
         ledgers.size() == 1
             ? ("Publish keys:           ./mallard ledger publish " + first)
                 + " --contract ADDRESS --out out/ --in in/"
@@ -113,10 +102,12 @@ final class TestnetCommand implements Runnable {
               description = "Measure for so long what the nodes use of a core (default: don't).")
           int seconds,
       @Mixin JsonOption json)
-      throws IOException, InterruptedException {
-    CommandLine status = Objects.requireNonNull(spec.subcommands().get("status"));
-    Range.check(status, "--seconds", seconds, 0, SAMPLE_SECONDS_MAX);
-    return NetworkTable.print(folder.folder(), Duration.ofSeconds(seconds), json);
+      throws IOException {
+    Duration sample = Duration.ofSeconds(within("--seconds", seconds, 0, SAMPLE_SECONDS_MAX));
+    NetworkStatus status = NetworkStatus.of(folder.network(), sample);
+    new NetworkTable(status).lines().forEach(json::printText);
+    json.print(NetworkJson.of(status));
+    return exitCode(status.isHealthy());
   }
 
   @Command(
@@ -130,7 +121,7 @@ final class TestnetCommand implements Runnable {
       @Mixin FolderOption folder,
       @Parameters(arity = "1..*", paramLabel = "NODE", description = NAMES) List<String> names)
       throws IOException {
-    for (NetworkParts.Part part : parts("kill", folder, names)) {
+    for (NetworkParts.Part part : parts(folder, names)) {
       part.kill().run();
     }
     return done("killed " + String.join(", ", names));
@@ -144,7 +135,7 @@ final class TestnetCommand implements Runnable {
       @Mixin FolderOption folder,
       @Parameters(arity = "1..*", paramLabel = "NODE", description = NAMES) List<String> names)
       throws IOException {
-    for (NetworkParts.Part part : parts("restart", folder, names)) {
+    for (NetworkParts.Part part : parts(folder, names)) {
       part.restart().run();
     }
     return done("started " + String.join(", ", names) + " again");
@@ -158,8 +149,8 @@ final class TestnetCommand implements Runnable {
       @Mixin FolderOption folder,
       @Parameters(paramLabel = "CHAIN", description = "Its id, as in 31337.") long chain)
       throws IOException {
-    LocalNetwork network = LocalNetwork.view(folder.folder());
-    network.haltChain(side("halt", network, chain));
+    LocalNetwork network = folder.network();
+    network.haltChain(side(network, chain));
     return done(
         "chain " + chain + " stands still; ./mallard testnet resume " + chain + " ends that");
   }
@@ -169,39 +160,20 @@ final class TestnetCommand implements Runnable {
       @Mixin FolderOption folder,
       @Parameters(paramLabel = "CHAIN", description = "Its id, as in 31337.") long chain)
       throws IOException {
-    LocalNetwork network = LocalNetwork.view(folder.folder());
-    network.resumeChain(side("resume", network, chain));
+    LocalNetwork network = folder.network();
+    network.resumeChain(side(network, chain));
     return done("chain " + chain + " goes on");
   }
 
   /** All are looked up before anything is done to the first. */
-  private List<NetworkParts.Part> parts(String command, FolderOption folder, List<String> names)
+  private List<NetworkParts.Part> parts(FolderOption folder, List<String> names)
       throws IOException {
-    NetworkParts parts = new NetworkParts(LocalNetwork.view(folder.folder()));
-    try {
-      return names.stream().map(parts::find).toList();
-    } catch (IllegalArgumentException unknown) {
-      throw refused(command, unknown);
-    }
+    NetworkParts parts = new NetworkParts(folder.network());
+    return parsed(() -> names.stream().map(parts::find).toList());
   }
 
-  private int side(String command, LocalNetwork network, long chain) {
-    try {
-      return network.state().sides().indexOf(network.state().side(chain));
-    } catch (IllegalArgumentException unknown) {
-      throw refused(command, unknown);
-    }
-  }
-
-  private ParameterException refused(String command, IllegalArgumentException why) {
-    return new ParameterException(
-        spec.subcommands().get(command), String.valueOf(why.getMessage()), why);
-  }
-
-  private int done(String what) {
-    spec.commandLine().getOut().println(what);
-    spec.commandLine().getOut().flush();
-    return Exit.OK;
+  private int side(LocalNetwork network, long chain) {
+    return network.state().sides().indexOf(parsed(() -> network.state().side(chain)));
   }
 
   @Command(
@@ -210,13 +182,9 @@ final class TestnetCommand implements Runnable {
       mixinStandardHelpOptions = true)
   int down(@Mixin FolderOption option) throws IOException {
     NetworkFolder folder = option.folder();
-    Optional<Integer> ended = NetworkStop.down(folder);
-    PrintWriter out = spec.commandLine().getOut();
-    out.println(
-        ended
+    return done(
+        NetworkStop.down(folder)
             .map(count -> "stopped " + count + " processes and removed " + folder.root())
             .orElse("no network in " + folder.root()));
-    out.flush();
-    return Exit.OK;
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.cli.ExitCode;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "warm-up", hidden = true, description = "Runs what the JVM learns from.")
 final class WarmUpCommand implements Callable<Integer> {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   @Override
   public Integer call() throws IOException {
@@ -41,14 +42,14 @@ final class WarmUpCommand implements Callable<Integer> {
       } finally {
         node.close();
       }
-      return Exit.OK;
+      return ExitCode.OK;
     } finally {
       folder.remove();
     }
   }
 
   private static void practise(NodeApi api) {
-    Await.until(PATIENCE, api::isLive);
+    Await.until(TIMEOUT, api::isLive);
     api.status();
     api.unready();
   }

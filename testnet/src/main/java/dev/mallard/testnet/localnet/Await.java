@@ -32,7 +32,7 @@ public final class Await {
   }
 
   /** Empty once the condition holds; at the timeout ": " and the last poll's error, or "". */
-  static Optional<String> failure(Duration limit, Duration poll, Condition condition) {
+  public static Optional<String> failure(Duration limit, Duration poll, Condition condition) {
     long deadline = System.nanoTime() + limit.toNanos();
     while (true) {
       long asked = System.nanoTime();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.app.cli.ExitCode;
 import dev.mallard.testnet.bench.scale.ScaleReport;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -40,7 +41,7 @@ final class ScaleCommandTest {
 
     int exit = run("--remotes 2 --bundles 4 --block-millis 50 --backlog 1 --json", file.toString());
 
-    assertEquals(Exit.OK, exit, out + "\n" + err);
+    assertEquals(ExitCode.OK, exit, out + "\n" + err);
     assertEquals(before, ProcessHandle.current().children().toList());
     assertFalse(out.toString().contains("\u001b"));
     assertTrue(out.toString().contains("3 chains of 4 validators: 50 connections, 2 processes"));
@@ -68,7 +69,7 @@ final class ScaleCommandTest {
 
   @Test
   void aNetworkThatNoMachineCarriesIsRefused() {
-    assertEquals(Exit.FAILED, run("--validators 1000 --remotes 31"));
+    assertEquals(ExitCode.FAILED, run("--validators 1000 --remotes 31"));
     assertTrue(err.toString().contains("32,000 nodes"), err.toString());
   }
 }

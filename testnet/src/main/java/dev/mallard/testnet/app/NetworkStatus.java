@@ -1,0 +1,63 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.client.NodeFigures;
+import dev.mallard.testnet.demo.NodeWatch;
+import dev.mallard.testnet.demo.ProcessUsage;
+import dev.mallard.testnet.localnet.Await;
+import dev.mallard.testnet.localnet.ChainNodeStatus;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkState;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One poll of all processes of a network.
+ *
+ * @param cpuPercent by a node's name, if it was measured; 100 % is one core
+ */
+record NetworkStatus(
+    LocalNetwork network,
+    List<ChainNodeStatus> chainNodes,
+    List<NodeWatch.Watched> nodes,
+    Map<String, Double> cpuPercent) {
+
+  /**
+   * @param sample for how long processor time is measured first; zero for not at all
+   */
+  static NetworkStatus of(LocalNetwork network, Duration sample) {
+    Map<String, Double> cpu = sample.isZero() ? Map.of() : measure(network.state().nodes(), sample);
+    NodeWatch watch = new NodeWatch(network);
+    watch.refresh();
+    return new NetworkStatus(network, ChainNodeStatus.of(network.state()), watch.nodes(), cpu);
+  }
+
+  private static Map<String, Double> measure(List<NetworkState.Node> nodes, Duration time) {
+    List<Double> before = nodes.stream().map(NetworkStatus::cpuSeconds).toList();
+    long began = System.nanoTime();
+    Await.until(time, () -> false);
+    Map<String, Double> percent = new HashMap<>();
+    for (int i = 0; i < nodes.size(); i++) {
+      double used = cpuSeconds(nodes.get(i)) - before.get(i);
+      if (used >= 0) {
+        percent.put(nodes.get(i).name(), 100 * used * 1e9 / (System.nanoTime() - began));
+      }
+    }
+    return percent;
+  }
+
+  private static double cpuSeconds(NetworkState.Node node) {
+    return ProcessUsage.of(node.process().pid()).cpuSeconds();
+  }
+
+  Optional<Double> cpuOf(NetworkState.Node node) {
+    return Optional.ofNullable(cpuPercent.get(node.name()));
+  }
+
+  boolean isHealthy() {
+    return nodes.stream().allMatch(node -> node.figures().map(NodeFigures::ready).orElse(false))
+        && chainNodes.stream().allMatch(node -> node.block().isPresent());
+  }
+}
