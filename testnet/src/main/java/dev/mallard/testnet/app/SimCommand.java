@@ -9,6 +9,7 @@ import dev.mallard.testnet.sim.mutants.Mutants;
 import dev.mallard.testnet.sim.mutants.NamedMutant;
 import dev.mallard.testnet.sim.plan.PlanException;
 import dev.mallard.testnet.sim.plan.PlanFile;
+import dev.mallard.testnet.sim.plan.PlanGenerator;
 import dev.mallard.testnet.sim.plan.SideSpec;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.run.MutantRuns;
@@ -107,7 +108,7 @@ final class SimCommand extends DevCommand {
   // --- plans ---
 
   private SimPlan draw(long seed) {
-    return Simulation.plan(seed, tables());
+    return PlanGenerator.draw(seed, tables());
   }
 
   private Optional<List<StakeTable>> tables() {
@@ -157,7 +158,7 @@ final class SimCommand extends DevCommand {
         "--from is " + options.from + ", must leave room for " + count + " seeds below 2^63");
     Optional<List<StakeTable>> tables = tables();
     SeedRuns.Report report =
-        new SeedRuns(seed -> Simulation.plan(seed, tables), new RunLog(out()))
+        new SeedRuns(seed -> PlanGenerator.draw(seed, tables), new RunLog(out()))
             .run(options.from, count, options.jobs);
     long last = report.from() + report.count() - 1;
     println(
@@ -243,7 +244,7 @@ final class SimCommand extends DevCommand {
 
   private int mutants() throws IOException, InterruptedException {
     List<MutantRuns.Caught> caught =
-        new MutantRuns(seed -> Simulation.plan(seed, Optional.empty()), new RunLog(out()))
+        new MutantRuns(PlanGenerator::draw, new RunLog(out()))
             .run(Mutants.all(), options.runs, options.jobs);
     long found = caught.stream().filter(c -> c.violation().isPresent()).count();
     println(

@@ -99,7 +99,7 @@ public final class Shrinker {
     }
     for (int i = 0; i < SEEDS_EACH && runs < runsMax; i++) {
       long seed = i == 0 ? proposal.seed() : i;
-      SimPlan candidate = Reduction.with(proposal, draft -> draft.seed = seed);
+      SimPlan candidate = proposal.with(draft -> draft.seed = seed);
       runs++;
       Optional<Violation> found = run.apply(candidate);
       if (found.isPresent() && found.get().clause().equals(smallest.violation().clause())) {
@@ -119,8 +119,8 @@ public final class Shrinker {
             now.runs(),
             what,
             now.violation().clause(),
-            plan.sides().get(0).table().size(),
-            plan.sides().get(1).table().size(),
+            plan.table(0).size(),
+            plan.table(1).size(),
             plan.faults().size(),
             plan.byzantine().size(),
             plan.traffic().transfers(),

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.sim;
 
-import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.check.Guarantees;
 import dev.mallard.testnet.sim.plan.PlanGenerator;
 import dev.mallard.testnet.sim.plan.SimPlan;
@@ -43,36 +42,11 @@ public final class Simulation {
     public Trace trace() {
       return traces.getFirst();
     }
-
-    /** The same run as any two of its chains saw it. */
-    public List<Result> pairs() {
-      return traces.stream()
-          .map(trace ->
-              new Result(
-                  trace.plan(),
-                  violation,
-                  digest,
-                  events,
-                  bundles,
-                  endMillis,
-                  coverage,
-                  List.of(trace)))
-          .toList();
-    }
   }
 
   /** Runs the plan of a seed. */
   public static Result run(long seed) {
     return run(PlanGenerator.draw(seed), Mutant.NONE, false);
-  }
-
-  /**
-   * The plan of a seed.
-   *
-   * @param tables of both sides, instead of drawn ones
-   */
-  public static SimPlan plan(long seed, Optional<List<StakeTable>> tables) {
-    return PlanGenerator.draw(seed, tables);
   }
 
   /**

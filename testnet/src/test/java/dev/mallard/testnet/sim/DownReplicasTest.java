@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.sim.plan.Fault;
 import dev.mallard.testnet.sim.plan.PlanFileTest;
-import dev.mallard.testnet.sim.plan.Reduction;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.trace.Trace;
 import dev.mallard.testnet.sim.world.Mutant;
@@ -56,9 +55,8 @@ class DownReplicasTest {
   @Tag("LOSS-1")
   void aLostLastBundleIsFoundWithinTheUsualTime() {
     SimPlan lost =
-        Reduction.with(
-            PlanFileTest.plan("two-down.json", "\"transfers\": 24", "\"transfers\": 1"),
-            draft -> {
+        PlanFileTest.plan("two-down.json", "\"transfers\": 24", "\"transfers\": 1")
+            .with(draft -> {
               draft.faults.clear();
               draft.faults.add(new Fault.Partition(Set.of(1), true, 700, 1_300));
             });

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.testnet.sim.chain.BlockProduction;
 import dev.mallard.testnet.sim.chain.ChainProfile;
+import dev.mallard.testnet.sim.chain.RpcFault;
 import dev.mallard.testnet.sim.mutants.Mutants;
 import dev.mallard.testnet.sim.plan.Fault;
 import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.testnet.sim.plan.PlanBuilder;
 import dev.mallard.testnet.sim.plan.PlanFileTest;
-import dev.mallard.testnet.sim.plan.Reduction;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.plan.TrafficPlan;
 import dev.mallard.testnet.sim.spec.Violation;
@@ -30,9 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("compute")
 final class IdleChainsTest {
   private static SimPlan plan(ChainProfile chain, Consumer<PlanBuilder> more) {
-    return Reduction.with(
-        PlanFileTest.plan("calm.json", "\"transfers\": 400", "\"transfers\": 30"),
-        draft -> {
+    return PlanFileTest.plan("calm.json", "\"transfers\": 400", "\"transfers\": 30")
+        .with(draft -> {
           draft.sides.replaceAll(side -> new SimPlan.Side(side.table(), chain));
           draft.takeoverBlocks = 12;
           more.accept(draft);
@@ -72,7 +71,7 @@ final class IdleChainsTest {
         draft -> {
           draft.traffic = new TrafficPlan(1, 100, 0, 0, 0, 0);
           for (int node = 4; node < 8; node++) {
-            draft.faults.add(new Fault.Rpc(node, Fault.RpcKind.DOWN, 300, 8_000));
+            draft.faults.add(new Fault.Rpc(node, RpcFault.DOWN, 300, 8_000));
           }
         });
   }

@@ -7,7 +7,6 @@ import dev.mallard.testnet.sim.plan.Fault;
 import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.testnet.sim.plan.PlanBuilder;
 import dev.mallard.testnet.sim.plan.PlanFileTest;
-import dev.mallard.testnet.sim.plan.Reduction;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.trace.Trace;
 import dev.mallard.testnet.sim.world.Mutant;
@@ -41,7 +40,7 @@ final class NamedRunsTest {
 
   /** Every sending of a bundle after its first: the part of its stream that came before it. */
   private static List<Double> resends(Consumer<PlanBuilder> more) {
-    SimPlan plan = Reduction.with(PlanFileTest.plan("calm.json"), more);
+    SimPlan plan = PlanFileTest.plan("calm.json").with(more);
     Simulation.Result result = Simulation.run(plan, Mutant.NONE, true);
     assertEquals(Optional.empty(), result.violation());
     List<TreeMap<Long, Integer>> crossings = List.of(new TreeMap<>(), new TreeMap<>());
@@ -112,15 +111,14 @@ final class NamedRunsTest {
 
   private static SimPlan.Side thirdChain(SimPlan.Side like) {
     return new SimPlan.Side(
-        SimPlan.table(3, like.table().stakes(), like.table().faultModel()), like.chain());
+        SimPlan.newTable(3, like.table().stakes(), _ -> like.table().faultModel()), like.chain());
   }
 
   /** The longest time without a delivery between the first two of three chains. */
   private static long longestPause(List<Fault> faults) {
     SimPlan plan =
-        Reduction.with(
-            PlanFileTest.plan("calm.json", "\"gapMillis\": 100", "\"gapMillis\": 1000"),
-            draft -> {
+        PlanFileTest.plan("calm.json", "\"gapMillis\": 100", "\"gapMillis\": 1000")
+            .with(draft -> {
               draft.sides.add(thirdChain(draft.sides.getFirst()));
               draft.faults.addAll(faults);
               draft.healAtMillis = 610_000;

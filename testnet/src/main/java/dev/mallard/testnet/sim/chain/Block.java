@@ -3,6 +3,8 @@ package dev.mallard.testnet.sim.chain;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.stake.Hash32;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.List;
 
 /**
@@ -25,27 +27,15 @@ record Block(
   }
 
   static long mixAfter(long parent, long number, long salt) {
-    return mix(mix(parent ^ number) ^ salt);
+    return Chance.mix(Chance.mix(parent ^ number) ^ salt);
   }
 
   /** A hash that nothing else in the simulator has. */
   static Hash32 hash(long seed) {
-    byte[] bytes = new byte[Hash32.HASH_BYTES];
-    long state = seed;
-    for (int at = 0; at < bytes.length; at += Long.BYTES) {
-      state = mix(state);
-      for (int i = 0; i < Long.BYTES; i++) {
-        bytes[at + i] = (byte) (state >>> (Byte.SIZE * i));
-      }
+    ByteBuffer bytes = ByteBuffer.allocate(Hash32.HASH_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    for (long state = Chance.mix(seed); bytes.hasRemaining(); state = Chance.mix(state)) {
+      bytes.putLong(state);
     }
-    return Hash32.of(bytes);
-  }
-
-  /** SplitMix64's step. */
-  static long mix(long value) {
-    long z = value + 0x9e37_79b9_7f4a_7c15L;
-    z = (z ^ (z >>> 30)) * 0xbf58_476d_1ce4_e5b9L;
-    z = (z ^ (z >>> 27)) * 0x94d0_49bb_1331_11ebL;
-    return z ^ (z >>> 31);
+    return Hash32.of(bytes.array());
   }
 }

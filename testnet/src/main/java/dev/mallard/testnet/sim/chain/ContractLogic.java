@@ -1,10 +1,7 @@
 package dev.mallard.testnet.sim.chain;
 
-import dev.mallard.certify.SignatureScheme;
+import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.chain.Accumulator;
-import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StakeTables;
 
 /**
  * How the contracts of a chain behave towards one other chain, replaceable by mutants.
@@ -13,17 +10,11 @@ import dev.mallard.stake.StakeTables;
  * @param application that dapps use
  * @param accumulator of Outbox and Inbox; best one {@link RememberedAccumulator} for a whole run
  */
-public record ContractLogic(InboxRules rules, Application application, Accumulator accumulator) {
+public record ContractLogic(InboxRules rules, Transfers application, Accumulator accumulator) {
 
-  /** As they should be, for the chain {@code id} with an Inbox there. */
-  public static ContractLogic of(
-      RsmId id,
-      BridgeAddress inbox,
-      StakeTables source,
-      SignatureScheme scheme,
-      Accumulator accumulator) {
-    return new ContractLogic(
-        new ContractRules(id, inbox, source, scheme), new Transfers(), accumulator);
+  /** As they should be, with certificates judged by the node's own verifier. */
+  public static ContractLogic of(CertificateVerifier verifier, Accumulator accumulator) {
+    return new ContractLogic(verifier::isValid, new Transfers(), accumulator);
   }
 
   /** With other rules. */
@@ -32,7 +23,7 @@ public record ContractLogic(InboxRules rules, Application application, Accumulat
   }
 
   /** With another application. */
-  public ContractLogic with(Application other) {
+  public ContractLogic with(Transfers other) {
     return new ContractLogic(rules, other, accumulator);
   }
 }

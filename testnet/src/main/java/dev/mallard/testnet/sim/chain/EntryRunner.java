@@ -14,14 +14,13 @@ import java.util.Optional;
  * Executes what the Inbox has accepted, each entry in isolation ([DLV-1]), and remembers the order.
  */
 final class EntryRunner {
-  private final Application application;
+  private final Transfers application;
   private final Ledger ledger;
   private final VirtualOutbox outbox;
   private final ChainObserver observer;
   private final List<Execution> executions = new ArrayList<>();
 
-  EntryRunner(
-      Application application, Ledger ledger, VirtualOutbox outbox, ChainObserver observer) {
+  EntryRunner(Transfers application, Ledger ledger, VirtualOutbox outbox, ChainObserver observer) {
     this.application = application;
     this.ledger = ledger;
     this.outbox = outbox;
@@ -37,9 +36,7 @@ final class EntryRunner {
   }
 
   void undoTo(int mark) {
-    while (executions.size() > mark) {
-      executions.removeLast();
-    }
+    executions.subList(mark, executions.size()).clear();
   }
 
   /** Runs the entries of a delivery from place {@code skip} on. */
@@ -90,7 +87,7 @@ final class EntryRunner {
     return Outcome.EXECUTED;
   }
 
-  private static boolean isAskedFor(OutboxEntry entry) {
+  static boolean isAskedFor(OutboxEntry entry) {
     return (entry.flags() & OutboxEntry.RECEIPT) != 0;
   }
 }

@@ -91,13 +91,8 @@ final class Pool {
   }
 
   private void remove(int replica, long nonce) {
-    waiting.removeIf(transaction -> {
-      boolean isReplaced = transaction.isOf(replica, nonce);
-      if (isReplaced) {
-        transaction.onDropped();
-      }
-      return isReplaced;
-    });
+    waiting.stream().filter(each -> each.isOf(replica, nonce)).forEach(Transaction::onDropped);
+    waiting.removeIf(each -> each.isOf(replica, nonce));
   }
 
   Optional<Transaction> find(Hash32 hash) {
@@ -171,6 +166,6 @@ final class Pool {
 
   private Hash32 nextHash() {
     hashes++;
-    return Block.hash(Block.mix(salt) ^ hashes);
+    return Block.hash(Chance.mix(salt) ^ hashes);
   }
 }

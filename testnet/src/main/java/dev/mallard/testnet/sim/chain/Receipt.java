@@ -2,6 +2,7 @@ package dev.mallard.testnet.sim.chain;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,17 +21,10 @@ record Receipt(long firstIndex, List<Outcome> outcomes) {
   }
 
   OutboxEntry entry(long index) {
-    byte[] payload = new byte[HEAD_BYTES + outcomes.size()];
-    for (int i = 0; i < Long.BYTES; i++) {
-      payload[i] = (byte) (firstIndex >>> (Byte.SIZE * (Long.BYTES - 1 - i)));
-    }
-    for (int i = 0; i < Integer.BYTES; i++) {
-      payload[Long.BYTES + i] = (byte) (outcomes.size() >>> (Byte.SIZE * (Integer.BYTES - 1 - i)));
-    }
-    for (int i = 0; i < outcomes.size(); i++) {
-      payload[HEAD_BYTES + i] = (byte) outcomes.get(i).code();
-    }
-    return SystemEntry.of(index, Bytes.wrap(payload));
+    ByteBuffer payload = ByteBuffer.allocate(HEAD_BYTES + outcomes.size());
+    payload.putLong(firstIndex).putInt(outcomes.size());
+    outcomes.forEach(outcome -> payload.put((byte) outcome.code()));
+    return SystemEntry.of(index, Bytes.wrap(payload.array()));
   }
 
   /** Of a system entry's payload; empty if it is none. */

@@ -1,22 +1,18 @@
 package dev.mallard.testnet.sim.chain;
 
 /** What can be wrong with a replica's RPC. Several may be at once. */
-public sealed interface RpcFault {
+public enum RpcFault {
   /** No call is answered. */
-  record Down() implements RpcFault {}
-
-  /** It knows the chain as it was this many blocks ago. */
-  record Stale(int blocks) implements RpcFault {}
-
-  /** Each log is missing from a reading with this chance, in thousandths. */
-  record DropsLogs(int perMille) implements RpcFault {}
-
+  DOWN,
+  /** It knows the chain as it was some blocks ago; the strength is their number. */
+  STALE,
+  /** Logs are missing from a reading; the strength is the chance of each, in thousandths. */
+  DROPS_LOGS,
   /**
-   * A call fails with this chance, in thousandths; of submissions half fail after the chain took
-   * them.
+   * Calls fail, half of the submissions after the chain took them; the strength is the chance of
+   * each, in thousandths.
    */
-  record Errors(int perMille) implements RpcFault {}
-
-  /** It contradicts what it called final. */
-  record BreaksFinality() implements RpcFault {}
+  ERRORS,
+  /** It is on a wrong fork: it contradicts what it called final. */
+  BREAKS_FINALITY
 }

@@ -16,8 +16,8 @@ public final class Supply {
   public Supply(VirtualContracts left, VirtualContracts right) {
     this.left = left;
     this.right = right;
-    rightwards = new TransferLane(left.ledger(), right.ledger());
-    leftwards = new TransferLane(right.ledger(), left.ledger());
+    rightwards = new TransferLane(left, right);
+    leftwards = new TransferLane(right, left);
   }
 
   /** What is locked and neither executed nor refunded, in both directions. */
@@ -32,41 +32,13 @@ public final class Supply {
 
   /** The first thing that is wrong, in words; empty while all is well. */
   public Optional<String> violation() {
-    Optional<String> found = violation(rightwards, left);
-    if (found.isEmpty()) {
-      found = violation(leftwards, right);
-    }
+    Optional<String> found = rightwards.violation().or(leftwards::violation);
     if (found.isEmpty() && !isConserved()) {
+      String held =
+          "accounts hold " + left.ledger().accounts() + " and " + right.ledger().accounts();
       return Optional.of(
-          "accounts hold "
-              + left.ledger().accounts()
-              + " and "
-              + right.ledger().accounts()
-              + ", in flight are "
-              + inFlight()
-              + ", together not "
-              + 2 * Ledger.INITIAL);
+          held + ", in flight are " + inFlight() + ", together not " + 2 * Ledger.INITIAL);
     }
     return found;
-  }
-
-  private static Optional<String> violation(TransferLane lane, VirtualContracts source) {
-    if (lane.mintedTwice() > 0) {
-      return say(lane.mintedTwice(), source, "were executed twice");
-    }
-    if (lane.refundedTwice() > 0) {
-      return say(lane.refundedTwice(), source, "were refunded twice");
-    }
-    if (lane.refundedThoughMinted() > 0) {
-      return say(lane.refundedThoughMinted(), source, "were refunded though executed");
-    }
-    if (lane.mintedFromNothing() > 0) {
-      return say(lane.mintedFromNothing(), source, "were executed though not sent");
-    }
-    return Optional.empty();
-  }
-
-  private static Optional<String> say(int transfers, VirtualContracts source, String what) {
-    return Optional.of(transfers + " transfers of stream " + source.outgoing() + " " + what);
   }
 }

@@ -1,7 +1,9 @@
 package dev.mallard.testnet.sim.chain;
 
+import dev.mallard.stake.StreamId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The transfers of one stream: locked at its source, then minted or refunded, each once. */
 final class TransferLane {
@@ -12,6 +14,7 @@ final class TransferLane {
     private int refunds;
   }
 
+  private final StreamId stream;
   private final List<Row> rows = new ArrayList<>();
   private long inFlight;
   private int mintedTwice;
@@ -19,60 +22,55 @@ final class TransferLane {
   private int refundedThoughMinted;
   private int mintedFromNothing;
 
-  TransferLane(Ledger source, Ledger destination) {
-    source.watch(this::onSource);
-    destination.watch(this::onDestination);
+  TransferLane(VirtualContracts source, VirtualContracts destination) {
+    this.stream = source.outgoing();
+    source.ledger().watch(this::onSource);
+    destination.ledger().watch(this::onDestination);
   }
 
   long inFlight() {
     return inFlight;
   }
 
-  int mintedTwice() {
-    return mintedTwice;
+  /** The first thing that is wrong, in words; empty while all is well. */
+  Optional<String> violation() {
+    return ifAny(mintedTwice, "were executed twice")
+        .or(() -> ifAny(refundedTwice, "were refunded twice"))
+        .or(() -> ifAny(refundedThoughMinted, "were refunded though executed"))
+        .or(() -> ifAny(mintedFromNothing, "were executed though not sent"));
   }
 
-  int refundedTwice() {
-    return refundedTwice;
+  private Optional<String> ifAny(int transfers, String what) {
+    return transfers > 0
+        ? Optional.of(transfers + " transfers of stream " + stream + " " + what)
+        : Optional.empty();
   }
 
-  int refundedThoughMinted() {
-    return refundedThoughMinted;
-  }
-
-  int mintedFromNothing() {
-    return mintedFromNothing;
-  }
-
+  /** What the source mints belongs to the other stream. */
   private void onSource(Ledger.Posting posting, boolean isUndone) {
-    int by = isUndone ? -1 : 1;
-    switch (posting.kind()) {
-      case LOCKED -> {
-        Row row = row(posting.index());
-        count(row, -1);
-        row.locks += by;
-        row.locked += by * posting.amount();
-        count(row, 1);
-      }
-      case REFUNDED -> {
-        Row row = row(posting.index());
-        count(row, -1);
-        row.refunds += by;
-        count(row, 1);
-      }
-      case MINTED -> {
-        // of the other stream
-      }
+    if (posting.kind() != Ledger.Kind.MINTED) {
+      apply(posting, isUndone ? -1 : 1);
     }
   }
 
   private void onDestination(Ledger.Posting posting, boolean isUndone) {
     if (posting.kind() == Ledger.Kind.MINTED) {
-      Row row = row(posting.index());
-      count(row, -1);
-      row.mints += isUndone ? -1 : 1;
-      count(row, 1);
+      apply(posting, isUndone ? -1 : 1);
     }
+  }
+
+  private void apply(Ledger.Posting posting, int by) {
+    Row row = row(posting.index());
+    count(row, -1);
+    switch (posting.kind()) {
+      case LOCKED -> {
+        row.locks += by;
+        row.locked += by * posting.amount();
+      }
+      case MINTED -> row.mints += by;
+      case REFUNDED -> row.refunds += by;
+    }
+    count(row, 1);
   }
 
   /** Adds a row to the sums, or takes it out. */

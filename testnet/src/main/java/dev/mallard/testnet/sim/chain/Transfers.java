@@ -3,14 +3,17 @@ package dev.mallard.testnet.sim.chain;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Moves value: locks it here, mints it there, pays it back when the receipt says that it failed or
- * expired. A transfer's payload is its amount in 8 bytes and zeros up to a wanted size; a shorter
- * one carries the amount 0. As the contract does, it relies on the Inbox to be told once.
+ * The application on a chain ([DLV-4]). It moves value: locks it here, mints it there, pays it back
+ * when the receipt says that it failed or expired. A transfer's payload is its amount in 8 bytes
+ * and zeros up to a wanted size; a shorter one carries the amount 0. As the contract does, it
+ * relies on the Inbox to be told once. Its only state is the {@link Ledger}, which a reorg rolls
+ * back. Mutants override it.
  */
-public final class Transfers implements Application {
+public class Transfers {
   private static final Bytes SENDER = account(1);
   private static final Bytes GOOD = account(2);
   private static final Bytes REVERTING = account(3);
@@ -43,14 +46,14 @@ public final class Transfers implements Application {
     return (entry.flags() & OutboxEntry.SYSTEM) == 0 && entry.sender().equals(SENDER);
   }
 
-  @Override
+  /** An entry entered the Outbox. */
   public void onSend(OutboxEntry entry, Ledger ledger) {
     if (isTransfer(entry)) {
       ledger.lock(entry.index(), amountOf(entry));
     }
   }
 
-  @Override
+  /** Runs an incoming entry; false if it reverts, and then nothing it posted counts. */
   public boolean onMessage(OutboxEntry entry, Ledger ledger) {
     if (entry.recipient().equals(REVERTING)) {
       return false;
@@ -61,7 +64,7 @@ public final class Transfers implements Application {
     return true;
   }
 
-  @Override
+  /** The outcome of an entry that asked for it came back; whether it was refunded. */
   public boolean onReceipt(OutboxEntry sent, Outcome outcome, Ledger ledger) {
     if (outcome == Outcome.EXECUTED || !isTransfer(sent)) {
       return false;
@@ -72,8 +75,8 @@ public final class Transfers implements Application {
 
   private static SendRequest request(Bytes recipient, long deadline, long amount, int size) {
     byte[] payload = new byte[size];
-    for (int i = 0; i < Long.BYTES && size >= Long.BYTES; i++) {
-      payload[i] = (byte) (amount >>> (Byte.SIZE * (Long.BYTES - 1 - i)));
+    if (size >= Long.BYTES) {
+      ByteBuffer.wrap(payload).putLong(amount);
     }
     return new SendRequest(
         SENDER,

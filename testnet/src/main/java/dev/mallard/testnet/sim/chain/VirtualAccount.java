@@ -78,7 +78,7 @@ final class VirtualAccount {
 
   /** An error may come before the chain took it, or after: then the same is sent again. */
   Submission send(VirtualContracts to, Delivery delivery) throws ChainUnavailableException {
-    boolean isFailing = rpc.faults().isError();
+    boolean isFailing = rpc.faults().hits(RpcFault.ERRORS);
     if (isFailing && !rpc.faults().isDoneThough()) {
       throw rpc.unavailable("it did not take the transaction");
     }

@@ -9,6 +9,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.time.Timeline;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.random.RandomGenerator;
 
 /**
@@ -35,7 +36,7 @@ public final class VirtualChain {
   private final List<RpcFaults> faults = new ArrayList<>();
   private final Runnable tick = this::tick;
   private ChainHeads heads;
-  private List<VirtualRpc> hinted = List.of();
+  private final List<VirtualRpc> hinted = new CopyOnWriteArrayList<>();
   private long haltedUntil;
   private long salt;
 
@@ -47,7 +48,7 @@ public final class VirtualChain {
     this.chance = new Chance(random.nextLong());
     this.pool = new Pool(profile, new Chance(random.nextLong()), id.value());
     this.rpcSeed = random.nextLong();
-    long mix = Block.mix(id.value());
+    long mix = Chance.mix(id.value());
     BlockHead genesis =
         new BlockHead(new BlockRef(0, Block.hash(mix)), Hash32.ZERO, secondsAt(time.now()));
     this.heads = new ChainHeads(genesis, genesis);
@@ -102,7 +103,7 @@ public final class VirtualChain {
   /** What is wrong with a replica's RPC. */
   public RpcFaults faults(int replica) {
     while (faults.size() <= replica) {
-      faults.add(new RpcFaults(time, new Chance(Block.mix(rpcSeed + faults.size()))));
+      faults.add(new RpcFaults(time, new Chance(Chance.mix(rpcSeed + faults.size()))));
     }
     return faults.get(replica);
   }
@@ -133,9 +134,7 @@ public final class VirtualChain {
     replaceSome();
     append(secondsAt(time.now()), Integer.MAX_VALUE);
     advanceFinality();
-    for (VirtualRpc rpc : hinted) {
-      rpc.hint();
-    }
+    hinted.forEach(VirtualRpc::hint);
   }
 
   /** Replaces some blocks that are not final, by chance. */
@@ -163,11 +162,7 @@ public final class VirtualChain {
     List<Block> replaced = List.copyOf(blocks.subList(keep, blocks.size()));
     blocks.subList(keep, blocks.size()).clear();
     contracts.forEach(each -> each.undoTo(latest()));
-    List<Transaction> transactions = new ArrayList<>();
-    for (Block block : replaced) {
-      transactions.addAll(block.transactions());
-    }
-    pool.putBack(transactions);
+    pool.putBack(replaced.stream().flatMap(block -> block.transactions().stream()).toList());
     salt++;
     for (Block block : replaced) {
       append(block.head().timestampSeconds(), chance.below(pool.size() + 1));
@@ -243,13 +238,11 @@ public final class VirtualChain {
   }
 
   void addHinted(VirtualRpc rpc) {
-    List<VirtualRpc> more = new ArrayList<>(hinted);
-    more.add(rpc);
-    hinted = List.copyOf(more);
+    hinted.add(rpc);
   }
 
   void removeHinted(VirtualRpc rpc) {
-    hinted = hinted.stream().filter(other -> other != rpc).toList();
+    hinted.remove(rpc);
   }
 
   private static long secondsAt(long millis) {

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.sim.chain;
 
-import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.Delivery;
@@ -32,7 +31,7 @@ public final class VirtualContracts {
   private final VirtualChain chain;
   private final StakeTable remote;
   private final int place;
-  private final Application application;
+  private final Transfers application;
   private final ChainObserver observer;
   private final VirtualOutbox outbox;
   private final VirtualInbox inbox;
@@ -99,29 +98,9 @@ public final class VirtualContracts {
     return outgoing().reverse();
   }
 
-  /** Blocks with entries that are final, in order; a view. */
-  public List<BlockEntries> finalizedEntries() {
-    return outbox.finalized();
-  }
-
-  /** Entries sent. */
-  public long outboxCount() {
-    return outbox.count();
-  }
-
-  /** Entries sent that are final. */
-  public long finalizedOutboxCount() {
-    return outbox.finalizedCount();
-  }
-
-  /** An entry that was sent, by index from 1. */
-  public OutboxEntry sent(long index) {
-    return outbox.entry(index);
-  }
-
-  /** The Outbox's accumulator after an entry. */
-  public Hash32 accAt(long count) {
-    return outbox.accAt(count);
+  /** The Outbox. */
+  public VirtualOutbox outbox() {
+    return outbox;
   }
 
   /** Deliveries that blocks have taken of late. */
@@ -183,16 +162,6 @@ public final class VirtualContracts {
     chain.pool().send(new Transaction.Call.Renew(this, present));
   }
 
-  /** Who validates this chain, as its registry has it finally; empty in the first epoch. */
-  public Optional<StakeTable> registered() {
-    return outbox.presentFinally();
-  }
-
-  /** Who validates this chain now, as it has told the other one; empty in the first epoch. */
-  public Optional<StakeTable> announced() {
-    return outbox.present();
-  }
-
   /** By whom the finalized Inbox has certificates signed. */
   public BelievedTable believed() {
     InboxState at = inboxFinalized();
@@ -211,10 +180,6 @@ public final class VirtualContracts {
   /** Who validates the other chain in an epoch, if the Inbox has heard of it. */
   Optional<StakeTable> remote(Epoch epoch) {
     return inbox.table(epoch);
-  }
-
-  VirtualOutbox outbox() {
-    return outbox;
   }
 
   Mark mark(Block block) {
@@ -337,14 +302,10 @@ public final class VirtualContracts {
 
   /** One receipt for the whole delivery, if one of its new entries asked ([DLV-4]). */
   private static boolean isReceiptAskedFor(Delivery delivery, int skip) {
-    int flags = 0;
-    for (int i = skip; i < delivery.entries().size(); i++) {
-      flags |= delivery.entries().get(i).flags();
-    }
-    return (flags & OutboxEntry.RECEIPT) != 0;
+    return delivery.entries().stream().skip(skip).anyMatch(EntryRunner::isAskedFor);
   }
 
   private void note(long what) {
-    digest = Block.mix(digest ^ what);
+    digest = Chance.mix(digest ^ what);
   }
 }

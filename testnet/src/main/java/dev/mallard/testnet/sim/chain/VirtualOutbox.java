@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The Outbox of one stream ([OUT-1]): everything that was ever sent and is still on the chain. */
-final class VirtualOutbox {
+public final class VirtualOutbox {
   private final StreamId stream;
   private final Accumulator accumulator;
   private final List<OutboxEntry> entries = new ArrayList<>();
@@ -40,21 +40,24 @@ final class VirtualOutbox {
     return present().map(StakeTable::epoch).orElse(Epoch.FIRST);
   }
 
-  /** The last table that was told of; empty in the first epoch. */
-  Optional<StakeTable> present() {
-    return entries.reversed().stream()
+  /** Who validates this chain now, as it has told the other one; empty in the first epoch. */
+  public Optional<StakeTable> present() {
+    return lastTable(count());
+  }
+
+  /** The same as far as blocks are final, as the registry has it. */
+  public Optional<StakeTable> presentFinally() {
+    return lastTable(finalizedCount());
+  }
+
+  private Optional<StakeTable> lastTable(int count) {
+    return entries.subList(0, count).reversed().stream()
         .flatMap(entry -> TableUpdate.read(stream.source(), entry).stream())
         .findFirst();
   }
 
-  /** The same as far as blocks are final. */
-  Optional<StakeTable> presentFinally() {
-    return entries.subList(0, finalizedCount()).reversed().stream()
-        .flatMap(entry -> TableUpdate.read(stream.source(), entry).stream())
-        .findFirst();
-  }
-
-  int count() {
+  /** Entries sent. */
+  public int count() {
     return entries.size();
   }
 
@@ -63,7 +66,7 @@ final class VirtualOutbox {
   }
 
   /** By index, from 1. */
-  OutboxEntry entry(long index) {
+  public OutboxEntry entry(long index) {
     return entries.get((int) index - 1);
   }
 
@@ -87,17 +90,17 @@ final class VirtualOutbox {
     if (count > from) {
       finalized.add(
           new BlockEntries(head, entries.subList(from, count), transactions.subList(from, count)));
-      for (int i = from; i < count; i++) {
-        placeOf.add(finalized.size() - 1);
-      }
+      placeOf.addAll(Collections.nCopies(count - from, finalized.size() - 1));
     }
   }
 
-  List<BlockEntries> finalized() {
+  /** Blocks with entries that are final, in order; a view. */
+  public List<BlockEntries> finalized() {
     return Collections.unmodifiableList(finalized);
   }
 
-  int finalizedCount() {
+  /** Entries sent that are final. */
+  public int finalizedCount() {
     return placeOf.size();
   }
 

@@ -88,7 +88,7 @@ public final class VirtualRpc implements ChainConnector {
     if (head.number() > visible().finalized().ref().number()) {
       throw unavailable("it does not know block " + head + " as final");
     }
-    if (faults.isFinalityBroken() || !chain.isOnChain(cursor.block())) {
+    if (faults.has(RpcFault.BREAKS_FINALITY) || !chain.isOnChain(cursor.block())) {
       BlockRef other = new BlockRef(head.number(), Block.hash(head.number()));
       return new OutboxRead.FinalityBroken(cursor.block(), other);
     }
@@ -104,14 +104,9 @@ public final class VirtualRpc implements ChainConnector {
     }
     List<BlockEntries> blocks = outbox.after(cursor, target, Math.max(1, blocksMax));
     OutboxCursor next = next(outbox, blocks, head, target);
-    OutboxRead read =
-        faults.isDroppingLogs()
-            ? judge(cursor, lossy(blocks), next)
-            : new OutboxRead.Progress(blocks, next);
-    if (read instanceof OutboxRead.Suspect suspect) {
-      return suspect(suspect.reason());
-    }
-    return read;
+    return faults.has(RpcFault.DROPS_LOGS)
+        ? judge(cursor, lossy(blocks), next)
+        : new OutboxRead.Progress(blocks, next);
   }
 
   /** The contract's word behind the blocks, or at the head if nothing is left to read. */
@@ -131,7 +126,7 @@ public final class VirtualRpc implements ChainConnector {
     long entries = read.stream().mapToLong(block -> block.entries().size()).sum();
     return isTrusting || entries == claimed.count() - cursor.count()
         ? new OutboxRead.Progress(read, claimed)
-        : new OutboxRead.Suspect(entries + " entries lead to " + claimed.count());
+        : suspect(entries + " entries lead to " + claimed.count());
   }
 
   /** What is left when logs are missing. */
@@ -141,7 +136,7 @@ public final class VirtualRpc implements ChainConnector {
       List<OutboxEntry> entries = new ArrayList<>();
       List<Hash32> transactions = new ArrayList<>();
       for (int i = 0; i < block.entries().size(); i++) {
-        if (!faults.isLogDropped()) {
+        if (!faults.hits(RpcFault.DROPS_LOGS)) {
           entries.add(block.entries().get(i));
           transactions.add(block.transactions().get(i));
         }
@@ -242,17 +237,17 @@ public final class VirtualRpc implements ChainConnector {
   }
 
   void hint() {
-    if (hint != null && !faults.isDown()) {
+    if (hint != null && !faults.has(RpcFault.DOWN)) {
       hint.run();
     }
   }
 
   /** Throws if this call gets no answer. */
   void answer() throws ChainUnavailableException {
-    if (faults.isDown()) {
+    if (faults.has(RpcFault.DOWN)) {
       throw unavailable("it is down");
     }
-    if (faults.isError()) {
+    if (faults.hits(RpcFault.ERRORS)) {
       throw unavailable("it answered with an error");
     }
   }
@@ -263,7 +258,7 @@ public final class VirtualRpc implements ChainConnector {
 
   /** The chain as this RPC knows it. */
   ChainHeads visible() {
-    int stale = faults.staleBlocks();
+    int stale = faults.strength(RpcFault.STALE);
     if (stale == 0) {
       return chain.heads();
     }

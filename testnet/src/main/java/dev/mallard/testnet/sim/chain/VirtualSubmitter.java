@@ -26,7 +26,7 @@ final class VirtualSubmitter implements DeliverySubmitter {
 
   @Override
   public Submission submit(Delivery delivery) throws ChainUnavailableException {
-    if (rpc.faults().isDown()) {
+    if (rpc.faults().has(RpcFault.DOWN)) {
       throw rpc.unavailable("it is down");
     }
     account.giveUp(contracts, delivery.firstIndex());

@@ -13,13 +13,13 @@ import dev.mallard.wire.PeerMessage;
  */
 final class AckRotationCheck extends PairCheck {
   private final int[][] slots = new int[2][];
-  private final boolean[] told;
+  private final boolean[][] told;
 
   AckRotationCheck(Pair pair) {
     super(pair);
-    this.told = new boolean[plan.nodes() * plan.nodes()];
+    this.told = new boolean[plan.nodes()][plan.nodes()];
     for (int side = 0; side < 2; side++) {
-      StakeTable table = plan.sides().get(side).table();
+      StakeTable table = plan.table(side);
       slots[side] = HamiltonApportionment.slots(table.stakes(), plan.c3b().quantum());
     }
   }
@@ -27,7 +27,7 @@ final class AckRotationCheck extends PairCheck {
   @Override
   public void onSend(SimReplica from, int to, PeerMessage message) {
     if (message instanceof PeerMessage.AckMessage) {
-      told[from.node() * plan.nodes() + to] = true;
+      told[from.node()][to] = true;
       if (slots[from.side()][from.index()] == 0) {
         count(Clause.SCHED_4);
       }
@@ -39,16 +39,15 @@ final class AckRotationCheck extends PairCheck {
     if (!plan.isFaultless()) {
       return;
     }
-    int nodes = plan.nodes();
-    for (int from = 0; from < nodes; from++) {
-      int side = plan.sideOf(from);
-      int acknowledger = from;
-      plan.nodesOf(1 - side)
-          .forEach(to ->
-              check(
-                  Clause.ACK_2,
-                  told[acknowledger * nodes + to] || pair.bundles(1 - side).count() == 0,
-                  () -> plan.nameOf(acknowledger) + " never acknowledges to " + plan.nameOf(to)));
+    for (int from = 0; from < plan.nodes(); from++) {
+      String name = plan.nameOf(from);
+      int source = 1 - plan.sideOf(from);
+      for (int to : plan.nodesOf(source).toArray()) {
+        check(
+            Clause.ACK_2,
+            told[from][to] || pair.bundles(source).count() == 0,
+            () -> name + " never acknowledges to " + plan.nameOf(to));
+      }
     }
   }
 }

@@ -1,14 +1,13 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.replica.BridgeReplica;
+import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.FinalizedBundles;
 import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.BitSet;
-import java.util.List;
 import java.util.stream.LongStream;
 
 /**
@@ -17,39 +16,32 @@ import java.util.stream.LongStream;
  * acks than that one has collected bundles and has asked for.
  */
 final class AckRouteCheck extends PairCheck {
-  private final List<TransmissionSchedule> schedules;
   private final int nodes;
   private final long[] acks;
   private final long[] asks;
   private final long[] shared;
   private final BitSet wasBehind = new BitSet();
-  private final long connectedBy;
 
-  AckRouteCheck(Pair pair, List<TransmissionSchedule> schedules) {
+  AckRouteCheck(Pair pair) {
     super(pair);
-    this.schedules = schedules;
     this.nodes = plan.nodes();
     this.acks = new long[nodes * nodes];
     this.asks = new long[nodes * nodes];
     this.shared = new long[nodes * nodes];
-    this.connectedBy = CollectorCheck.connectedBy(plan) + 2 * SimReplica.IDLE_TICK_MILLIS;
   }
 
   @Override
   public void onSend(SimReplica from, int to, PeerMessage message) {
     int link = from.node() * nodes + to;
-    if (message instanceof PeerMessage.AckMessage && pair.time().now() > connectedBy) {
+    if (message instanceof PeerMessage.AckMessage
+        && now() > connectedBy + 2 * SimReplica.IDLE_TICK_MILLIS) {
       acks[link]++;
     } else if (message instanceof PeerMessage.QuackMessage quack && plan.isSteady()) {
       long quacked = quack.proof().quacked();
+      StakeTable signers = plan.table(1 - from.side());
       check(
           Clause.QUACK_3,
-          quack
-              .proof()
-              .isValid(
-                  plan.sides().get(1 - from.side()).table(),
-                  pair.ackDigest(from.side()),
-                  pair.world().scheme),
+          quack.proof().isValid(signers, pair.ackDigest(from.side()), pair.world().scheme),
           () -> from.name() + " shares a quack for " + quacked + " that does not hold");
       check(
           Clause.QUACK_3,
@@ -77,13 +69,12 @@ final class AckRouteCheck extends PairCheck {
   }
 
   @Override
-  public void onStep(SimReplica replica) {
-    BridgeReplica running = replica.replica();
-    if (running != null && plan.isFaultless()) {
+  public void onStep(SimReplica replica, BridgeReplica running) {
+    if (plan.isFaultless()) {
       long next = running.destination().core().held() + 1;
       FinalizedBundles source = pair.bundles(1 - replica.side());
       long timeout = 2L * plan.c3b().lossTimeoutMillisInitial();
-      if (next <= source.count() && pair.time().now() - source.finalizedAt(next) >= timeout) {
+      if (next <= source.count() && now() - source.finalizedAt(next) >= timeout) {
         wasBehind.set(replica.node());
       }
     }
@@ -103,9 +94,9 @@ final class AckRouteCheck extends PairCheck {
     int side = plan.sideOf(to);
     long collected =
         LongStream.rangeClosed(1, pair.bundles(side).count())
-            .filter(k -> schedules.get(side).collectors(k).contains(plan.indexOf(to)))
+            .filter(k -> pair.schedule(side).collectors(k).contains(plan.indexOf(to)))
             .count();
-    long heartbeats = pair.time().now() / plan.c3b().heartbeatMillis() + 1;
+    long heartbeats = now() / plan.c3b().heartbeatMillis() + 1;
     plan.nodesOf(1 - side)
         .filter(from -> !wasBehind.get(from) && !plan.isReleased(from, to))
         .forEach(from -> {

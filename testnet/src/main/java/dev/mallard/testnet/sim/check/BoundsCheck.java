@@ -6,12 +6,12 @@ import dev.mallard.replica.BridgeReplica;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.kv.StoreException;
+import dev.mallard.testnet.sim.chain.RpcFault;
 import dev.mallard.testnet.sim.plan.Fault;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.spec.Violation;
 import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
-import java.util.Arrays;
 
 /**
  * Queues and windows within limits ([G-4], [SEND-2]); frontiers that only rise and keep their order
@@ -33,17 +33,13 @@ final class BoundsCheck extends PairCheck {
   @Override
   public void onStart(
       SimReplica replica, RecoveredSource source, RecoveredDestination destination) {
-    for (long[] frontier : new long[][] {quacked, held, executed}) {
-      Arrays.fill(frontier, replica.node(), replica.node() + 1, 0);
-    }
+    quacked[replica.node()] = 0;
+    held[replica.node()] = 0;
+    executed[replica.node()] = 0;
   }
 
   @Override
-  public void onStep(SimReplica replica) {
-    BridgeReplica running = replica.replica();
-    if (running == null) {
-      return;
-    }
+  public void onStep(SimReplica replica, BridgeReplica running) {
     int node = replica.node();
     StreamSender sender = running.source().core();
     StreamReceiver receiver = running.destination().core();
@@ -70,11 +66,11 @@ final class BoundsCheck extends PairCheck {
 
   /** A loop that lags hears of a wrong fork when its RPC has come back to the right one. */
   private boolean wasOnWrongFork(SimReplica replica) {
-    long now = pair.time().now();
+    long now = now();
     return plan.faults().stream()
         .anyMatch(fault ->
             fault instanceof Fault.Rpc rpc
-                && rpc.kind() == Fault.RpcKind.BREAKS_FINALITY
+                && rpc.kind() == RpcFault.BREAKS_FINALITY
                 && rpc.node() == replica.node()
                 && rpc.from() <= now
                 && now - plan.machine().lagMillis() <= Math.min(rpc.to(), plan.healAtMillis()));
@@ -82,7 +78,7 @@ final class BoundsCheck extends PairCheck {
 
   @Override
   public void onHalt(SimReplica replica, Throwable cause) {
-    boolean isDiskSick = cause instanceof StoreException && replica.disk().isFailing();
+    boolean isDiskSick = cause instanceof StoreException && replica.process().disk().isFailing();
     if (!isDiskSick && !wasOnWrongFork(replica)) {
       throw new Violation("HALT", replica.name() + " halts a stream: " + cause);
     }

@@ -1,15 +1,14 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.certify.CollectorOrder;
 import dev.mallard.certify.Collectors;
+import dev.mallard.replica.BridgeReplica;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.Pair;
-import dev.mallard.testnet.sim.world.Run;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.BitSet;
@@ -36,15 +35,12 @@ final class CollectorCheck extends PairCheck {
   /** When an attestation first left, and who has got it. */
   private record Sent(long atMillis, BitSet to) {}
 
-  private final List<TransmissionSchedule> schedules;
   private final List<CollectorOrder> orders;
   private final boolean isSteady;
-  private final boolean isFaultless;
 
   /** Whether connections stay up; a peer that reconnects is told by itself. */
   private final boolean isConnected;
 
-  private final long connectedBy;
   private final Map<Key, Sent> attestations = new HashMap<>();
   private final Map<Key, BitSet> shared = new HashMap<>();
   private final Set<Key> received = new HashSet<>();
@@ -55,17 +51,15 @@ final class CollectorCheck extends PairCheck {
   /** Nodes that had a timeout, and so may suspect collectors. */
   private final BitSet widened = new BitSet();
 
-  CollectorCheck(Pair pair, List<TransmissionSchedule> schedules) {
+  CollectorCheck(Pair pair) {
     super(pair);
-    this.schedules = schedules;
     this.orders = orders(plan);
     this.isSteady = plan.isSteady();
-    this.isFaultless = plan.isFaultless();
+
     this.isConnected =
         plan.faults().isEmpty()
             && plan.byzantine().values().stream()
                 .noneMatch(acts -> acts.contains(Misbehaviour.HANGS_UP));
-    this.connectedBy = connectedBy(plan);
   }
 
   /** Of each side's first validator set. */
@@ -73,11 +67,6 @@ final class CollectorCheck extends PairCheck {
     return plan.sides().stream()
         .map(side -> new CollectorOrder(side.table(), plan.c3b().quantum()))
         .toList();
-  }
-
-  /** When all nodes of a run without faults have heard of all their connections. */
-  static long connectedBy(SimPlan plan) {
-    return Run.START_SPREAD_MILLIS + 2L * plan.net().delayMillis() + plan.machine().lagMillis();
   }
 
   private boolean isWatched(SimReplica replica) {
@@ -99,7 +88,7 @@ final class CollectorCheck extends PairCheck {
   }
 
   private void onAttestation(SimReplica from, int to, Key key) {
-    long now = pair.time().now();
+    long now = now();
     if (!attestations.containsKey(key) && isConnected && now > connectedBy) {
       fresh.add(key);
     }
@@ -108,7 +97,7 @@ final class CollectorCheck extends PairCheck {
     if (now - sent.atMillis() >= Collectors.TIMEOUT_MILLIS_MIN) {
       widened.set(from.node());
     }
-    if (isFaultless && sent.atMillis() > connectedBy && !widened.get(from.node())) {
+    if (plan.isFaultless() && sent.atMillis() > connectedBy && !widened.get(from.node())) {
       long collectors =
           sent.to().stream().filter(peer -> !plan.isReleased(from.node(), peer)).count();
       check(
@@ -122,7 +111,7 @@ final class CollectorCheck extends PairCheck {
   }
 
   @Override
-  public void onStep(SimReplica replica) {
+  public void onStep(SimReplica replica, BridgeReplica running) {
     fresh.removeIf(key -> {
       if (key.node() == replica.node()) {
         checkFirstRecipients(replica, key);
@@ -133,33 +122,34 @@ final class CollectorCheck extends PairCheck {
 
   private void checkFirstRecipients(SimReplica from, Key key) {
     int sender =
-        plan.nodeOf(from.side(), schedules.get(from.side()).firstPair(key.sequence()).sender());
+        plan.nodeOf(from.side(), pair.schedule(from.side()).firstPair(key.sequence()).sender());
     BitSet reached = Objects.requireNonNull(attestations.get(key)).to();
-    peers(from)
-        .filter(peer -> peer == sender || plan.isReleased(from.node(), peer))
-        .forEach(peer ->
-            check(
-                Clause.CERT_4,
-                reached.get(peer),
-                () ->
-                    text(
-                        "%s does not attest bundle %s to %s",
-                        from.name(), key.sequence(), plan.nameOf(peer))));
+    for (int peer : peers(from).toArray()) {
+      if (peer == sender || plan.isReleased(from.node(), peer)) {
+        check(
+            Clause.CERT_4,
+            reached.get(peer),
+            () ->
+                from.name()
+                    + " does not attest bundle "
+                    + key.sequence()
+                    + " to "
+                    + plan.nameOf(peer));
+      }
+    }
   }
 
   @Override
   public void onArrival(int from, SimReplica to, PeerMessage message) {
-    if (isFaultless && message instanceof PeerMessage.CertificateMessage(var made)) {
+    if (plan.isFaultless() && message instanceof PeerMessage.CertificateMessage(var made)) {
       received.add(new Key(to, made.attestation().sequence()));
     }
   }
 
   @Override
-  public void onDurable(SimReplica replica, List<StoreWrite> writes) {
-    for (StoreWrite write : writes) {
-      if (write instanceof StoreWrite.OutboundCertified made && isWatched(replica)) {
-        onStored(replica, made.certificate());
-      }
+  public void onDurable(SimReplica replica, StoreWrite write) {
+    if (write instanceof StoreWrite.OutboundCertified made && isWatched(replica)) {
+      onStored(replica, made.certificate());
     }
   }
 
@@ -172,7 +162,7 @@ final class CollectorCheck extends PairCheck {
             replica.name() + " stores a certificate of bundle " + sequence + " that does not hold");
     Key key = new Key(replica, sequence);
     boolean isCollected =
-        isFaultless
+        plan.isFaultless()
             && pair.bundles(replica.side()).finalizedAt(sequence) > connectedBy
             && !received.contains(key)
             && orders.get(replica.side()).of(sequence).contains(plan.replicaOf(replica.node()));
@@ -183,10 +173,9 @@ final class CollectorCheck extends PairCheck {
           peers(replica)
               .allMatch(peer -> reached.get(peer) || plan.isReleased(replica.node(), peer)),
           () ->
-              replica.name()
-                  + " collects bundle "
-                  + sequence
-                  + " and does not share the certificate");
+              text(
+                  "%s collects bundle %s and does not share the certificate",
+                  replica.name(), sequence));
     }
   }
 

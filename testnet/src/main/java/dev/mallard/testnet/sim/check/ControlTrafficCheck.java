@@ -8,9 +8,8 @@ import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.MessageSize;
 import dev.mallard.wire.PeerMessage;
+import java.util.Arrays;
 import java.util.BitSet;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What is said about bundles does not grow with time ([G-5]), in bytes of the node's own encoding.
@@ -32,37 +31,33 @@ final class ControlTrafficCheck extends PairCheck {
   }
 
   private final int nodes;
-  private final boolean isFaultless;
+
   private final ControlSizes[] sizes = new ControlSizes[2];
-  private final @Nullable Link[] links;
+  private final Link[] links;
   private final AckRateBound[] ackBounds;
   private final SourceRateBound[] sourceBounds;
 
   ControlTrafficCheck(Pair pair) {
     super(pair);
     this.nodes = plan.nodes();
-    this.isFaultless = plan.isFaultless();
-    this.links = new @Nullable Link[nodes * nodes];
+
+    this.links = new Link[nodes * nodes];
+    Arrays.setAll(links, _ -> new Link());
     this.ackBounds = new AckRateBound[nodes];
     this.sourceBounds = new SourceRateBound[nodes];
     for (int side = 0; side < 2; side++) {
-      int signers = plan.sides().get(side).table().size();
+      int signers = plan.table(side).size();
       sizes[side] = ControlSizes.of(pair.bundles(side).stream(), plan.c3b().phiBits(), signers);
     }
     for (int node = 0; node < nodes; node++) {
-      int sources = plan.sides().get(1 - plan.sideOf(node)).table().size();
+      int sources = plan.table(1 - plan.sideOf(node)).size();
       ackBounds[node] = new AckRateBound(plan.c3b(), sources);
-      sourceBounds[node] = new SourceRateBound(plan.c3b(), CollectorCheck.connectedBy(plan));
+      sourceBounds[node] = new SourceRateBound(plan.c3b(), connectedBy);
     }
   }
 
   private Link link(int from, int to) {
-    Link link = links[from * nodes + to];
-    if (link == null) {
-      link = new Link();
-      links[from * nodes + to] = link;
-    }
-    return link;
+    return links[from * nodes + to];
   }
 
   @Override
@@ -99,7 +94,7 @@ final class ControlTrafficCheck extends PairCheck {
 
   @Override
   public void onArrival(int from, SimReplica to, PeerMessage message) {
-    if (!isFaultless) {
+    if (!plan.isFaultless()) {
       return;
     }
     switch (message) {
@@ -124,20 +119,19 @@ final class ControlTrafficCheck extends PairCheck {
   }
 
   @Override
-  public void onDurable(SimReplica replica, List<StoreWrite> writes) {
-    if (isFaultless) {
-      writes.forEach(write -> sourceBounds[replica.node()].onDurable(write, pair.time().now()));
+  public void onDurable(SimReplica replica, StoreWrite write) {
+    if (plan.isFaultless()) {
+      sourceBounds[replica.node()].onDurable(write, now());
     }
   }
 
   @Override
-  public void onStep(SimReplica replica) {
-    BridgeReplica running = replica.replica();
-    if (!isFaultless || running == null) {
+  public void onStep(SimReplica replica, BridgeReplica running) {
+    if (!plan.isFaultless()) {
       return;
     }
     int node = replica.node();
-    long now = pair.time().now();
+    long now = now();
     FinalizedBundles remote = pair.bundles(1 - replica.side());
     ackBounds[node].onStep(running.destination().core().held(), remote, now);
     sourceBounds[node].onStep(
@@ -146,7 +140,7 @@ final class ControlTrafficCheck extends PairCheck {
 
   @Override
   public void onEnd() {
-    if (!isFaultless) {
+    if (!plan.isFaultless()) {
       return;
     }
     for (int from = 0; from < nodes; from++) {
@@ -158,7 +152,7 @@ final class ControlTrafficCheck extends PairCheck {
 
   private void checkLink(int from, int to) {
     int side = plan.sideOf(from);
-    long now = pair.time().now();
+    long now = now();
     Link said = link(from, to);
     Link heard = link(to, from);
     ControlSizes own = sizes[side];

@@ -1,7 +1,6 @@
 package dev.mallard.testnet.sim.check;
 
 import dev.mallard.c3b.schedule.SendPair;
-import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.Pair;
@@ -31,17 +30,13 @@ final class CrossingCheck extends PairCheck {
   }
 
   private final BitSet[] missed;
-  private final List<TransmissionSchedule> schedules;
-  private final Substitutes substitutes;
   private final List<Map<Long, Sends>> sends = List.of(new HashMap<>(), new HashMap<>());
 
   /** What replicas have asked the other side for, because nobody of theirs has it ([EPOCH-4]). */
   private final Set<Asked> asked = new HashSet<>();
 
-  CrossingCheck(Pair pair, List<TransmissionSchedule> schedules, Substitutes substitutes) {
+  CrossingCheck(Pair pair) {
     super(pair);
-    this.substitutes = substitutes;
-    this.schedules = schedules;
     this.missed = new BitSet[plan.nodes()];
     Arrays.setAll(missed, node -> new BitSet());
     count(Clause.SCHED_1);
@@ -96,8 +91,8 @@ final class CrossingCheck extends PairCheck {
       return;
     }
     SendPair ends = new SendPair(from.index(), plan.indexOf(to));
-    List<SendPair> pairs = schedules.get(from.side()).pairs(sequence);
-    boolean isSubstitute = substitutes.isSubstitute(from, to, sequence);
+    List<SendPair> pairs = pair.schedule(from.side()).pairs(sequence);
+    boolean isSubstitute = Substitutes.isSubstitute(from, to, sequence);
     count(Clause.SCHED_5);
     check(
         Clause.SEND_1,
@@ -138,7 +133,7 @@ final class CrossingCheck extends PairCheck {
 
   private void onRepeat(
       SimReplica from, long sequence, SendPair ends, Sends of, boolean isSubstitute) {
-    SendPair first = schedules.get(from.side()).firstPair(sequence);
+    SendPair first = pair.schedule(from.side()).firstPair(sequence);
     if (of.crossings == 1 && ends.equals(first)) {
       count(Clause.SCHED_2);
       return;
@@ -148,10 +143,9 @@ final class CrossingCheck extends PairCheck {
         Clause.LOSS_1,
         ends.equals(first) || isSubstitute || missed[from.node()].get(Math.toIntExact(sequence)),
         () ->
-            from.name()
-                + " resends "
-                + sequence
-                + ", which only Byzantine replicas told it was missing");
+            text(
+                "%s resends %s, which only Byzantine replicas told it was missing",
+                from.name(), sequence));
     check(
         Clause.LOSS_1,
         !pair.isLossless(),
@@ -164,11 +158,8 @@ final class CrossingCheck extends PairCheck {
 
   @Override
   public void onEnd() {
-    for (int side = 0; side < 2; side++) {
-      if (!plan.isFaultless()) {
-        continue;
-      }
-      int peers = plan.sides().get(1 - side).table().size() - 1;
+    for (int side = 0; side < 2 && plan.isFaultless(); side++) {
+      int peers = plan.table(1 - side).size() - 1;
       for (long k = 1; k <= pair.bundles(side).count(); k++) {
         Sends of = sendsOf(side, k);
         long sequence = k;

@@ -10,7 +10,6 @@ import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -46,18 +45,16 @@ final class EvidenceCheck extends PairCheck {
   }
 
   @Override
-  public void onDurable(SimReplica replica, List<StoreWrite> writes) {
-    for (StoreWrite write : writes) {
-      if (write instanceof StoreWrite.Evidence evidence) {
-        int node = pair.nodeOf(evidence.replica());
-        check(
-            Clause.CERT_3,
-            !pair.replica(node).isHonest()
-                && EquivocationEvidence.contradict(
-                    evidence.one().attestation(), evidence.other().attestation()),
-            () -> replica.name() + " accuses " + plan.nameOf(node) + " falsely");
-        kept.add(replica.node() + "/" + node);
-      }
+  public void onDurable(SimReplica replica, StoreWrite write) {
+    if (write instanceof StoreWrite.Evidence evidence) {
+      int node = pair.nodeOf(evidence.replica());
+      check(
+          Clause.CERT_3,
+          !pair.replica(node).isHonest()
+              && EquivocationEvidence.contradict(
+                  evidence.one().attestation(), evidence.other().attestation()),
+          () -> replica.name() + " accuses " + plan.nameOf(node) + " falsely");
+      kept.add(replica.node() + "/" + node);
     }
   }
 

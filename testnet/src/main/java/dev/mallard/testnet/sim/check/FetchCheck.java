@@ -8,6 +8,7 @@ import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
@@ -39,9 +40,7 @@ final class FetchCheck extends PairCheck {
     this.batch = plan.c3b().fetchBatchBundles();
     this.timeoutMillis = plan.c3b().lossTimeoutMillisMin();
     this.askers = new Asker[plan.nodes()];
-    for (int node = 0; node < askers.length; node++) {
-      askers[node] = new Asker();
-    }
+    Arrays.setAll(askers, _ -> new Asker());
   }
 
   @Override
@@ -90,13 +89,13 @@ final class FetchCheck extends PairCheck {
             text(
                 "%s asks %s for %s bundles from %s on, and waits for %s",
                 from.name(), plan.nameOf(to), fetch.count(), fetch.from(), open));
-    open.add(new Request(to, fetch.from(), fetch.from() + fetch.count() - 1L, pair.time().now()));
+    open.add(new Request(to, fetch.from(), fetch.from() + fetch.count() - 1L, now()));
   }
 
   /** Whether the one who asked may have what it asked for, or has waited long enough for it. */
   private boolean isOver(SimReplica asker, Request request) {
     boolean isForgotten = !asker.isLocal(request.peer()) && !asker.isInOffice(request.peer());
-    if (isForgotten || pair.time().now() - request.at() >= timeoutMillis) {
+    if (isForgotten || now() - request.at() >= timeoutMillis) {
       return true;
     }
     long executed = pair.contracts(asker.side()).inboxFinalized().sequence();

@@ -1,8 +1,5 @@
 package dev.mallard.testnet.sim.check;
 
-import dev.mallard.c3b.schedule.TransmissionSchedule;
-import dev.mallard.stake.StakeTable;
-import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.world.Checker;
 import dev.mallard.testnet.sim.world.Pair;
 import java.util.List;
@@ -13,16 +10,16 @@ public final class Guarantees {
 
   /** Every guarantee. */
   public static List<Checker> of(Pair pair) {
-    List<TransmissionSchedule> schedules = schedules(pair.plan());
+
     ReceiveCheck receivers = new ReceiveCheck(pair);
-    Substitutes substitutes = new Substitutes(pair, schedules);
+
     return List.of(
         receivers,
         new SourceCheck(pair, receivers),
         new AckRotationCheck(pair),
-        new AckRouteCheck(pair, schedules),
-        new CrossingCheck(pair, schedules, substitutes),
-        new ResendOrderCheck(pair, schedules, substitutes),
+        new AckRouteCheck(pair),
+        new CrossingCheck(pair),
+        new ResendOrderCheck(pair),
         new ControlTrafficCheck(pair),
         new ServingCheck(pair),
         new FetchCheck(pair),
@@ -30,16 +27,7 @@ public final class Guarantees {
         new BoundsCheck(pair),
         new QueueCheck(pair),
         new EvidenceCheck(pair),
-        new CollectorCheck(pair, schedules),
+        new CollectorCheck(pair),
         new RelayCheck(pair));
-  }
-
-  /** Of both streams, as everybody should compute them ([SCHED-5]). */
-  private static List<TransmissionSchedule> schedules(SimPlan plan) {
-    StakeTable a = plan.sides().get(0).table();
-    StakeTable b = plan.sides().get(1).table();
-    int quantum = plan.c3b().quantum();
-    return List.of(
-        new TransmissionSchedule(a, b, quantum), new TransmissionSchedule(b, a, quantum));
   }
 }

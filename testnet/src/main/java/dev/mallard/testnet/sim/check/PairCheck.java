@@ -5,6 +5,7 @@ import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.spec.Violation;
 import dev.mallard.testnet.sim.world.Checker;
 import dev.mallard.testnet.sim.world.Pair;
+import dev.mallard.testnet.sim.world.Run;
 import java.util.Locale;
 import java.util.function.Supplier;
 
@@ -13,9 +14,18 @@ abstract class PairCheck implements Checker {
   final Pair pair;
   final SimPlan plan;
 
+  /** When all nodes of a run without faults have heard of all their connections. */
+  final long connectedBy;
+
   PairCheck(Pair pair) {
     this.pair = pair;
     this.plan = pair.plan();
+    this.connectedBy =
+        Run.START_SPREAD_MILLIS + 2L * plan.net().delayMillis() + plan.machine().lagMillis();
+  }
+
+  final long now() {
+    return pair.time().now();
   }
 
   /**

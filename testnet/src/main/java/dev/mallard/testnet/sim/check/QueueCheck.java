@@ -8,11 +8,11 @@ import dev.mallard.replica.DestinationStream;
 import dev.mallard.replica.SourceStream;
 import dev.mallard.store.journal.CommitQueue;
 import dev.mallard.store.kv.StoreLimits;
-import dev.mallard.testnet.sim.plan.QueueLimits;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.testnet.sim.world.World;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +29,7 @@ final class QueueCheck extends PairCheck {
   private final int unquackedMax;
   private final int attestedMax;
   private final int completionsMax;
+  private final int offeredMax;
   private final StoreLimits storeLimits;
 
   QueueCheck(Pair pair) {
@@ -37,23 +38,17 @@ final class QueueCheck extends PairCheck {
     this.windowBytes = plan.c3b().windowBytes();
     this.unquackedMax = 2 * window + World.READING_BUNDLES_MAX;
     this.attestedMax = Certifier.KEPT_MAX + window + unquackedMax;
-    this.storeLimits = QueueLimits.store(plan);
+    this.offeredMax = pair.world().plan.queueMax();
+    this.storeLimits = plan.storeLimits();
     this.completionsMax = 2 * unquackedMax + 4 * plan.nodes() + CHAIN_NEWS_MAX;
   }
 
   @Override
-  public void onStep(SimReplica replica) {
-    BridgeReplica running = replica.replica();
-    if (running == null) {
-      return;
-    }
-    check(isReceiverWithin(running.destination().core()), replica);
-    check(isWithin(running.source(), running.destination(), replica.queueMax()), replica);
-    check(isWithin(replica.commits(), storeLimits), replica);
-  }
-
-  private void check(boolean holds, SimReplica replica) {
-    check(Clause.G_4, holds, () -> text(replica));
+  public void onStep(SimReplica replica, BridgeReplica running) {
+    Supplier<String> state = () -> state(replica.name(), running);
+    check(Clause.G_4, isReceiverWithin(running.destination().core()), state);
+    check(Clause.G_4, isWithin(running.source(), running.destination()), state);
+    check(Clause.G_4, isWithin(replica.process().commits(), storeLimits), state);
   }
 
   /** Unverified bytes within two windows', but for a single bundle that is larger. */
@@ -64,7 +59,7 @@ final class QueueCheck extends PairCheck {
         && receiver.relaysRemembered() <= 2 * window;
   }
 
-  private boolean isWithin(SourceStream source, DestinationStream destination, int offeredMax) {
+  private boolean isWithin(SourceStream source, DestinationStream destination) {
     return source.waiting() <= offeredMax + completionsMax
         && destination.waiting() <= offeredMax + completionsMax
         && source.bundlesWaiting() <= unquackedMax
@@ -78,17 +73,13 @@ final class QueueCheck extends PairCheck {
             && commits.waitingBytes() <= limits.journalQueueBytesMax());
   }
 
-  private String text(SimReplica replica) {
-    BridgeReplica running = replica.replica();
-    if (running == null) {
-      return replica.name() + " is down";
-    }
+  private static String state(String name, BridgeReplica running) {
     SourceStream source = running.source();
     StreamReceiver receiver = running.destination().core();
     return text(
         "%s has more than its limits allow: on its loops %s and %s, bundles waiting %s, attested %s, pending %s,"
             + " unverified %s with %s bytes, broadcasts remembered %s",
-        replica.name(),
+        name,
         source.waiting(),
         running.destination().waiting(),
         source.bundlesWaiting(),

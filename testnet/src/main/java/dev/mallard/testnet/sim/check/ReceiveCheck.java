@@ -10,6 +10,7 @@ import dev.mallard.testnet.sim.trace.Trace;
 import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -29,9 +30,7 @@ final class ReceiveCheck extends PairCheck {
     this.acked = new long[nodes];
     this.executed = new long[nodes];
     this.dropped = new long[nodes];
-    for (int i = 0; i < nodes; i++) {
-      held[i] = new HeldBundles();
-    }
+    Arrays.setAll(held, _ -> new HeldBundles());
   }
 
   /** What a node has durably. */
@@ -40,7 +39,7 @@ final class ReceiveCheck extends PairCheck {
   }
 
   @Override
-  public void onDurable(SimReplica replica, List<StoreWrite> writes) {
+  public void onCommit(SimReplica replica, List<StoreWrite> writes) {
     for (StoreWrite write : writes) {
       switch (write) {
         case StoreWrite.Inbound inbound -> onInbound(replica, inbound.bundle());

@@ -53,9 +53,7 @@ final class RelayCheck extends PairCheck {
   }
 
   private boolean isWatched(SimReplica replica) {
-    return isLossless
-        && plan.hasCollectors(replica.side())
-        && pair.time().now() > CollectorCheck.connectedBy(plan);
+    return isLossless && plan.hasCollectors(replica.side()) && now() > connectedBy;
   }
 
   @Override
@@ -105,27 +103,25 @@ final class RelayCheck extends PairCheck {
                 peer != to.node()
                     && pair.replica(peer).isHonest()
                     && !plan.isReleased(to.node(), peer))) {
-      unrelayed.put(told, pair.time().now());
+      unrelayed.put(told, now());
     }
   }
 
   @Override
-  public void onDurable(SimReplica replica, List<StoreWrite> writes) {
-    for (StoreWrite write : writes) {
-      if (write instanceof StoreWrite.Evidence evidence) {
-        onEvidence(replica, pair.nodeOf(evidence.replica()));
-      }
+  public void onDurable(SimReplica replica, StoreWrite write) {
+    if (write instanceof StoreWrite.Evidence evidence) {
+      onEvidence(replica, pair.nodeOf(evidence.replica()));
     }
   }
 
   private void onEvidence(SimReplica replica, int byzantine) {
     Evidence own = new Evidence(replica.node(), byzantine);
     kept.add(own);
-    boolean wasConnected = pair.time().now() > CollectorCheck.connectedBy(plan) + LAST_MILLIS;
+    boolean wasConnected = now() > connectedBy + LAST_MILLIS;
     if (isWatched(replica) && wasConnected && !relayed.contains(own)) {
       plan.nodesOf(replica.side())
           .filter(peer -> pair.replica(peer).isHonest() && !plan.isReleased(replica.node(), peer))
-          .forEach(peer -> owed.putIfAbsent(new Evidence(peer, byzantine), pair.time().now()));
+          .forEach(peer -> owed.putIfAbsent(new Evidence(peer, byzantine), now()));
     }
   }
 
@@ -134,17 +130,15 @@ final class RelayCheck extends PairCheck {
     unrelayed.forEach((told, since) ->
         check(
             Clause.CERT_5,
-            since > pair.time().now() - LAST_MILLIS,
+            since > now() - LAST_MILLIS,
             () ->
-                plan.nameOf(told.node())
-                    + " does not relay what "
-                    + plan.nameOf(told.byzantine())
-                    + " says of bundle "
-                    + told.sequence()));
+                text(
+                    "%s does not relay what %s says of bundle %s",
+                    plan.nameOf(told.node()), plan.nameOf(told.byzantine()), told.sequence())));
     owed.forEach((evidence, since) ->
         check(
             Clause.CERT_5,
-            kept.contains(evidence) || since > pair.time().now() - LAST_MILLIS,
+            kept.contains(evidence) || since > now() - LAST_MILLIS,
             () ->
                 plan.nameOf(evidence.node())
                     + " has no evidence against "

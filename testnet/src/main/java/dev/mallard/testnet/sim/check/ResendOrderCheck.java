@@ -3,7 +3,6 @@ package dev.mallard.testnet.sim.check;
 import dev.mallard.c3b.StreamSender;
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.c3b.schedule.SendPair;
-import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.RecoveredSource;
@@ -44,16 +43,12 @@ final class ResendOrderCheck extends PairCheck {
   }
 
   private final long roundMillisMin;
-  private final List<TransmissionSchedule> schedules;
-  private final Substitutes substitutes;
   private final List<Walks> ofNodes = new ArrayList<>();
 
-  ResendOrderCheck(Pair pair, List<TransmissionSchedule> schedules, Substitutes substitutes) {
+  ResendOrderCheck(Pair pair) {
     super(pair);
     C3bParameters c3b = plan.c3b();
     this.roundMillisMin = c3b.lossTimeoutMillisMin() + c3b.lossConfirmMillis();
-    this.schedules = schedules;
-    this.substitutes = substitutes;
     for (int node = 0; node < plan.nodes(); node++) {
       ofNodes.add(new Walks());
     }
@@ -67,16 +62,12 @@ final class ResendOrderCheck extends PairCheck {
 
   /** Notes since when bundles are in flight. */
   @Override
-  public void onStep(SimReplica replica) {
-    BridgeReplica running = replica.replica();
-    if (running == null) {
-      return;
-    }
+  public void onStep(SimReplica replica, BridgeReplica running) {
     StreamSender sender = running.source().core();
     long last = sender.quacked() + sender.inFlight();
     Walks walks = ofNodes.get(replica.node());
     for (long k = Math.max(walks.known, sender.quacked()) + 1; k <= last; k++) {
-      walks.bySequence.computeIfAbsent(k, ignored -> new Walk(pair.time().now()));
+      walks.bySequence.computeIfAbsent(k, ignored -> new Walk(now()));
     }
     walks.known = Math.max(walks.known, last);
   }
@@ -93,12 +84,12 @@ final class ResendOrderCheck extends PairCheck {
 
   private void onCrossing(SimReplica from, int to, long sequence) {
     SendPair ends = new SendPair(from.index(), plan.indexOf(to));
-    List<SendPair> pairs = schedules.get(from.side()).pairs(sequence);
+    List<SendPair> pairs = pair.schedule(from.side()).pairs(sequence);
     int place = pairs.indexOf(ends);
-    long now = pair.time().now();
+    long now = now();
     Walk walk =
         ofNodes.get(from.node()).bySequence.computeIfAbsent(sequence, ignored -> new Walk(now));
-    if (place < 0 || (substitutes.isSubstitute(from, to, sequence) && walk.substituted.add(ends))) {
+    if (place < 0 || (Substitutes.isSubstitute(from, to, sequence) && walk.substituted.add(ends))) {
       return; // [SEND-1] is another checker's; whoever stands in does so once
     }
     walk.round = next(walk.round, place, pairs.size());

@@ -103,7 +103,7 @@ final class ServingCheck extends PairCheck {
 
   private void onServed(SimReplica from, int to) {
     int link = from.node() * nodes + to;
-    long earned = (pair.time().now() - refilledAt[link]) / refillMillis;
+    long earned = (now() - refilledAt[link]) / refillMillis;
     refilledAt[link] += earned * refillMillis;
     budget[link] = Math.min(budgetMax, budget[link] + earned * batch) - 1;
     check(

@@ -12,7 +12,6 @@ import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.testnet.sim.world.World;
 import dev.mallard.wire.PeerMessage;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -34,30 +33,25 @@ final class SourceCheck extends PairCheck {
   }
 
   @Override
-  public void onDurable(SimReplica replica, List<StoreWrite> writes) {
-    for (StoreWrite write : writes) {
-      switch (write) {
-        case StoreWrite.Outbound built -> {
-          count(Clause.OUT_1);
-          count(Clause.OUT_2);
-          check(
-              Clause.OUT_3,
-              pair.bundles(replica.side()).isTrue(built.header()),
-              () -> replica.name() + " built another bundle than the chain: " + built.header());
-        }
-        case StoreWrite.OutboundCertified made ->
-            pair.trace()
-                .show(
-                    Trace.Kind.CERTIFIED,
-                    replica.node(),
-                    made.certificate().attestation().sequence(),
-                    "");
-        case StoreWrite.HighWater mark ->
-            highWater[replica.node()] =
-                Math.max(highWater[replica.node()], mark.attestation().sequence());
-        case StoreWrite.QuackFrontier frontier -> onFrontier(replica, frontier);
-        default -> {}
+  public void onDurable(SimReplica replica, StoreWrite write) {
+    switch (write) {
+      case StoreWrite.Outbound built -> {
+        count(Clause.OUT_1);
+        count(Clause.OUT_2);
+        check(
+            Clause.OUT_3,
+            pair.bundles(replica.side()).isTrue(built.header()),
+            () -> replica.name() + " built another bundle than the chain: " + built.header());
       }
+      case StoreWrite.OutboundCertified made -> {
+        long sequence = made.certificate().attestation().sequence();
+        pair.trace().show(Trace.Kind.CERTIFIED, replica.node(), sequence, "");
+      }
+      case StoreWrite.HighWater mark ->
+          highWater[replica.node()] =
+              Math.max(highWater[replica.node()], mark.attestation().sequence());
+      case StoreWrite.QuackFrontier frontier -> onFrontier(replica, frontier);
+      default -> {}
     }
   }
 
@@ -78,10 +72,7 @@ final class SourceCheck extends PairCheck {
         Clause.QUACK_2,
         !plan.isSteady() // acks of two epochs are behind it for a moment
             || new QuackCertificate(frontier.stream(), q, frontier.acks())
-                .isValid(
-                    plan.sides().get(remote).table(),
-                    pair.ackDigest(replica.side()),
-                    pair.world().scheme),
+                .isValid(plan.table(remote), pair.ackDigest(replica.side()), pair.world().scheme),
         () -> replica.name() + " cannot show why it drops up to " + q);
     pair.trace().mark(Trace.Kind.QUACKED, replica.node(), q);
   }

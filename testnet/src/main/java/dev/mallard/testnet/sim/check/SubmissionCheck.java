@@ -10,6 +10,7 @@ import dev.mallard.testnet.sim.plan.Fault;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
+import java.util.Arrays;
 
 /**
  * A crash between the sending of a transaction and the news of it is no reason to pay twice
@@ -32,9 +33,7 @@ final class SubmissionCheck extends PairCheck {
   SubmissionCheck(Pair pair) {
     super(pair);
     this.accounts = new Account[plan.nodes()];
-    for (int node = 0; node < accounts.length; node++) {
-      accounts[node] = new Account();
-    }
+    Arrays.setAll(accounts, _ -> new Account());
   }
 
   @Override
@@ -43,7 +42,7 @@ final class SubmissionCheck extends PairCheck {
     Account account = accounts[replica.node()];
     account.sentEarlier = account.sent;
     account.startBlock = latestBlock(replica);
-    account.startMillis = pair.time().now();
+    account.startMillis = now();
     account.acceptedAtStart = accepted(replica);
   }
 
@@ -59,7 +58,7 @@ final class SubmissionCheck extends PairCheck {
       long waited = latestBlock(replica) - account.startBlock;
       check(
           Clause.DLV_2,
-          isWaitOver(replica, waited, pair.time().now() - account.startMillis),
+          isWaitOver(replica, waited, now() - account.startMillis),
           () ->
               text(
                   "%s had sent entries up to %s before it was killed, and sends them again %s blocks after its start",
@@ -69,7 +68,7 @@ final class SubmissionCheck extends PairCheck {
 
   /** Time replaces blocks only as far as the chain produced none. */
   private boolean isWaitOver(SimReplica replica, long blocks, long millis) {
-    ChainProfile chain = plan.sides().get(replica.side()).chain();
+    ChainProfile chain = plan.chain(replica.side());
     if (chain.production() == BlockProduction.ON_DEMAND) {
       return blocks + millis / DeliveryLimits.SLOT_MILLIS >= plan.takeoverBlocks();
     }
@@ -86,7 +85,7 @@ final class SubmissionCheck extends PairCheck {
   }
 
   private boolean isChainTrue(SimReplica replica) {
-    return plan.sides().get(replica.side()).chain().reorgPerMille() == 0
+    return plan.chain(replica.side()).reorgPerMille() == 0
         && plan.faults().stream()
             .noneMatch(fault -> fault instanceof Fault.Rpc rpc && rpc.node() == replica.node());
   }

@@ -1,7 +1,6 @@
 package dev.mallard.testnet.sim.check;
 
 import dev.mallard.c3b.schedule.SendPair;
-import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.testnet.sim.world.Pair;
 import dev.mallard.testnet.sim.world.SimReplica;
 import java.util.List;
@@ -15,26 +14,21 @@ final class Substitutes {
   /** An idle loop looks so rarely that somebody may have come back meanwhile. */
   private static final long LOOK_MILLIS = 2 * SimReplica.IDLE_TICK_MILLIS;
 
-  private final Pair pair;
-  private final List<TransmissionSchedule> schedules;
-
-  Substitutes(Pair pair, List<TransmissionSchedule> schedules) {
-    this.pair = pair;
-    this.schedules = schedules;
-  }
+  private Substitutes() {}
 
   /** Whether the two stand in for the pair that was to carry the bundle first. */
-  boolean isSubstitute(SimReplica from, int to, long sequence) {
+  static boolean isSubstitute(SimReplica from, int to, long sequence) {
+    Pair pair = from.pair();
     int side = from.side();
     SendPair ends = new SendPair(from.index(), pair.plan().indexOf(to));
-    List<SendPair> walk = schedules.get(side).pairs(sequence);
+    List<SendPair> walk = pair.schedule(side).pairs(sequence);
     long since = pair.bundles(side).finalizedAt(sequence) - LOOK_MILLIS;
     return !ends.equals(walk.getFirst())
         && isNext(from, side, ends.sender(), walk, SendPair::sender, since)
         && isNext(from, 1 - side, ends.receiver(), walk, SendPair::receiver, since);
   }
 
-  private boolean isNext(
+  private static boolean isNext(
       SimReplica from,
       int side,
       int replica,
@@ -45,7 +39,7 @@ final class Substitutes {
         && walk.stream()
             .mapToInt(end)
             .takeWhile(each -> each != replica)
-            .map(each -> pair.plan().nodeOf(side, each))
-            .allMatch(each -> pair.lastGone(from.node(), each) >= since);
+            .map(each -> from.pair().plan().nodeOf(side, each))
+            .allMatch(each -> from.pair().lastGone(from.node(), each) >= since);
   }
 }

@@ -4,7 +4,6 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.store.kv.StoreException;
-import dev.mallard.testnet.sim.forward.ForwardingTransport;
 import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
@@ -90,16 +89,12 @@ final class CatchUpMutants {
 
   /** Sends each fetch to all local peers. */
   static Mutant askingAll() {
-    return Replacing.transport((replica, sound) -> {
-      return new ForwardingTransport(
-          sound,
-          (to, message) -> {
-            if (!(message instanceof PeerMessage.FetchMessage)) {
-              return sound.send(to, message);
-            }
-            replica.sendToLocalPeers(message);
-            return true;
-          });
+    return MessageMutants.sending((from, to, message) -> {
+      if (message instanceof PeerMessage.FetchMessage) {
+        from.sendToLocalPeers(message);
+        return null;
+      }
+      return message;
     });
   }
 }

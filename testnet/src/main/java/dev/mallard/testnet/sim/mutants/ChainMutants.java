@@ -12,14 +12,12 @@ import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.Outcome;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.sim.chain.Application;
 import dev.mallard.testnet.sim.chain.ContractLogic;
 import dev.mallard.testnet.sim.chain.InboxRules;
 import dev.mallard.testnet.sim.chain.Ledger;
 import dev.mallard.testnet.sim.chain.Transfers;
 import dev.mallard.testnet.sim.forward.ForwardingConnector;
 import dev.mallard.testnet.sim.world.Mutant;
-import dev.mallard.testnet.sim.world.Pair;
 import java.util.function.UnaryOperator;
 
 /** Contracts and readers of the chain that are wrong. */
@@ -30,8 +28,8 @@ final class ChainMutants {
   static Mutant contracts(UnaryOperator<ContractLogic> wrong) {
     return new Mutant() {
       @Override
-      public ContractLogic contracts(Pair pair, int side) {
-        return wrong.apply(pair.soundLogic(side));
+      public ContractLogic contracts(ContractLogic sound) {
+        return wrong.apply(sound);
       }
     };
   }
@@ -86,22 +84,11 @@ final class ChainMutants {
   /** Refunds whatever comes back. */
   static ContractLogic refundingAlways(ContractLogic sound) {
     return sound.with(
-        new Application() {
-          @Override
-          public void onSend(OutboxEntry entry, Ledger ledger) {
-            sound.application().onSend(entry, ledger);
-          }
-
-          @Override
-          public boolean onMessage(OutboxEntry entry, Ledger ledger) {
-            return sound.application().onMessage(entry, ledger);
-          }
+        new Transfers() {
 
           @Override
           public boolean onReceipt(OutboxEntry sent, Outcome outcome, Ledger ledger) {
-            if (Transfers.isTransfer(sent)) {
-              ledger.refund(sent.index(), Transfers.amountOf(sent));
-            }
+            super.onReceipt(sent, Outcome.FAILED, ledger);
             return true;
           }
         });

@@ -5,8 +5,6 @@ import dev.mallard.c3b.schedule.Schedule;
 import dev.mallard.c3b.schedule.SendPair;
 import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.certify.CertificateVerifier;
-import dev.mallard.certify.Certifier;
-import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignerRecovery;
 import dev.mallard.deliver.DeliveryPlan;
 import dev.mallard.deliver.DeliveryTurns;
@@ -14,12 +12,8 @@ import dev.mallard.replica.ReplicaValues;
 import dev.mallard.replica.StateMachines;
 import dev.mallard.replica.Topology;
 import dev.mallard.stake.EpochTables;
-import dev.mallard.stake.FaultModel;
-import dev.mallard.stake.ReplicaId;
-import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTables;
-import dev.mallard.stake.Validator;
 import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;
 import java.util.List;
@@ -82,14 +76,7 @@ final class MachineMutants {
 
   /** The certifier counts by another table. */
   static Mutant certifier(UnaryOperator<StakeTable> wrong) {
-    return Replacing.machines(
-        new StateMachines() {
-          @Override
-          public Certifier certifier(ReplicaValues values, long quacked, Routing routing) {
-            return StateMachines.super.certifier(
-                with(values, wrong, same -> same), quacked, routing);
-          }
-        });
+    return Replacing.certifier(values -> with(values, wrong, same -> same));
   }
 
   /** The verifier of what arrives counts by another table. */
@@ -105,16 +92,10 @@ final class MachineMutants {
 
   /** Everybody thinks that it is the only one who submits. */
   static Mutant everybodySubmits() {
-    return Replacing.machines(
-        new StateMachines() {
-          @Override
-          public DeliveryPlan plan(ReplicaValues values, long held, long highest) {
-            ReplicaId self = values.topology().self();
-            StakeTable alone = alone(values.topology().localTable(), self);
-            DeliveryTurns mine = new DeliveryTurns(StakeTables.only(alone), 8, 1);
-            return new DeliveryPlan(mine, values.delivery(), self, held, highest);
-          }
-        });
+    return Replacing.turns(values -> {
+      StakeTable alone = Models.alone(values.topology().localTable(), values.topology().self());
+      return new DeliveryTurns(StakeTables.only(alone), 8, 1);
+    });
   }
 
   /** After a restart nobody asks what was sent before. */
@@ -126,18 +107,6 @@ final class MachineMutants {
             return StateMachines.super.plan(values, 0, 0);
           }
         });
-  }
-
-  private static StakeTable alone(StakeTable table, ReplicaId self) {
-    List<Validator> validators =
-        IntStream.range(0, table.size())
-            .mapToObj(i -> {
-              Stake stake = table.replica(i).equals(self) ? Stake.of(1) : Stake.ZERO;
-              return new Validator(i, table.keyOf(i), stake);
-            })
-            .toList();
-    return new StakeTable(
-        table.rsm(), table.epoch(), validators, new FaultModel(Stake.ZERO, Stake.ZERO));
   }
 
   /** The receiver with the highest index never gets a first crossing. */

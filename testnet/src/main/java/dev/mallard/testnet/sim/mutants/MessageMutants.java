@@ -4,7 +4,9 @@ import dev.mallard.c3b.ack.PhiList;
 import dev.mallard.c3b.ack.SignedAck;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.AckDigest;
+import dev.mallard.certify.SignerRecovery;
 import dev.mallard.replica.Topology;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.forward.ForwardingTransport;
@@ -14,6 +16,7 @@ import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +63,7 @@ final class MessageMutants {
     SignedAck said = ack.ack();
     long more = said.cumulative() + 1;
     AckDigest digests = new AckDigest(said.stream().source());
-    Signature signature = from.sign(digests.of(said.stream(), said.epoch(), more));
+    Signature signature = from.key().sign(digests.of(said.stream(), said.epoch(), more));
     return Altered.of(
         ack, "ack", Altered.of(said, Map.of("cumulative", more, "signature", signature)));
   }
@@ -107,16 +110,11 @@ final class MessageMutants {
 
   /** Sends messages of a kind that go across several times. */
   static Mutant repeating(int times, Class<? extends PeerMessage> kind) {
-    return Replacing.transport((replica, sound) -> {
-      return new ForwardingTransport(
-          sound,
-          (to, message) -> {
-            boolean isSent = sound.send(to, message);
-            for (int i = 1; i < times && kind.isInstance(message) && isRemote(replica, to); i++) {
-              isSent = sound.send(to, message);
-            }
-            return isSent;
-          });
+    return sending((from, to, message) -> {
+      for (int i = 1; i < times && kind.isInstance(message) && isRemote(from, to); i++) {
+        from.send(from.peer(to).node(), message);
+      }
+      return message;
     });
   }
 
@@ -135,5 +133,12 @@ final class MessageMutants {
       }
       return message;
     });
+  }
+
+  /** Takes the address that a signature claims, whatever was signed. */
+  static Mutant unboundSignatures() {
+    SignerRecovery claimed =
+        (_, signature) -> Optional.of(BridgeAddress.of(signature.compact().toArrayUnsafe(), 0));
+    return Replacing.ports((replica, ports) -> Altered.of(ports, "scheme", claimed));
   }
 }

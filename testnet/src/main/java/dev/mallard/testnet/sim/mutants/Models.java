@@ -1,6 +1,7 @@
 package dev.mallard.testnet.sim.mutants;
 
 import dev.mallard.stake.FaultModel;
+import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
@@ -47,6 +48,13 @@ final class Models {
   static StakeTable byHeads(StakeTable table) {
     List<Stake> ones = table.stakes().stream().map(stake -> Stake.of(1)).toList();
     return rebuilt(table, ones, FaultModel.bft(Stake.of(ones.size())));
+  }
+
+  /** One replica has all the stake. */
+  static StakeTable alone(StakeTable table, ReplicaId self) {
+    List<Stake> stakes =
+        table.replicas().stream().map(each -> Stake.of(each.equals(self) ? 1 : 0)).toList();
+    return rebuilt(table, stakes, new FaultModel(Stake.ZERO, Stake.ZERO));
   }
 
   private static StakeTable rebuilt(StakeTable table, List<Stake> stakes, FaultModel model) {

@@ -118,24 +118,23 @@ public final class Mutants {
         new NamedMutant(
             "ack-before-fsync",
             "bundles are acknowledged before they are durable",
-            WrongJournal.in(j -> WrongJournal.early(j, w -> w instanceof StoreWrite.Inbound))),
+            WrongJournal.early(StoreWrite.Inbound.class)),
         new NamedMutant(
             "sign-before-fsync",
             "attestations leave before the high-water mark is durable",
-            WrongJournal.in(j -> WrongJournal.early(j, w -> w instanceof StoreWrite.HighWater))),
+            WrongJournal.early(StoreWrite.HighWater.class)),
         new NamedMutant(
             "no-high-water",
             "the high-water mark is not written",
-            WrongJournal.in(j -> WrongJournal.without(j, w -> w instanceof StoreWrite.HighWater))),
+            WrongJournal.without(StoreWrite.HighWater.class)),
         new NamedMutant(
             "never-forgets",
             "what was executed long ago is never dropped from the disk",
-            WrongJournal.in(
-                j -> WrongJournal.without(j, w -> w instanceof StoreWrite.InboundDropped))),
+            WrongJournal.without(StoreWrite.InboundDropped.class)),
         new NamedMutant(
             "evidence-lost",
             "proofs of equivocation are not kept",
-            WrongJournal.in(j -> WrongJournal.without(j, w -> w instanceof StoreWrite.Evidence))),
+            WrongJournal.without(StoreWrite.Evidence.class)),
         new NamedMutant(
             "accumulator-forgotten",
             "after a restart the accumulator is reset",
@@ -187,7 +186,7 @@ public final class Mutants {
         new NamedMutant(
             "signatures-unbound",
             "signatures are not compared with what was signed",
-            SchemeMutants.unbound()));
+            MessageMutants.unboundSignatures()));
   }
 
   private static List<NamedMutant> counts() {
@@ -313,7 +312,7 @@ public final class Mutants {
         new NamedMutant(
             "epochs-forgotten",
             "after a restart it is not known who certifies",
-            WrongJournal.in(j -> WrongJournal.without(j, w -> w instanceof StoreWrite.Stakes))),
+            WrongJournal.without(StoreWrite.Stakes.class)),
         new NamedMutant(
             "certifiers-of-today",
             "what was built in a former epoch is certified by those who validate now",

@@ -67,7 +67,7 @@ final class QuackMutants {
           Altered.of(
               ack,
               "signature",
-              to.peer(signer).sign(digests.of(ack.stream(), ack.epoch(), ack.cumulative()))));
+              to.peer(signer).key().sign(digests.of(ack.stream(), ack.epoch(), ack.cumulative()))));
       return with(quack, acks);
     });
   }

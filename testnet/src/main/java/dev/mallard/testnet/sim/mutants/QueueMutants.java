@@ -1,10 +1,6 @@
 package dev.mallard.testnet.sim.mutants;
 
 import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.certify.Certifier;
-import dev.mallard.certify.Routing;
-import dev.mallard.replica.ReplicaValues;
-import dev.mallard.replica.StateMachines;
 import dev.mallard.replica.StreamLoop;
 import dev.mallard.testnet.sim.forward.ForwardingLoop;
 import dev.mallard.testnet.sim.plan.Altered;
@@ -44,14 +40,7 @@ final class QueueMutants {
 
   /** Attestations are kept, however far ahead their bundle is. */
   static Mutant endlessAttestations() {
-    return Replacing.machines(
-        new StateMachines() {
-          @Override
-          public Certifier certifier(ReplicaValues values, long quacked, Routing routing) {
-            C3bParameters endless = Altered.of(values.c3b(), "windowBundles", Integer.MAX_VALUE);
-            return StateMachines.super.certifier(
-                Altered.of(values, "c3b", endless), quacked, routing);
-          }
-        });
+    return Replacing.certifier(values ->
+        Altered.of(values, "c3b", Altered.of(values.c3b(), "windowBundles", Integer.MAX_VALUE)));
   }
 }

@@ -2,17 +2,25 @@ package dev.mallard.testnet.sim.mutants;
 
 import dev.mallard.c3b.StreamReceiver;
 import dev.mallard.c3b.StreamSender;
+import dev.mallard.certify.Certifier;
+import dev.mallard.certify.Routing;
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.deliver.DeliveryPlan;
+import dev.mallard.deliver.DeliveryTurns;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.replica.ReplicaValues;
 import dev.mallard.replica.StateMachines;
+import dev.mallard.stake.ReplicaId;
 import dev.mallard.store.journal.RecoveredDestination;
+import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;
 import dev.mallard.testnet.sim.world.SimNode;
 import dev.mallard.testnet.sim.world.SimReplica;
 import dev.mallard.wire.PeerMessage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a mutant that replaces one part of a node. */
@@ -46,12 +54,8 @@ final class Replacing {
   }
 
   static Mutant transport(BiFunction<SimReplica, PeerTransport, PeerTransport> wrong) {
-    return new Mutant() {
-      @Override
-      public PeerTransport transport(SimReplica replica, PeerTransport sound) {
-        return wrong.apply(replica, sound);
-      }
-    };
+    return ports(
+        (replica, sound) -> Altered.of(sound, "peers", wrong.apply(replica, sound.peers())));
   }
 
   static Mutant chain(BiFunction<SimNode, ChainConnector, ChainConnector> wrong) {
@@ -88,6 +92,29 @@ final class Replacing {
           @Override
           public StreamReceiver receiver(ReplicaValues values, RecoveredDestination held) {
             return wrong.apply(values, held);
+          }
+        });
+  }
+
+  /** The certifier is made of other values. */
+  static Mutant certifier(UnaryOperator<ReplicaValues> wrong) {
+    return machines(
+        new StateMachines() {
+          @Override
+          public Certifier certifier(ReplicaValues values, long quacked, Routing routing) {
+            return SOUND.certifier(wrong.apply(values), quacked, routing);
+          }
+        });
+  }
+
+  /** Submitting goes by other turns. */
+  static Mutant turns(Function<ReplicaValues, DeliveryTurns> wrong) {
+    return machines(
+        new StateMachines() {
+          @Override
+          public DeliveryPlan plan(ReplicaValues values, long held, long highest) {
+            ReplicaId self = values.topology().self();
+            return new DeliveryPlan(wrong.apply(values), values.delivery(), self, held, highest);
           }
         });
   }

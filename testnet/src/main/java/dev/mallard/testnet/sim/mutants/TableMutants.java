@@ -6,7 +6,6 @@ import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.certify.Certifier;
 import dev.mallard.certify.Routing;
 import dev.mallard.certify.SignerRecovery;
-import dev.mallard.deliver.DeliveryPlan;
 import dev.mallard.deliver.DeliveryTurns;
 import dev.mallard.replica.ReplicaValues;
 import dev.mallard.replica.StateMachines;
@@ -18,6 +17,7 @@ import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.testnet.sim.world.Mutant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** State machines that go by the wrong epoch's validators. */
 final class TableMutants {
@@ -62,22 +62,12 @@ final class TableMutants {
 
   /** Acks weigh as in the first epoch. */
   static Mutant acksOfFormers() {
-    return Replacing.sender((values, quacked) -> {
-      Topology topology = values.topology();
-      return newSender(values, topology.locals(), first(topology.remotes()), quacked);
-    });
+    return sender(same -> same, TableMutants::first);
   }
 
   /** Everything crosses by the first epoch's schedule. */
   static Mutant scheduleOfFormers() {
-    return Replacing.sender((values, quacked) -> {
-      Topology topology = values.topology();
-      return newSender(
-          values,
-          StakeTables.only(topology.locals().known().getFirst()),
-          topology.remotes(),
-          quacked);
-    });
+    return sender(locals -> StakeTables.only(locals.known().getFirst()), same -> same);
   }
 
   /** What is announced weighs as in the first epoch. */
@@ -88,33 +78,27 @@ final class TableMutants {
 
   /** Turns to submit are those of the first epoch. */
   static Mutant turnsOfFormers() {
-    return Replacing.machines(
-        new StateMachines() {
-          @Override
-          public DeliveryPlan plan(ReplicaValues values, long held, long highest) {
-            Topology topology = values.topology();
-            DeliveryTurns turns =
-                new DeliveryTurns(
-                    first(topology.locals()),
-                    values.c3b().quantum(),
-                    values.delivery().turnBundles());
-            return new DeliveryPlan(turns, values.delivery(), topology.self(), held, highest);
-          }
-        });
+    return Replacing.turns(values ->
+        new DeliveryTurns(
+            first(values.topology().locals()),
+            values.c3b().quantum(),
+            values.delivery().turnBundles()));
   }
 
   /** What was built in a former epoch goes by today's schedule. */
   static Mutant scheduleOfToday() {
-    return Replacing.sender((values, quacked) -> {
-      Topology topology = values.topology();
-      return newSender(values, newestOnly(topology.locals()), topology.remotes(), quacked);
-    });
+    return sender(TableMutants::newestOnly, same -> same);
   }
 
-  private static StreamSender newSender(
-      ReplicaValues values, StakeTables sources, StakeTables destinations, long quacked) {
-    return new StreamSender(
-        values.outgoing(), values.c3b(), values.topology().self(), sources, destinations, quacked);
+  private static Mutant sender(
+      UnaryOperator<StakeTables> local, UnaryOperator<StakeTables> remote) {
+    return Replacing.sender((values, quacked) -> {
+      Topology topology = values.topology();
+      StakeTables sources = local.apply(topology.locals());
+      StakeTables destinations = remote.apply(topology.remotes());
+      return new StreamSender(
+          values.outgoing(), values.c3b(), topology.self(), sources, destinations, quacked);
+    });
   }
 
   private static StreamReceiver newReceiver(

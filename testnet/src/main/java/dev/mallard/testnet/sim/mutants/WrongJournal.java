@@ -10,7 +10,6 @@ import dev.mallard.testnet.sim.plan.Altered;
 import dev.mallard.testnet.sim.world.Mutant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** A journal that answers too early, loses records, or remembers wrongly. */
@@ -24,24 +23,28 @@ final class WrongJournal {
   }
 
   /** Says "durable" before the fsync for commits that hold such a write. */
-  static Journal early(Journal sound, Predicate<StoreWrite> which) {
-    return new ForwardingJournal(sound) {
-      @Override
-      public CompletableFuture<Void> commit(List<StoreWrite> writes) {
-        CompletableFuture<Void> real = super.commit(writes);
-        return writes.stream().anyMatch(which) ? CompletableFuture.completedFuture(null) : real;
-      }
-    };
+  static Mutant early(Class<? extends StoreWrite> kind) {
+    return in(sound ->
+        new ForwardingJournal(sound) {
+          @Override
+          public CompletableFuture<Void> commit(List<StoreWrite> writes) {
+            CompletableFuture<Void> real = super.commit(writes);
+            return writes.stream().anyMatch(kind::isInstance)
+                ? CompletableFuture.completedFuture(null)
+                : real;
+          }
+        });
   }
 
   /** Writes all but some records. */
-  static Journal without(Journal sound, Predicate<StoreWrite> which) {
-    return new ForwardingJournal(sound) {
-      @Override
-      public CompletableFuture<Void> commit(List<StoreWrite> writes) {
-        return super.commit(writes.stream().filter(which.negate()).toList());
-      }
-    };
+  static Mutant without(Class<? extends StoreWrite> kind) {
+    return in(sound ->
+        new ForwardingJournal(sound) {
+          @Override
+          public CompletableFuture<Void> commit(List<StoreWrite> writes) {
+            return super.commit(writes.stream().filter(write -> !kind.isInstance(write)).toList());
+          }
+        });
   }
 
   /** Reads back something else of the source side. */

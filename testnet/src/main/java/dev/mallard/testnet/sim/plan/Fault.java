@@ -1,5 +1,6 @@
 package dev.mallard.testnet.sim.plan;
 
+import dev.mallard.testnet.sim.chain.RpcFault;
 import java.util.Set;
 
 /** Something that goes wrong for a while; times are milliseconds since the run began. */
@@ -25,6 +26,11 @@ public sealed interface Fault {
     };
   }
 
+  /** The same fault with another end. */
+  default Fault until(long to) {
+    return Altered.of(this, "to", to);
+  }
+
   /** Past any run. */
   long FOR_EVER = Long.MAX_VALUE;
 
@@ -46,21 +52,7 @@ public sealed interface Fault {
   record SlowLinks(int node, int extraMillis, long from, long to) implements Fault {}
 
   /** A node's chain RPC misbehaves. */
-  record Rpc(int node, RpcKind kind, long from, long to) implements Fault {}
-
-  /** How an RPC misbehaves. */
-  enum RpcKind {
-    /** It does not answer. */
-    DOWN,
-    /** It answers with an old head. */
-    STALE,
-    /** It leaves out logs. */
-    DROPS_LOGS,
-    /** It answers some calls with errors. */
-    ERRORS,
-    /** It is on a wrong fork: it contradicts what it called final. */
-    BREAKS_FINALITY
-  }
+  record Rpc(int node, RpcFault kind, long from, long to) implements Fault {}
 
   /** A chain makes no blocks. */
   record ChainHalt(int side, long from, long to) implements Fault {}

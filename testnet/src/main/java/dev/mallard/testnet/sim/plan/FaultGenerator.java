@@ -1,17 +1,20 @@
 package dev.mallard.testnet.sim.plan;
 
 import dev.mallard.stake.StakeTable;
+import dev.mallard.testnet.sim.chain.RpcFault;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Draws what goes wrong in a plan: who is Byzantine, what breaks, from when to when. */
 final class FaultGenerator {
@@ -25,10 +28,6 @@ final class FaultGenerator {
     this.kinds = kinds;
   }
 
-  private boolean has(FaultKind kind) {
-    return kinds.contains(kind);
-  }
-
   /** The Byzantine nodes and their misbehaviour: up to r stake of either side. */
   Map<Integer, Set<Misbehaviour>> byzantine(SimPlan plan) {
     Map<Integer, Set<Misbehaviour>> byzantine = new TreeMap<>();
@@ -38,7 +37,7 @@ final class FaultGenerator {
     }
     Set<Misbehaviour> common = kinds.size() == 1 ? EnumSet.of(anyAct()) : acts();
     for (int side = 0; side < plan.sides().size(); side++) {
-      StakeTable table = plan.sides().get(side).table();
+      StakeTable table = plan.table(side);
       for (int index : withStakeUpTo(table, table.faultModel().r().units())) {
         byzantine.put(plan.nodeOf(side, index), isLeague ? common : acts());
       }
@@ -78,61 +77,44 @@ final class FaultGenerator {
   /** What goes wrong, and when. */
   List<Fault> faults(SimPlan plan, Map<Integer, Set<Misbehaviour>> byzantine) {
     List<Fault> faults = new ArrayList<>();
-    if (has(FaultKind.CRASHES_FOR_EVER)) {
+    if (kinds.contains(FaultKind.CRASHES_FOR_EVER)) {
       crashesForEver(plan, byzantine, faults);
     }
-    if (has(FaultKind.CRASHES)) {
-      repeat(6, () -> faults.add(new Fault.Crash(node(plan), start(plan), 0)));
-    }
-    if (has(FaultKind.PARTITIONS)) {
-      repeat(3, () -> faults.add(partition(plan)));
-    }
-    if (has(FaultKind.SLOW_LINKS)) {
-      repeat(
-          3,
-          () -> faults.add(new Fault.SlowLinks(node(plan), random.nextInt(1_500), start(plan), 0)));
-    }
-    if (has(FaultKind.RPC)) {
-      Fault.RpcKind[] all = Fault.RpcKind.values();
-      repeat(
-          5,
-          () ->
-              faults.add(
-                  new Fault.Rpc(node(plan), all[random.nextInt(all.length)], start(plan), 0)));
-    }
-    if (has(FaultKind.CHAIN_HALTS)) {
-      repeat(
-          2,
-          () ->
-              faults.add(new Fault.ChainHalt(random.nextInt(plan.sides().size()), start(plan), 0)));
-    }
-    if (has(FaultKind.DISK_FULL)) {
-      repeat(2, () -> faults.add(new Fault.DiskFull(node(plan), start(plan), 0)));
-    }
-    if (has(FaultKind.DISK_READS)) {
-      repeat(2, () -> faults.add(new Fault.DiskReads(node(plan), start(plan), 0)));
-    }
+    draw(faults, FaultKind.CRASHES, 6, () -> new Fault.Crash(node(plan), start(plan), 0));
+    draw(faults, FaultKind.PARTITIONS, 3, () -> partition(plan));
+    draw(
+        faults,
+        FaultKind.SLOW_LINKS,
+        3,
+        () -> new Fault.SlowLinks(node(plan), random.nextInt(1_500), start(plan), 0));
+    draw(faults, FaultKind.RPC, 5, () -> new Fault.Rpc(node(plan), rpcFault(), start(plan), 0));
+    draw(faults, FaultKind.CHAIN_HALTS, 2, () -> new Fault.ChainHalt(side(plan), start(plan), 0));
+    draw(faults, FaultKind.DISK_FULL, 2, () -> new Fault.DiskFull(node(plan), start(plan), 0));
+    draw(faults, FaultKind.DISK_READS, 2, () -> new Fault.DiskReads(node(plan), start(plan), 0));
     return faults.stream().map(fault -> lasting(plan, fault)).toList();
+  }
+
+  /** Adds one or more faults if the run has their kind. */
+  private void draw(List<Fault> faults, FaultKind kind, int countMax, Supplier<Fault> fault) {
+    if (kinds.contains(kind)) {
+      Stream.generate(fault).limit(1L + random.nextInt(countMax)).forEach(faults::add);
+    }
   }
 
   private Fault lasting(SimPlan plan, Fault fault) {
     long room = plan.healAtMillis() - fault.from();
     long to = fault.from() + 1 + random.nextInt((int) Math.max(1, Math.min(room, 12_000)));
-    return fault.to() == Fault.FOR_EVER ? fault : PlanCuts.until(fault, to);
+    return fault.to() == Fault.FOR_EVER ? fault : fault.until(to);
   }
 
   /** Byzantine replicas and those that never come back have together at most u stake. */
   private void crashesForEver(
       SimPlan plan, Map<Integer, Set<Misbehaviour>> byzantine, List<Fault> faults) {
     for (int side = 0; side < plan.sides().size(); side++) {
-      StakeTable table = plan.sides().get(side).table();
-      int ofSide = side;
-      BigInteger byzantineStake =
-          byzantine.keySet().stream()
-              .filter(node -> plan.sideOf(node) == ofSide)
-              .map(node -> table.stakeOf(plan.indexOf(node)).units())
-              .reduce(BigInteger.ZERO, BigInteger::add);
-      BigInteger left = table.faultModel().u().units().subtract(byzantineStake);
+      StakeTable table = plan.table(side);
+      IntStream nodes = plan.nodesOf(side).filter(byzantine::containsKey);
+      BigInteger left =
+          table.faultModel().u().units().subtract(PlanRules.stake(plan, table, nodes));
       for (int index : withStakeUpTo(table, left)) {
         int node = plan.nodeOf(side, index);
         if (!byzantine.containsKey(node)) {
@@ -143,12 +125,11 @@ final class FaultGenerator {
   }
 
   private Fault partition(SimPlan plan) {
-    Set<Integer> group = new HashSet<>();
-    for (int node = 0; node < plan.nodes(); node++) {
-      if (random.nextBoolean()) {
-        group.add(node);
-      }
-    }
+    Set<Integer> group =
+        IntStream.range(0, plan.nodes())
+            .filter(_ -> random.nextBoolean())
+            .boxed()
+            .collect(Collectors.toSet());
     return new Fault.Partition(group, random.nextInt(3) == 0, start(plan), 0);
   }
 
@@ -156,14 +137,16 @@ final class FaultGenerator {
     return random.nextInt(plan.nodes());
   }
 
-  private long start(SimPlan plan) {
-    return 100L + random.nextInt((int) Math.max(1, plan.healAtMillis() - 200));
+  private int side(SimPlan plan) {
+    return random.nextInt(plan.sides().size());
   }
 
-  private void repeat(int timesMax, Runnable draw) {
-    int times = 1 + random.nextInt(timesMax);
-    for (int i = 0; i < times; i++) {
-      draw.run();
-    }
+  private RpcFault rpcFault() {
+    RpcFault[] all = RpcFault.values();
+    return all[random.nextInt(all.length)];
+  }
+
+  private long start(SimPlan plan) {
+    return 100L + random.nextInt((int) Math.max(1, plan.healAtMillis() - 200));
   }
 }

@@ -1,14 +1,22 @@
 package dev.mallard.testnet.sim.plan;
 
 import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.stake.FaultModel;
+import dev.mallard.stake.Stake;
+import dev.mallard.stake.StakeTable;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** A plan that is being changed. */
+/** A plan that is being changed; what depends on a removed replica or chain goes with it. */
 public final class PlanBuilder {
+  private static final BigInteger THREE = BigInteger.valueOf(3);
+
   public long seed;
   public final List<SimPlan.Side> sides;
   public final C3bParameters c3b;
@@ -51,5 +59,104 @@ public final class PlanBuilder {
         byzantine,
         healAtMillis,
         wire);
+  }
+
+  void removeNode(int gone) {
+    SimPlan plan = plan();
+    List<Stake> stakes = new ArrayList<>(plan.table(plan.sideOf(gone)).stakes());
+    stakes.remove(plan.indexOf(gone));
+    setStakes(plan.sideOf(gone), stakes);
+    renumber(without(gone, 1), Optional::of);
+  }
+
+  void removeSide(int gone) {
+    int first = plan().nodeOf(gone, 0);
+    int size = sides.remove(gone).table().size();
+    renumber(without(first, size), without(gone, 1));
+    int nodes = plan().nodes();
+    faults.removeIf(fault -> fault instanceof Fault.Partition cut && cut.group().size() == nodes);
+  }
+
+  /** Every replica that has stake has one unit. */
+  void equalStakes(int side) {
+    List<Stake> stakes = sides.get(side).table().stakes();
+    setStakes(side, stakes.stream().map(stake -> stake.isZero() ? stake : Stake.of(1)).toList());
+  }
+
+  /** Heals earlier; faults that would begin later go, others end by then. */
+  void healAt(long millis) {
+    healAtMillis = millis;
+    faults.removeIf(fault -> fault.from() >= millis);
+    faults.replaceAll(
+        fault -> fault.to() == Fault.FOR_EVER ? fault : fault.until(Math.min(fault.to(), millis)));
+  }
+
+  private void setStakes(int side, List<Stake> stakes) {
+    if (!stakes.stream().allMatch(Stake::isZero)) {
+      StakeTable before = sides.get(side).table();
+      StakeTable table =
+          SimPlan.newTable(before.rsm().value(), stakes, total -> rescaled(before, total));
+      sides.set(side, new SimPlan.Side(table, sides.get(side).chain()));
+    }
+  }
+
+  /** The same kind of model for another total; a model of its own is kept as far as it is sound. */
+  static FaultModel rescaled(StakeTable table, Stake total) {
+    FaultModel before = table.faultModel();
+    if (before.equals(FaultModel.bft(table.total()))) {
+      return FaultModel.bft(total);
+    }
+    if (before.equals(FaultModel.cft(table.total()))) {
+      return FaultModel.cft(total);
+    }
+    BigInteger most = total.units().subtract(BigInteger.ONE);
+    BigInteger r = before.r().units().min(most.divide(THREE));
+    BigInteger u = before.u().units().min(most.subtract(r).shiftRight(1));
+    return new FaultModel(new Stake(u), new Stake(r));
+  }
+
+  /** Maps an old node or side number to its new one; empty if it was removed. */
+  private interface Numbering {
+    Optional<Integer> of(int number);
+
+    default Set<Integer> of(Set<Integer> numbers) {
+      return numbers.stream().flatMap(number -> of(number).stream()).collect(Collectors.toSet());
+    }
+  }
+
+  private static Numbering without(int first, int count) {
+    return number -> {
+      if (number < first) {
+        return Optional.of(number);
+      }
+      return number < first + count ? Optional.empty() : Optional.of(number - count);
+    };
+  }
+
+  private void renumber(Numbering nodes, Numbering chains) {
+    List<Fault> kept =
+        faults.stream().flatMap(fault -> renumbered(fault, nodes, chains).stream()).toList();
+    faults.clear();
+    faults.addAll(kept);
+    Map<Integer, Set<Misbehaviour>> before = new TreeMap<>(byzantine);
+    byzantine.clear();
+    before.forEach((node, acts) -> nodes.of(node).ifPresent(now -> byzantine.put(now, acts)));
+  }
+
+  private static Optional<Fault> renumbered(Fault fault, Numbering nodes, Numbering chains) {
+    return switch (fault) {
+      case Fault.Partition cut ->
+          Optional.of(nodes.of(cut.group()))
+              .filter(group -> !group.isEmpty())
+              .map(group -> Altered.of(fault, "group", group));
+      case Fault.ChainHalt halt ->
+          chains.of(halt.side()).map(side -> Altered.of(fault, "side", side));
+      case Fault.TablesEnd end ->
+          chains.of(end.side()).map(side -> Altered.of(fault, "side", side));
+      case Fault.NewEpoch(int side, int places, Set<Integer> away, long from, long to) ->
+          chains.of(side).map(now -> new Fault.NewEpoch(now, places, nodes.of(away), from, to));
+      default ->
+          nodes.of(fault.nodes().iterator().next()).map(node -> Altered.of(fault, "node", node));
+    };
   }
 }

@@ -1,25 +1,26 @@
 package dev.mallard.testnet.sim.plan;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.mallard.c3b.base.C3bParameters;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.Stake;
-import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.chain.ChainProfile;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.StdConverter;
 
 /**
  * A plan as JSON, for a file that keeps a failing case: what {@link SimPlan} holds, in its words.
@@ -34,6 +35,8 @@ public final class PlanFile {
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .changeDefaultVisibility(
               visibility -> visibility.withIsGetterVisibility(JsonAutoDetect.Visibility.NONE))
+          .changeDefaultNullHandling(nulls -> nulls.withContentNulls(Nulls.FAIL))
+          .addMixIn(SimPlan.class, PlanFields.class)
           .addMixIn(Fault.class, ByName.class)
           .build();
 
@@ -47,45 +50,49 @@ public final class PlanFile {
   @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "fault")
   private interface ByName {}
 
-  private record Chain(List<BigInteger> stakes, BigInteger u, BigInteger r, ChainProfile blocks) {}
+  private record Chain(List<BigInteger> stakes, BigInteger u, BigInteger r, ChainProfile blocks) {
+    SimPlan.Side side(long rsm) {
+      FaultModel model = new FaultModel(new Stake(u), new Stake(r));
+      List<Stake> units = stakes.stream().map(Stake::new).toList();
+      return new SimPlan.Side(SimPlan.newTable(rsm, units, _ -> model), blocks);
+    }
+  }
 
-  private record Content(
-      long seed,
-      List<Chain> chains,
-      C3bParameters c3b,
-      int takeoverBlocks,
-      int retentionBundles,
-      NetPlan net,
-      MachinePlan machine,
-      TrafficPlan traffic,
-      List<Fault> faults,
-      Map<Integer, Set<Misbehaviour>> liars,
-      long healAtMillis,
-      WirePlan wire) {}
+  /** Where the file differs from {@link SimPlan}. */
+  private interface PlanFields {
+    @JsonProperty("chains")
+    @JsonSerialize(contentConverter = ToChain.class)
+    @JsonDeserialize(converter = ToSides.class)
+    List<SimPlan.Side> sides();
+
+    @JsonProperty("liars")
+    Map<Integer, Set<Misbehaviour>> byzantine();
+  }
+
+  private static final class ToChain extends StdConverter<SimPlan.Side, Chain> {
+    @Override
+    public Chain convert(SimPlan.Side side) {
+      FaultModel model = side.table().faultModel();
+      List<BigInteger> stakes = side.table().stakes().stream().map(Stake::units).toList();
+      return new Chain(stakes, model.u().units(), model.r().units(), side.chain());
+    }
+  }
+
+  private static final class ToSides extends StdConverter<List<Chain>, List<SimPlan.Side>> {
+    @Override
+    public List<SimPlan.Side> convert(List<Chain> chains) {
+      return IntStream.range(0, chains.size()).mapToObj(i -> chains.get(i).side(i + 1L)).toList();
+    }
+  }
 
   private PlanFile() {}
 
   /** Writes a plan; reading the text gives the same plan. */
   public static String write(SimPlan plan) {
-    Map<Integer, Set<Misbehaviour>> liars = new TreeMap<>();
-    plan.byzantine().forEach((node, acts) -> liars.put(node, new TreeSet<>(acts)));
-    Content content =
-        new Content(
-            plan.seed(),
-            plan.sides().stream().map(PlanFile::chain).toList(),
-            plan.c3b(),
-            plan.takeoverBlocks(),
-            plan.retentionBundles(),
-            plan.net(),
-            plan.machine(),
-            plan.traffic(),
-            plan.faults(),
-            liars,
-            plan.healAtMillis(),
-            plan.wire());
+
     DefaultPrettyPrinter lines =
         new DefaultPrettyPrinter().withObjectIndenter(new Lines(1)).withArrayIndenter(new Lines(2));
-    return JSON.writer().with(lines).writeValueAsString(content) + "\n";
+    return JSON.writer().with(lines).writeValueAsString(plan) + "\n";
   }
 
   /** A new line for each of the outer things, so that a subject fits on one. */
@@ -101,15 +108,6 @@ public final class PlanFile {
     }
   }
 
-  private static Chain chain(SimPlan.Side side) {
-    StakeTable table = side.table();
-    return new Chain(
-        table.stakes().stream().map(Stake::units).toList(),
-        table.faultModel().u().units(),
-        table.faultModel().r().units(),
-        side.chain());
-  }
-
   /**
    * Reads a plan.
    *
@@ -117,31 +115,16 @@ public final class PlanFile {
    */
   public static SimPlan read(String text) throws PlanException {
     try {
-      Content content = JSON.readValue(withDefaults(text), Content.class);
-      SimPlan plan =
-          new SimPlan(
-              content.seed(),
-              IntStream.range(0, content.chains().size())
-                  .mapToObj(side -> side(side, content.chains().get(side)))
-                  .toList(),
-              content.c3b(),
-              content.takeoverBlocks(),
-              content.retentionBundles(),
-              content.net(),
-              content.machine(),
-              content.traffic(),
-              content.faults(),
-              content.liars(),
-              content.healAtMillis(),
-              content.wire());
+      SimPlan plan = JSON.readValue(withDefaults(text), SimPlan.class);
       String objection = PlanRules.objection(plan);
       if (!objection.isEmpty()) {
         throw new PlanException(objection);
       }
       return plan;
     } catch (JacksonException wrong) {
-      String where = wrong.getLocation() == null ? "" : "line " + wrong.getLocation().getLineNr();
-      throw new PlanException(where + ": " + wrong.getOriginalMessage());
+      String where =
+          wrong.getLocation() == null ? "" : "line " + wrong.getLocation().getLineNr() + ": ";
+      throw new PlanException(where + wrong.getOriginalMessage());
     } catch (IllegalArgumentException unsound) {
       throw new PlanException(String.valueOf(unsound.getMessage()));
     }
@@ -155,11 +138,5 @@ public final class PlanFile {
         : START
             .matcher(whole)
             .replaceFirst("$0\"wire\": " + JSON.writeValueAsString(WirePlan.CURRENT) + ", ");
-  }
-
-  private static SimPlan.Side side(int side, Chain chain) {
-    FaultModel model = new FaultModel(new Stake(chain.u()), new Stake(chain.r()));
-    List<Stake> stakes = chain.stakes().stream().map(Stake::new).toList();
-    return new SimPlan.Side(SimPlan.table(side + 1L, stakes, model), chain.blocks());
   }
 }

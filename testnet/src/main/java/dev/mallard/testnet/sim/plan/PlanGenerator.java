@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Draws a plan from a seed. Some runs have faults of many kinds, some of one kind only, some none:
@@ -72,25 +73,12 @@ public final class PlanGenerator {
 
   private Set<FaultKind> kinds() {
     FaultKind[] all = FaultKind.values();
-    Set<FaultKind> drawn = EnumSet.noneOf(FaultKind.class);
-    int style = random.nextInt(12);
-    if (style == 0) {
-      return drawn;
-    }
-    if (style > 9) {
-      drawn.add(FaultKind.BYZANTINE);
-      return drawn;
-    }
-    if (style < 4) {
-      drawn.add(all[random.nextInt(all.length)]);
-      return drawn;
-    }
-    for (FaultKind kind : all) {
-      if (random.nextBoolean()) {
-        drawn.add(kind);
-      }
-    }
-    return drawn;
+    return switch (random.nextInt(12)) {
+      case 0 -> Set.of();
+      case 1, 2, 3 -> Set.of(all[random.nextInt(all.length)]);
+      case 10, 11 -> Set.of(FaultKind.BYZANTINE);
+      default -> Stream.of(all).filter(_ -> random.nextBoolean()).collect(Collectors.toSet());
+    };
   }
 
   private boolean has(FaultKind kind) {
@@ -131,8 +119,7 @@ public final class PlanGenerator {
     }
     draft.faults.addAll(faults.faults(peaceful, draft.byzantine));
     if (seed % (2 * COLLECTORS_ONE_IN) == 1) { // half of the runs with collectors relay conflicts
-      draft.byzantine.replaceAll(
-          (node, acts) -> EnumSet.of(Misbehaviour.EQUIVOCATES, acts.toArray(Misbehaviour[]::new)));
+      addToByzantine(draft, Misbehaviour.EQUIVOCATES);
     }
     if (Math.floorMod(seed, EPOCHS_ONE_IN) == EPOCHS_ONE_IN - 1 && !kinds.isEmpty()) {
       addEpochs(draft);
@@ -158,13 +145,16 @@ public final class PlanGenerator {
       addTablesEnd(draft, itsOwn);
     }
     if (itsOwn.nextBoolean()) { // Byzantine replicas buy the keys of those who have left
-      draft.byzantine.replaceAll(
-          (node, acts) -> EnumSet.of(Misbehaviour.OTHER_EPOCH, acts.toArray(Misbehaviour[]::new)));
+      addToByzantine(draft, Misbehaviour.OTHER_EPOCH);
     }
     if (itsOwn.nextBoolean()) {
       draft.faults.replaceAll(
-          fault -> fault instanceof Fault.NewEpoch ? PlanCuts.until(fault, fault.from()) : fault);
+          fault -> fault instanceof Fault.NewEpoch ? fault.until(fault.from()) : fault);
     }
+  }
+
+  private static void addToByzantine(PlanBuilder draft, Misbehaviour act) {
+    draft.byzantine.replaceAll((_, acts) -> EnumSet.of(act, acts.toArray(Misbehaviour[]::new)));
   }
 
   /** Whether an entry of its Outbox has room for its stakes. */
@@ -197,9 +187,10 @@ public final class PlanGenerator {
       return Set.of();
     }
     int thirds = plan.seed() / EPOCHS_ONE_IN % 4 == 0 ? 2 : 1;
-    Set<Integer> away = new TreeSet<>();
-    plan.nodesOf(side).filter(node -> random.nextInt(3) < thirds).forEach(away::add);
-    return away;
+    return plan.nodesOf(side)
+        .filter(_ -> random.nextInt(3) < thirds)
+        .boxed()
+        .collect(Collectors.toSet());
   }
 
   // --- who ---
@@ -217,10 +208,7 @@ public final class PlanGenerator {
   private StakeTable table(long rsm, int replicasMax) {
     int size = 1 + random.nextInt(replicasMax);
     int another = 1 + random.nextInt(replicasMax);
-    List<Stake> stakes = stakes(Math.max(size, another));
-    Stake total =
-        new Stake(stakes.stream().map(Stake::units).reduce(BigInteger.ZERO, BigInteger::add));
-    return SimPlan.table(rsm, stakes, model(total));
+    return SimPlan.newTable(rsm, stakes(Math.max(size, another)), this::model);
   }
 
   /** Crash faults only, the common Byzantine one, or any u and r that the stake allows. */
@@ -254,7 +242,7 @@ public final class PlanGenerator {
             case 3 -> i == 0 ? 97 : 1;
             default -> i > 0 && random.nextInt(3) == 0 ? 0 : 10;
           };
-      stakes.add(new Stake(unit.multiply(BigInteger.valueOf(Math.max(share, i == 0 ? 1 : share)))));
+      stakes.add(new Stake(unit.multiply(BigInteger.valueOf(share))));
     }
     return stakes;
   }

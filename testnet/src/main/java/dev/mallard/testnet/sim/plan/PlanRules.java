@@ -4,6 +4,7 @@ import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.StakeTable;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -42,31 +43,18 @@ public final class PlanRules {
   /** Why too much stake is Byzantine or gone in one epoch of a side; empty if not. */
   private static String stakes(SimPlan plan, int side, StakeTable table) {
     FaultModel model = table.faultModel();
-    String name = plan.sideName(side);
-    BigInteger byzantineStake =
-        stake(plan, table, plan.nodesOf(side).filter(plan.byzantine()::containsKey));
-    if (byzantineStake.compareTo(model.r().units()) > 0) {
-      return "Byzantine replicas of side "
-          + name
-          + " have stake "
-          + byzantineStake
-          + ", at most r = "
-          + model.r();
+    String who = "Byzantine replicas of side " + plan.sideName(side);
+    IntPredicate isByzantine = plan.byzantine()::containsKey;
+    BigInteger byzantine = stake(plan, table, plan.nodesOf(side).filter(isByzantine));
+    if (byzantine.compareTo(model.r().units()) > 0) {
+      return who + " have stake " + byzantine + ", at most r = " + model.r();
     }
     BigInteger failing =
-        stake(
-            plan,
-            table,
-            plan.nodesOf(side)
-                .filter(node -> plan.byzantine().containsKey(node) || plan.isLostForEver(node)));
+        stake(plan, table, plan.nodesOf(side).filter(isByzantine.or(plan::isLostForEver)));
+    who += " and replicas that never come back";
     return failing.compareTo(model.u().units()) <= 0
         ? ""
-        : "Byzantine replicas of side "
-            + name
-            + " and replicas that never come back have stake "
-            + failing
-            + ", at most u = "
-            + model.u();
+        : who + " have stake " + failing + ", at most u = " + model.u();
   }
 
   /** What no run could be made of; empty if there is nothing. */
@@ -103,7 +91,7 @@ public final class PlanRules {
         .orElse("");
   }
 
-  private static BigInteger stake(SimPlan plan, StakeTable table, IntStream nodes) {
+  static BigInteger stake(SimPlan plan, StakeTable table, IntStream nodes) {
     return nodes
         .flatMap(node -> table.indexOf(plan.replicaOf(node)).stream())
         .mapToObj(place -> table.stakeOf(place).units())

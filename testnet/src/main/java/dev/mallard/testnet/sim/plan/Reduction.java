@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Consumer;
 
 /**
  * Ways to make a plan smaller, the boldest first. Each proposes plans; none looks whether they
@@ -22,7 +20,7 @@ public enum Reduction {
         for (int from = 0; from < count; from += size) {
           int first = from;
           int last = Math.min(count, from + size);
-          smaller.add(with(plan, draft -> draft.faults.subList(first, last).clear()));
+          smaller.add(plan.with(draft -> draft.faults.subList(first, last).clear()));
         }
       }
       return smaller;
@@ -33,9 +31,9 @@ public enum Reduction {
     @Override
     public List<SimPlan> of(SimPlan plan) {
       List<SimPlan> smaller = new ArrayList<>();
-      smaller.add(with(plan, draft -> draft.byzantine.clear()));
-      for (int node : new TreeSet<>(plan.byzantine().keySet())) {
-        smaller.add(with(plan, draft -> draft.byzantine.remove(node)));
+      smaller.add(plan.with(draft -> draft.byzantine.clear()));
+      for (int node : plan.byzantine().keySet()) {
+        smaller.add(plan.with(draft -> draft.byzantine.remove(node)));
       }
       return smaller;
     }
@@ -49,21 +47,20 @@ public enum Reduction {
         halved(plan, side, smaller);
       }
       for (int node = plan.nodes() - 1; node >= 0; node--) {
-        if (plan.sides().get(plan.sideOf(node)).table().size() > 1) {
+        if (plan.table(plan.sideOf(node)).size() > 1) {
           int gone = node;
-          smaller.add(with(plan, draft -> PlanCuts.removeNode(draft, plan, gone)));
+          smaller.add(plan.with(draft -> draft.removeNode(gone)));
         }
       }
       return smaller;
     }
 
     private void halved(SimPlan plan, int side, List<SimPlan> smaller) {
-      int size = plan.sides().get(side).table().size();
+      int size = plan.table(side).size();
       SimPlan cut = plan;
       for (int i = size - 1; i >= (size + 1) / 2; i--) {
-        SimPlan before = cut;
         int gone = cut.nodeOf(side, i);
-        cut = with(before, draft -> PlanCuts.removeNode(draft, before, gone));
+        cut = cut.with(draft -> draft.removeNode(gone));
       }
       smaller.add(cut);
     }
@@ -76,12 +73,12 @@ public enum Reduction {
       List<SimPlan> smaller = new ArrayList<>();
       for (int transfers : new int[] {0, 1, now.transfers() / 2, now.transfers() - 1}) {
         if (transfers >= 0 && transfers < now.transfers()) {
-          smaller.add(with(plan, d -> d.traffic = Altered.of(d.traffic, "transfers", transfers)));
+          smaller.add(plan.with(d -> d.traffic = Altered.of(d.traffic, "transfers", transfers)));
         }
       }
       for (int probes : new int[] {0, 1}) {
         if (probes < now.probes()) {
-          smaller.add(with(plan, d -> d.traffic = Altered.of(d.traffic, "probes", probes)));
+          smaller.add(plan.with(d -> d.traffic = Altered.of(d.traffic, "probes", probes)));
         }
       }
       return smaller;
@@ -92,12 +89,12 @@ public enum Reduction {
     @Override
     public List<SimPlan> of(SimPlan plan) {
       List<SimPlan> smaller = new ArrayList<>();
-      for (int node : new TreeSet<>(plan.byzantine().keySet())) {
-        Set<Misbehaviour> acts = EnumSet.copyOf(plan.byzantine().getOrDefault(node, Set.of()));
+      for (int node : plan.byzantine().keySet()) {
+        Set<Misbehaviour> acts = plan.byzantine().getOrDefault(node, Set.of());
         for (Misbehaviour act : acts.size() < 2 ? Set.<Misbehaviour>of() : acts) {
           Set<Misbehaviour> fewer = EnumSet.copyOf(acts);
           fewer.remove(act);
-          smaller.add(with(plan, draft -> draft.byzantine.put(node, fewer)));
+          smaller.add(plan.with(draft -> draft.byzantine.put(node, fewer)));
         }
       }
       return smaller;
@@ -108,27 +105,24 @@ public enum Reduction {
     @Override
     public List<SimPlan> of(SimPlan plan) {
       int delay = Math.min(plan.net().delayMillis(), 1);
+      MachinePlan slowDiskOnly =
+          new MachinePlan(0, 0, plan.machine().fsyncMillis(), 0, plan.machine().journalCommits());
       return List.of(
-          with(plan, d -> d.net = new NetPlan(1, 0, 0, 0, false)),
-          with(plan, d -> d.net = Altered.of(d.net, "lossPermille", 0)),
-          with(plan, d -> d.net = Altered.of(d.net, "duplicatePermille", 0)),
-          with(plan, d -> d.net = Altered.of(d.net, "isReordering", false)),
-          with(plan, d -> d.net = Altered.of(d.net, "jitterMillis", 0)),
-          with(plan, d -> d.net = Altered.of(d.net, "delayMillis", delay)),
-          with(plan, d -> d.machine = new MachinePlan(0, 0, 0, 0, MachinePlan.JOURNAL_COMMITS_MAX)),
-          with(
-              plan,
-              d ->
-                  d.machine =
-                      new MachinePlan(
-                          0, 0, plan.machine().fsyncMillis(), 0, plan.machine().journalCommits())),
-          with(plan, d -> d.wire = Altered.of(d.wire, "releasedEvery", 0)),
-          with(plan, d -> d.sides.replaceAll(Reduction::calm)),
-          with(plan, d -> d.sides.set(0, calm(d.sides.get(0)))),
-          with(plan, d -> d.sides.set(1, calm(d.sides.get(1)))),
-          with(plan, d -> d.traffic = Altered.of(d.traffic, "paddingBytesMax", 0)),
-          with(plan, d -> d.traffic = Altered.of(d.traffic, "failPermille", 0)),
-          with(plan, d -> d.traffic = Altered.of(d.traffic, "deadlinePermille", 0)));
+          plan.with(d -> d.net = new NetPlan(1, 0, 0, 0, false)),
+          plan.with(d -> d.net = Altered.of(d.net, "lossPermille", 0)),
+          plan.with(d -> d.net = Altered.of(d.net, "duplicatePermille", 0)),
+          plan.with(d -> d.net = Altered.of(d.net, "isReordering", false)),
+          plan.with(d -> d.net = Altered.of(d.net, "jitterMillis", 0)),
+          plan.with(d -> d.net = Altered.of(d.net, "delayMillis", delay)),
+          plan.with(d -> d.machine = new MachinePlan(0, 0, 0, 0, MachinePlan.JOURNAL_COMMITS_MAX)),
+          plan.with(d -> d.machine = slowDiskOnly),
+          plan.with(d -> d.wire = Altered.of(d.wire, "releasedEvery", 0)),
+          plan.with(d -> d.sides.replaceAll(Reduction::calm)),
+          plan.with(d -> d.sides.set(0, calm(d.sides.get(0)))),
+          plan.with(d -> d.sides.set(1, calm(d.sides.get(1)))),
+          plan.with(d -> d.traffic = Altered.of(d.traffic, "paddingBytesMax", 0)),
+          plan.with(d -> d.traffic = Altered.of(d.traffic, "failPermille", 0)),
+          plan.with(d -> d.traffic = Altered.of(d.traffic, "deadlinePermille", 0)));
     }
   },
   /** Shorter faults, and an earlier end of them all. */
@@ -140,7 +134,7 @@ public enum Reduction {
       long last = plan.faults().stream().mapToLong(Fault::from).max().orElse(0);
       for (long earlier : new long[] {HEAL_MILLIS_MIN, last + 1, (last + heal) / 2, heal / 2}) {
         if (earlier < heal && earlier >= HEAL_MILLIS_MIN) {
-          smaller.add(with(plan, draft -> PlanCuts.healAt(draft, earlier)));
+          smaller.add(plan.with(draft -> draft.healAt(earlier)));
         }
       }
       for (int i = 0; i < plan.faults().size(); i++) {
@@ -149,7 +143,7 @@ public enum Reduction {
         long length = Math.min(fault.to(), heal) - fault.from();
         if (fault.to() != Fault.FOR_EVER && length >= FAULT_MILLIS_MIN) {
           long to = fault.from() + length / 2;
-          smaller.add(with(plan, draft -> draft.faults.set(at, PlanCuts.until(fault, to))));
+          smaller.add(plan.with(draft -> draft.faults.set(at, fault.until(to))));
         }
       }
       return smaller;
@@ -160,8 +154,7 @@ public enum Reduction {
     @Override
     public List<SimPlan> of(SimPlan plan) {
       return List.of(
-          with(plan, draft -> PlanCuts.equalStakes(draft, plan, 0)),
-          with(plan, draft -> PlanCuts.equalStakes(draft, plan, 1)));
+          plan.with(draft -> draft.equalStakes(0)), plan.with(draft -> draft.equalStakes(1)));
     }
   };
 
@@ -170,13 +163,6 @@ public enum Reduction {
 
   /** Smaller plans, none equal to the one given. */
   public abstract List<SimPlan> of(SimPlan plan);
-
-  /** A changed copy of the plan. */
-  public static SimPlan with(SimPlan plan, Consumer<PlanBuilder> change) {
-    PlanBuilder draft = new PlanBuilder(plan);
-    change.accept(draft);
-    return draft.plan();
-  }
 
   private static SimPlan.Side calm(SimPlan.Side side) {
     return new SimPlan.Side(side.table(), side.chain().calmed());

@@ -6,6 +6,7 @@ import dev.mallard.stake.StakeTable;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
@@ -35,25 +36,15 @@ public final class SideSpec {
   public static List<StakeTable> parse(String stakes, String models) {
     String[] sides = stakes.split("/", -1);
     if (sides.length < 2 || sides.length > SIDES_MAX) {
-      throw new IllegalArgumentException(
-          "--stakes '"
-              + stakes
-              + "' has "
-              + sides.length
-              + " sides, not 2 to "
-              + SIDES_MAX
-              + STAKES_REMEDY);
+      throw invalid(
+          "--stakes '%s' has %d sides, not 2 to %d%s",
+          stakes, sides.length, SIDES_MAX, STAKES_REMEDY);
     }
     String[] faults = models.split("/", -1);
     if (faults.length != 1 && faults.length != sides.length) {
-      throw new IllegalArgumentException(
-          "--models '"
-              + models
-              + "' is for "
-              + faults.length
-              + " sides, and --stakes has "
-              + sides.length
-              + MODELS_REMEDY);
+      throw invalid(
+          "--models '%s' is for %d sides, and --stakes has %d%s",
+          models, faults.length, sides.length, MODELS_REMEDY);
     }
     return IntStream.range(0, sides.length)
         .mapToObj(side -> table(side + 1L, sides[side], faults[side % faults.length]))
@@ -66,21 +57,15 @@ public final class SideSpec {
       parsed.add(new Stake(number("--stakes", item, STAKES_REMEDY)));
     }
     if (parsed.size() > REPLICAS_MAX) {
-      throw new IllegalArgumentException(
-          "--stakes: "
-              + parsed.size()
-              + " replicas on one side; at most "
-              + REPLICAS_MAX
-              + " are simulated whole; --scale goes further");
+      throw invalid(
+          "--stakes: %d replicas on one side; at most %d are simulated whole; --scale goes further",
+          parsed.size(), REPLICAS_MAX);
     }
     BigInteger sum = parsed.stream().map(Stake::units).reduce(BigInteger.ZERO, BigInteger::add);
     if (sum.signum() == 0 || sum.bitLength() > 255) {
-      throw new IllegalArgumentException(
-          "--stakes '" + stakes + "': the total must be above zero and below 2^255");
+      throw invalid("--stakes '%s': the total must be above zero and below 2^255", stakes);
     }
-    Stake total = new Stake(sum);
-    FaultModel faults = checkedModel(stakes, model, total);
-    return SimPlan.table(rsm, parsed, faults);
+    return SimPlan.newTable(rsm, parsed, total -> checkedModel(stakes, model, total));
   }
 
   private static FaultModel checkedModel(String stakes, String model, Stake total) {
@@ -121,5 +106,10 @@ public final class SideSpec {
       throw new IllegalArgumentException(option + ": '" + text + "' is no number" + remedy);
     }
     return new BigInteger(text.trim());
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // its annotation is no dependency of ours
+  private static IllegalArgumentException invalid(String format, Object... values) {
+    return new IllegalArgumentException(String.format(Locale.ROOT, format, values));
   }
 }

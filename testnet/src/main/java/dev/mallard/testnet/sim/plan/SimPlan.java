@@ -1,7 +1,6 @@
 package dev.mallard.testnet.sim.plan;
 
 import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.certify.BridgeKey;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.ReplicaId;
@@ -9,6 +8,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
+import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.testnet.sim.chain.ChainProfile;
 import dev.mallard.wire.WireFormat;
 import java.util.ArrayList;
@@ -18,6 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -41,28 +44,53 @@ public record SimPlan(
     Map<Integer, Set<Misbehaviour>> byzantine,
     long healAtMillis,
     WirePlan wire) {
+  private static final int QUEUE_MIN = 256;
+  private static final int QUEUE_PER_NODE = 32;
 
   /** One RSM: who validates, and how its chain behaves. */
   public record Side(StakeTable table, ChainProfile chain) {}
 
-  /** A stake table with the simulator's keys. */
-  public static StakeTable table(long rsm, List<Stake> stakes, FaultModel model) {
+  /**
+   * A validator set with the simulator's keys.
+   *
+   * @param model gives the fault model for the total stake
+   */
+  public static StakeTable newTable(
+      long rsm, List<Stake> stakes, Function<Stake, FaultModel> model) {
     SimSignatures scheme = new SimSignatures();
-    List<Validator> validators =
-        IntStream.range(0, stakes.size())
-            .mapToObj(i ->
-                new Validator(
-                    i,
-                    BridgeKey.of(scheme, SimSignatures.privateKey(rsm, i)).address(),
-                    stakes.get(i)))
-            .toList();
-    return new StakeTable(new RsmId(rsm), Epoch.FIRST, validators, model);
+    List<Validator> validators = new ArrayList<>();
+    for (int i = 0; i < stakes.size(); i++) {
+      validators.add(
+          new Validator(i, scheme.addressOf(SimSignatures.privateKey(rsm, i)), stakes.get(i)));
+    }
+    Stake total = stakes.stream().reduce(Stake.ZERO, Stake::plus);
+    return new StakeTable(new RsmId(rsm), Epoch.FIRST, validators, model.apply(total));
   }
 
   public SimPlan {
     sides = List.copyOf(sides);
     faults = List.copyOf(faults);
-    byzantine = Map.copyOf(byzantine);
+    Map<Integer, Set<Misbehaviour>> sorted = new TreeMap<>();
+    byzantine.forEach(
+        (node, acts) -> sorted.put(node, Collections.unmodifiableSet(new TreeSet<>(acts))));
+    byzantine = Collections.unmodifiableMap(sorted);
+  }
+
+  /** A changed copy. */
+  public SimPlan with(Consumer<PlanBuilder> change) {
+    PlanBuilder draft = new PlanBuilder(this);
+    change.accept(draft);
+    return draft.plan();
+  }
+
+  /** A side's first validator set. */
+  public StakeTable table(int side) {
+    return sides.get(side).table();
+  }
+
+  /** How a side's chain behaves. */
+  public ChainProfile chain(int side) {
+    return sides.get(side).chain();
   }
 
   /** The wire version that two connected nodes agree on ([WIRE-1]). */
@@ -72,7 +100,7 @@ public record SimPlan(
 
   /** Whether a side's first validator set is large enough for collectors ([CERT-4]). */
   public boolean hasCollectors(int side) {
-    return sides.get(side).table().size() > wire.allToAllMax();
+    return table(side).size() > wire.allToAllMax();
   }
 
   /** Whether two nodes exchange nothing that a released node would not understand. */
@@ -82,7 +110,7 @@ public record SimPlan(
 
   /** Who validates a side, epoch by epoch; all of its replicas in the first one. */
   public List<StakeTable> tables(int side) {
-    List<StakeTable> tables = new ArrayList<>(List.of(sides.get(side).table()));
+    List<StakeTable> tables = new ArrayList<>(List.of(table(side)));
     List<Stake> stakes = new ArrayList<>(tables.getFirst().stakes());
     faults.stream()
         .filter(fault -> fault instanceof Fault.NewEpoch next && next.side() == side)
@@ -97,7 +125,7 @@ public record SimPlan(
 
   /** Nobody is left out if that would leave no stake. */
   private StakeTable without(Set<Integer> away, int side, List<Stake> stakes, Epoch epoch) {
-    StakeTable all = sides.get(side).table();
+    StakeTable all = table(side);
     List<Validator> validators = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       if (!away.contains(nodeOf(side, i))) {
@@ -108,8 +136,7 @@ public record SimPlan(
     if (total.isZero()) {
       return without(Set.of(), side, stakes, epoch);
     }
-    FaultModel model =
-        away.isEmpty() ? all.faultModel() : PlanCuts.model(all.faultModel(), all.total(), total);
+    FaultModel model = away.isEmpty() ? all.faultModel() : PlanBuilder.rescaled(all, total);
     return new StakeTable(all.rsm(), epoch, validators, model);
   }
 
@@ -126,8 +153,8 @@ public record SimPlan(
   /** Which side a node belongs to. */
   public int sideOf(int node) {
     int side = 0;
-    for (int left = node; left >= sides.get(side).table().size(); side++) {
-      left -= sides.get(side).table().size();
+    for (int left = node; left >= table(side).size(); side++) {
+      left -= table(side).size();
     }
     return side;
   }
@@ -139,14 +166,14 @@ public record SimPlan(
 
   /** Who a node is. */
   public ReplicaId replicaOf(int node) {
-    return sides.get(sideOf(node)).table().replica(indexOf(node));
+    return table(sideOf(node)).replica(indexOf(node));
   }
 
   /** The node of a replica. */
   public int nodeOf(int side, int index) {
     int node = index;
     for (int before = 0; before < side; before++) {
-      node += sides.get(before).table().size();
+      node += table(before).size();
     }
     return node;
   }
@@ -156,7 +183,7 @@ public record SimPlan(
     PlanBuilder draft = new PlanBuilder(this);
     for (int side = sides.size() - 1; side >= 0; side--) {
       if (side != one && side != other) {
-        PlanCuts.removeSide(draft, side);
+        draft.removeSide(side);
       }
     }
     return draft.plan();
@@ -175,6 +202,18 @@ public record SimPlan(
   }
 
   /**
+   * Work that may wait on a loop or for workers: less than in a real node, so that runs get there.
+   */
+  public int queueMax() {
+    return Math.max(QUEUE_MIN, QUEUE_PER_NODE * nodes());
+  }
+
+  /** A node's limits but for the commits that may wait for the disk. */
+  public StoreLimits storeLimits() {
+    return Altered.of(StoreLimits.defaults(), "journalQueueCommitsMax", machine.journalCommits());
+  }
+
+  /**
    * Whether nothing at all goes wrong: no fault, no Byzantine replica, and all that is sent is
    * taken.
    */
@@ -189,7 +228,7 @@ public record SimPlan(
 
   /** Whether a side's chain keeps its blocks and its pool does what it should. */
   public boolean isCalm(int side) {
-    ChainProfile chain = sides.get(side).chain();
+    ChainProfile chain = chain(side);
     return chain.equals(chain.calmed());
   }
 
@@ -201,8 +240,8 @@ public record SimPlan(
   public boolean isTakeoverTimeoutSafe(int side) {
     long broadcast = (long) net.delayMillis() + net.jitterMillis() + machine.workMillis();
     long disk = 2L * machine.fsyncMillis();
-    long submission = 2L * (machine.rpcMillis() + sides.get(side).chain().blockMillis());
-    return (long) takeoverBlocks * sides.get(side).chain().blockMillis()
+    long submission = 2L * (machine.rpcMillis() + chain(side).blockMillis());
+    return (long) takeoverBlocks * chain(side).blockMillis()
         > broadcast + disk + submission + 5L * machine.lagMillis();
   }
 
@@ -210,17 +249,10 @@ public record SimPlan(
   public String describe() {
     StringBuilder text = new StringBuilder();
     for (int side = 0; side < sides.size(); side++) {
-      StakeTable table = sides.get(side).table();
-      text.append(sideName(side))
-          .append(": ")
-          .append(table.stakes().stream().map(Object::toString).toList())
-          .append(" u=")
-          .append(table.faultModel().u())
-          .append(" r=")
-          .append(table.faultModel().r())
-          .append(' ')
-          .append(sides.get(side).chain())
-          .append('\n');
+      StakeTable table = table(side);
+      FaultModel model = table.faultModel();
+      text.append(sideName(side) + ": " + table.stakes());
+      text.append(" u=" + model.u() + " r=" + model.r() + " " + chain(side) + "\n");
     }
     text.append(net).append('\n').append(machine).append('\n').append(traffic).append('\n');
     if (!wire.equals(WirePlan.CURRENT)) {
@@ -229,9 +261,8 @@ public record SimPlan(
     faults.stream()
         .sorted(Comparator.comparingLong(Fault::from))
         .forEach(f -> text.append(f).append('\n'));
-    new TreeMap<>(byzantine)
-        .forEach((node, acts) ->
-            text.append("Byzantine ").append(nameOf(node)).append(' ').append(acts).append('\n'));
+    byzantine.forEach((node, acts) ->
+        text.append("Byzantine ").append(nameOf(node)).append(' ').append(acts).append('\n'));
     return text.append("healed at ").append(healAtMillis).append(" ms").toString();
   }
 
@@ -242,11 +273,11 @@ public record SimPlan(
 
   /** {@code a} for the chain with the number 1, {@code b} for 2. */
   public String sideName(int side) {
-    return Character.toString((char) ('a' + sides.get(side).table().rsm().value() - 1));
+    return Character.toString((char) ('a' + table(side).rsm().value() - 1));
   }
 
   /** All nodes of a side. */
   public IntStream nodesOf(int side) {
-    return IntStream.range(0, sides.get(side).table().size()).map(i -> nodeOf(side, i));
+    return IntStream.range(0, table(side).size()).map(i -> nodeOf(side, i));
   }
 }

@@ -4,6 +4,8 @@ import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import dev.mallard.testnet.sim.chain.Chance;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
@@ -24,23 +26,21 @@ public final class SimSignatures implements SignatureScheme {
 
   /** The private key of a replica, numbered from 0, of a cluster: never the same for two. */
   public static byte[] privateKey(long rsm, int replica) {
-    byte[] key = new byte[KEY_BYTES];
-    putLong(mix(rsm), key, 0);
-    long place = (long) replica << (Long.SIZE - PLACE_BITS); // as in stake tables, keys ascend
-    putLong(place | (mix(mix(rsm) + replica) >>> PLACE_BITS), key, ADDRESS_AT);
-    putLong(rsm, key, ADDRESS_AT + Long.BYTES);
-    key[KEY_BYTES - 4] = (byte) (replica >>> 24);
-    key[KEY_BYTES - 3] = (byte) (replica >>> 16);
-    key[KEY_BYTES - 2] = (byte) (replica >>> 8);
-    key[KEY_BYTES - 1] = (byte) replica;
-    return key;
+    long place = (long) replica << (Long.SIZE - PLACE_BITS); // as in validator sets, keys ascend
+    return ByteBuffer.allocate(KEY_BYTES)
+        .putLong(Chance.mix(rsm))
+        .position(ADDRESS_AT)
+        .putLong(place | (Chance.mix(Chance.mix(rsm) + replica) >>> PLACE_BITS))
+        .putLong(rsm)
+        .putInt(replica)
+        .array();
   }
 
   @Override
   public Signature sign(Hash32 digest, byte[] privateKey) {
     byte[] compact = new byte[Signature.BYTES];
     System.arraycopy(privateKey, ADDRESS_AT, compact, 0, BridgeAddress.ADDRESS_BYTES);
-    putLong(tag(digest, compact), compact, TAG_AT);
+    ByteBuffer.wrap(compact).putLong(TAG_AT, tag(digest, compact));
     return new Signature(Bytes.wrap(compact));
   }
 
@@ -52,7 +52,7 @@ public final class SimSignatures implements SignatureScheme {
         return Optional.empty();
       }
     }
-    return longAt(compact, TAG_AT) == tag(digest, compact)
+    return ByteBuffer.wrap(compact).getLong(TAG_AT) == tag(digest, compact)
         ? Optional.of(BridgeAddress.of(compact, 0))
         : Optional.empty();
   }
@@ -68,37 +68,13 @@ public final class SimSignatures implements SignatureScheme {
 
   /** Of the digest and of the address that {@code compact} begins with. */
   private static long tag(Hash32 digest, byte[] compact) {
-    byte[] words = new byte[Hash32.HASH_BYTES];
-    digest.copyTo(words, 0);
-    long tag = SECRET;
-    tag = mix(tag ^ longAt(compact, 0));
-    tag = mix(tag ^ longAt(compact, Long.BYTES));
-    tag = mix(tag ^ longAt(compact, BridgeAddress.ADDRESS_BYTES - Long.BYTES));
-    for (int at = 0; at < words.length; at += Long.BYTES) {
-      tag = mix(tag ^ longAt(words, at));
+    ByteBuffer address = ByteBuffer.wrap(compact);
+    long tag = Chance.mix(SECRET ^ address.getLong(0));
+    tag = Chance.mix(tag ^ address.getLong(Long.BYTES));
+    tag = Chance.mix(tag ^ address.getLong(BridgeAddress.ADDRESS_BYTES - Long.BYTES));
+    for (ByteBuffer words = ByteBuffer.wrap(digest.toBytes()); words.hasRemaining(); ) {
+      tag = Chance.mix(tag ^ words.getLong());
     }
     return tag;
-  }
-
-  /** SplitMix64's finalizer: every bit of the input reaches every bit of the result. */
-  private static long mix(long value) {
-    long z = value + 0x9e37_79b9_7f4a_7c15L;
-    z = (z ^ (z >>> 30)) * 0xbf58_476d_1ce4_e5b9L;
-    z = (z ^ (z >>> 27)) * 0x94d0_49bb_1331_11ebL;
-    return z ^ (z >>> 31);
-  }
-
-  private static long longAt(byte[] bytes, int at) {
-    long value = 0;
-    for (int i = at; i < at + Long.BYTES; i++) {
-      value = (value << Byte.SIZE) | (bytes[i] & 0xff);
-    }
-    return value;
-  }
-
-  private static void putLong(long value, byte[] bytes, int at) {
-    for (int i = 0; i < Long.BYTES; i++) {
-      bytes[at + i] = (byte) (value >>> (Byte.SIZE * (Long.BYTES - 1 - i)));
-    }
   }
 }

@@ -24,15 +24,7 @@ public final class RunJson {
     root.put("bundles", report.bundles());
     root.put("cpuMillis", report.cpuMillis());
     root.put("wallMillis", report.wallMillis());
-    ArrayNode failures = root.putArray("failures");
-    for (SeedRuns.Failure failure : report.failures()) {
-      failures
-          .addObject()
-          .put("seed", failure.seed())
-          .put("clause", failure.clause())
-          .put("what", failure.what())
-          .put("atMillis", failure.atMillis());
-    }
+    root.putPOJO("failures", report.failures());
     ObjectNode clauses = root.putObject("clauses");
     for (Clause clause : Clause.values()) {
       clauses.put(clause.tag(), report.coverage().of(clause));

@@ -2,7 +2,6 @@ package dev.mallard.testnet.sim.scale;
 
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.stake.FaultModel;
-import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.chain.ChainProfile;
 import dev.mallard.testnet.sim.plan.MachinePlan;
@@ -108,10 +107,8 @@ public record ScaleOptions(
   }
 
   private static SimPlan.Side side(long rsm, int size, ScaleStakes spread) {
-    List<Stake> stakes = spread.of(size);
-    Stake total = stakes.stream().reduce(Stake.ZERO, Stake::plus);
     return new SimPlan.Side(
-        SimPlan.table(rsm, stakes, FaultModel.bft(total)), ChainProfile.calm(GAP_MILLIS, 0));
+        SimPlan.newTable(rsm, spread.of(size), FaultModel::bft), ChainProfile.calm(GAP_MILLIS, 0));
   }
 
   /** Replicas in a shuffled order, each that still fits below the percentage. */

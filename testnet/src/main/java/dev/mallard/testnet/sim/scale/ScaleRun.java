@@ -24,7 +24,9 @@ public final class ScaleRun {
         for (int percent : options.silentPercents()) {
           SimPlan plan = options.plan(size, stakes, percent);
           if (percent == 0 || !plan.byzantine().isEmpty()) {
-            ScaleRow run = run(plan, stakes, percent);
+            long begun = System.nanoTime();
+            Tally tally = Simulation.watch(plan, Tally::new);
+            ScaleRow run = tally.row(stakes, percent, (System.nanoTime() - begun) / 1_000_000);
             runs.add(run);
             progress.println(
                 String.format(
@@ -41,24 +43,5 @@ public final class ScaleRun {
       }
     }
     return new ScaleReport(runs);
-  }
-
-  private static ScaleRow run(SimPlan plan, ScaleStakes stakes, int percent) {
-    long begun = System.nanoTime();
-    Tally tally = Simulation.watch(plan, Tally::new);
-    return new ScaleRow(
-        plan.nodes() / 2,
-        stakes,
-        percent,
-        plan.nodes() - plan.byzantine().size(),
-        tally.bundles(),
-        tally.crossingsMax(),
-        tally.messages(),
-        tally.bytes(),
-        tally.laterControl(),
-        tally.heldMillis(50),
-        tally.heldMillis(99),
-        tally.heldMillis(100),
-        (System.nanoTime() - begun) / 1_000_000);
   }
 }

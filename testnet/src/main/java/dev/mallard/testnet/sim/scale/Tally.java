@@ -1,6 +1,7 @@
 package dev.mallard.testnet.sim.scale;
 
 import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.trace.Trace;
 import dev.mallard.testnet.sim.world.Checker;
 import dev.mallard.testnet.sim.world.FinalizedBundles;
@@ -56,41 +57,30 @@ final class Tally implements Checker {
     return pair.bundles(isOfFirst ? 0 : 1).count() > 1;
   }
 
-  /** Messages that are no bundles, from each stream's second bundle on. */
-  long laterControl() {
-    return laterControl;
-  }
-
   @Override
-  public void onDurable(SimReplica replica, List<StoreWrite> writes) {
-    for (StoreWrite write : writes) {
-      if (write instanceof StoreWrite.Inbound inbound) {
-        heldAt.get(1 - replica.side()).put(inbound.bundle().sequence(), pair.time().now());
-      }
+  public void onDurable(SimReplica replica, StoreWrite write) {
+    if (write instanceof StoreWrite.Inbound inbound) {
+      heldAt.get(1 - replica.side()).put(inbound.bundle().sequence(), pair.time().now());
     }
   }
 
-  /** Of both streams. */
-  long bundles() {
-    return pair.bundles(0).count() + pair.bundles(1).count();
-  }
-
-  /** The most often that one bundle crossed. */
-  int crossingsMax() {
-    return crossings.stream()
-        .flatMap(ofStream -> ofStream.values().stream())
-        .mapToInt(Integer::intValue)
-        .max()
-        .orElse(0);
-  }
-
-  Map<String, Long> messages() {
-    return byKind(Sum::messages);
-  }
-
-  /** All but bundles' entries. */
-  Map<String, Long> bytes() {
-    return byKind(Sum::bytes);
+  /** The figures of both streams at the end of the run. */
+  ScaleRow row(ScaleStakes stakes, int silentPercent, long runMillis) {
+    SimPlan plan = pair.plan();
+    return new ScaleRow(
+        plan.nodes() / 2,
+        stakes,
+        silentPercent,
+        plan.nodes() - plan.byzantine().size(),
+        pair.bundles(0).count() + pair.bundles(1).count(),
+        crossings.stream().flatMap(ofStream -> ofStream.values().stream()).reduce(0, Math::max),
+        byKind(Sum::messages),
+        byKind(Sum::bytes),
+        laterControl,
+        heldMillis(50),
+        heldMillis(99),
+        heldMillis(100),
+        runMillis);
   }
 
   private Map<String, Long> byKind(ToLongFunction<Sum> figure) {
@@ -100,7 +90,7 @@ final class Tally implements Checker {
   }
 
   /** From final to held by the last honest replica, of the bundle at this share of all. */
-  long heldMillis(int percent) {
+  private long heldMillis(int percent) {
     long[] sorted =
         LongStream.concat(heldMillis(pair.bundles(0), 0), heldMillis(pair.bundles(1), 1))
             .sorted()

@@ -2,19 +2,11 @@ package dev.mallard.testnet.sim.spec;
 
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 /** How often each clause was put to the test. */
 public final class Coverage {
   private final Map<Clause, long[]> counts = new EnumMap<>(Clause.class);
-
-  /** Nothing was checked yet. */
-  public Coverage() {
-    for (Clause clause : Clause.values()) {
-      counts.put(clause, new long[1]);
-    }
-  }
 
   /**
    * Checks, and counts that it was checked.
@@ -22,7 +14,7 @@ public final class Coverage {
    * @throws Violation unless {@code holds}
    */
   public void check(Clause clause, boolean holds, Supplier<String> what) {
-    cell(clause)[0]++;
+    count(clause);
     if (!holds) {
       throw new Violation(clause.tag(), what.get());
     }
@@ -46,6 +38,6 @@ public final class Coverage {
   }
 
   private long[] cell(Clause clause) {
-    return Objects.requireNonNull(counts.get(clause));
+    return counts.computeIfAbsent(clause, _ -> new long[1]);
   }
 }

@@ -73,23 +73,17 @@ public final class Trace {
   /** What a Byzantine replica did with a message. */
   public enum Tampering {
     /** Nothing: it is what the protocol says. */
-    NONE("true"),
+    NONE,
     /** Sends something else; the text says what was meant, empty if its number is the same. */
-    CHANGED("changed"),
+    CHANGED,
     /** Sends it unasked. */
-    UNASKED("unasked"),
+    UNASKED,
     /** Keeps it to itself. */
-    WITHHELD("withheld");
-
-    private final String words;
-
-    Tampering(String words) {
-      this.words = words;
-    }
+    WITHHELD;
 
     /** For people. */
     public String words() {
-      return words;
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -157,15 +151,16 @@ public final class Trace {
   /** No node: the event is the world's. */
   public static final int NOBODY = -1;
 
+  /** What a Byzantine replica is about to send. */
+  private record Tampered(PeerMessage message, Tampering how, String text) {}
+
   private static final long PRIME = 0x9E3779B97F4A7C15L;
 
   private final Timeline time;
   private final SimPlan plan;
   private final boolean isTraced;
   private final List<Event> events = new ArrayList<>();
-  private @Nullable PeerMessage expected;
-  private Tampering expectedTampering = Tampering.NONE;
-  private String expectedText = "";
+  private @Nullable Tampered expected;
   private long digest = 1;
   private long count;
 
@@ -221,25 +216,13 @@ public final class Trace {
 
   /** A message goes out; {@link #onFate} says what becomes of it. */
   public void onSend(int from, int to, PeerMessage message) {
-    Kind kind = kindOf(from, to, message);
-    long sequence = sequenceOf(message);
-    digest(kind, from, to, sequence);
-    if (isTraced) {
-      boolean isTampered = message.equals(expected);
-      long now = time.now();
-      events.add(
-          new Event(
-              now,
-              kind,
-              from,
-              to,
-              sequence,
-              isTampered ? expectedText : "",
-              Fate.ARRIVES,
-              isTampered ? expectedTampering : Tampering.NONE,
-              now));
-      expected = null;
+    digest(kindOf(from, to, message), from, to, sequenceOf(message));
+    if (expected != null && expected.message().equals(message)) {
+      add(from, to, message, expected.text(), Fate.ARRIVES, expected.how());
+    } else if (isTraced) {
+      add(from, to, message, "", Fate.ARRIVES, Tampering.NONE);
     }
+    expected = null;
   }
 
   /** What becomes of a message: told right after it was sent, or when it does not arrive. */
@@ -249,10 +232,7 @@ public final class Trace {
     }
     Event last = events.getLast();
     if (fate == Fate.ENDED) {
-      Kind kind = kindOf(from, to, message);
-      long now = time.now();
-      events.add(
-          new Event(now, kind, from, to, sequenceOf(message), "", fate, Tampering.NONE, until));
+      add(from, to, message, "", fate, Tampering.NONE);
     } else if (fate == Fate.DUPLICATE) {
       events.add(last.with(fate, until));
     } else {
@@ -269,28 +249,24 @@ public final class Trace {
       return;
     }
     if (said == null) {
-      Kind kind = kindOf(from, to, meant);
-      long now = time.now();
-      events.add(
-          new Event(
-              now, kind, from, to, sequenceOf(meant), "", Fate.WITHHELD, Tampering.WITHHELD, now));
+      add(from, to, meant, "", Fate.WITHHELD, Tampering.WITHHELD);
       return;
     }
-    boolean isSameNumber = sequenceOf(meant) == sequenceOf(said);
-    expect(said, Tampering.CHANGED, isSameNumber ? "" : "instead of " + sequenceOf(meant));
+    String text = sequenceOf(meant) == sequenceOf(said) ? "" : "instead of " + sequenceOf(meant);
+    expected = new Tampered(said, Tampering.CHANGED, text);
   }
 
   /** A Byzantine replica is about to say something that nothing asks for. */
   public void onMischief(PeerMessage said) {
     if (isTraced) {
-      expect(said, Tampering.UNASKED, "");
+      expected = new Tampered(said, Tampering.UNASKED, "");
     }
   }
 
-  private void expect(PeerMessage said, Tampering kind, String text) {
-    expected = said;
-    expectedTampering = kind;
-    expectedText = text;
+  private void add(int from, int to, PeerMessage message, String text, Fate fate, Tampering how) {
+    long now = time.now();
+    Kind kind = kindOf(from, to, message);
+    events.add(new Event(now, kind, from, to, sequenceOf(message), text, fate, how, now));
   }
 
   // --- digest ---
@@ -337,14 +313,7 @@ public final class Trace {
       case PeerMessage.QuackMessage m -> m.proof().quacked();
       case PeerMessage.FetchMessage m -> m.from();
       case PeerMessage.RenewMessage m -> m.sequence();
-      case PeerMessage.AskMessage m -> 0;
-      case PeerMessage.FactMessage m -> 0;
-      case PeerMessage.Hello m -> 0;
-      case PeerMessage.ForeignHello m -> 0;
-      case PeerMessage.ContactsMessage m -> 0;
-      case PeerMessage.VersionOffer m -> 0;
-      case PeerMessage.ConnectorMessage m -> 0;
-      case PeerMessage.Ping m -> 0;
+      default -> 0;
     };
   }
 

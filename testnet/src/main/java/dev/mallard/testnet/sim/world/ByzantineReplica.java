@@ -9,11 +9,11 @@ import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.sim.forward.ForwardingSubmitter;
 import dev.mallard.testnet.sim.forward.ForwardingTransport;
+import dev.mallard.testnet.sim.forward.StubSubmitter;
 import dev.mallard.testnet.sim.plan.Misbehaviour;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -54,7 +54,7 @@ final class ByzantineReplica {
   ByzantineReplica(Pair pair, SimReplica self, Set<Misbehaviour> acts) {
     this.pair = pair;
     this.self = self;
-    this.acts = EnumSet.copyOf(acts);
+    this.acts = acts;
     this.random = new Random(pair.plan().seed() * 31 + self.node());
     this.forgery = new Forgery(pair, self, random);
   }
@@ -276,7 +276,7 @@ final class ByzantineReplica {
   private void flood() {
     repeat(FLOOD_MESSAGES, anybody(), heard.get(random.nextInt(heard.size())));
     if (random.nextInt(ATTESTING_ONE_IN) == 0) {
-      int peer = local();
+      int peer = anyNodeOf(self.side());
       for (int i = 0; i < FLOOD_ATTESTATIONS; i++) {
         say(peer, forgery.attestationFarAhead());
       }
@@ -286,7 +286,7 @@ final class ByzantineReplica {
         && pair.plan().nodes() <= TORRENT_NODES_MAX) {
       torrents--;
       repeat(
-          TORRENT_QUEUES * self.queueMax(),
+          TORRENT_QUEUES * pair.world().plan.queueMax(),
           remote(),
           new PeerMessage.AnnounceMessage(self.values().outgoing(), 0, 0));
     }
@@ -312,7 +312,7 @@ final class ByzantineReplica {
 
   /** Asks one peer for far more than it is owed, now and then for more than anybody is. */
   private void fetchFlood() {
-    int victim = local();
+    int victim = anyNodeOf(self.side());
     int batch = self.values().c3b().fetchBatchBundles();
     for (int i = 0; i < FLOOD_FETCHES; i++) {
       long from = 1L + random.nextInt(50);
@@ -332,24 +332,23 @@ final class ByzantineReplica {
   }
 
   private int anybody() {
-    return random.nextBoolean() ? local() : remote();
-  }
-
-  private int local() {
-    int size = pair.plan().sides().get(self.side()).table().size();
-    return pair.plan().nodeOf(self.side(), random.nextInt(size));
+    return random.nextBoolean() ? anyNodeOf(self.side()) : remote();
   }
 
   private int remote() {
-    int size = pair.plan().sides().get(1 - self.side()).table().size();
-    return pair.plan().nodeOf(1 - self.side(), random.nextInt(size));
+    return anyNodeOf(1 - self.side());
+  }
+
+  private int anyNodeOf(int side) {
+    return pair.plan().nodeOf(side, random.nextInt(pair.plan().table(side).size()));
   }
 
   // --- the chain ---
 
   DeliverySubmitter submitter(DeliverySubmitter honest) {
     if (does(Misbehaviour.SILENT_SUBMITTER)) {
-      return new SilentSubmitter();
+      Submission withheld = new Submission.CannotPay("a Byzantine replica withholds the delivery");
+      return new StubSubmitter(withheld, /* hasEmptyBlocks= */ true);
     }
     if (does(Misbehaviour.RUDE_SUBMITTER)) {
       return rude(honest, forgery::wronglyCertified);

@@ -6,10 +6,11 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.testnet.sim.chain.ChainObserver;
 import dev.mallard.testnet.sim.chain.Execution;
+import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Clause;
-import dev.mallard.testnet.sim.spec.Violation;
 import dev.mallard.testnet.sim.trace.Trace;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * What happens on one chain: entries are executed in order and once ([DLV-1]), by one transaction
@@ -29,11 +30,11 @@ final class ChainCheck implements ChainObserver {
   @Override
   public void onFinalized(BlockHead block) {
     long before = pair.bundles(side).count();
-    pair.bundles(side).onFinalized(pair.contracts(side).finalizedEntries(), pair.time().now());
+    pair.bundles(side).onFinalized(pair.contracts(side).outbox().finalized(), pair.time().now());
     if (pair.trace().isTraced()) {
       show(block, before);
     }
-    guarded(this::checkExecutions);
+    checkExecutions();
   }
 
   private void show(BlockHead block, long before) {
@@ -50,14 +51,13 @@ final class ChainCheck implements ChainObserver {
     for (; executionsSeen < finalCount; executionsSeen++) {
       Execution execution = all.get(executionsSeen);
       long expected = executionsSeen + 1L;
-      pair.coverage()
-          .check(
-              Clause.DLV_1,
-              execution.index() == expected,
-              () -> "entry " + expected + " of side " + side + " is executed as " + execution);
+      check(
+          Clause.DLV_1,
+          execution.index() == expected,
+          () -> "entry " + expected + " of side " + side + " is executed as " + execution);
     }
     String broken = pair.supply().violation().orElse("");
-    pair.coverage().check(Clause.DLV_4, broken.isEmpty(), () -> broken);
+    check(Clause.DLV_4, broken.isEmpty(), () -> broken);
   }
 
   @Override
@@ -66,17 +66,15 @@ final class ChainCheck implements ChainObserver {
     pair.coverage().count(Clause.DLV_2);
     pair.trace()
         .tell(Trace.Kind.DELIVERED, pair.plan().nodeOf(side, submitter), delivery.sequence(), "");
-    guarded(() ->
-        pair.coverage()
-            .check(
-                Clause.DLV_3,
-                pair.bundles(1 - side).entriesUpTo(delivery.sequence()) == delivery.lastIndex()
-                    && delivery.entries().stream().allMatch(this::isSent),
-                () -> "a false delivery was accepted: bundle " + delivery.sequence()));
+    check(
+        Clause.DLV_3,
+        pair.bundles(1 - side).entriesUpTo(delivery.sequence()) == delivery.lastIndex()
+            && delivery.entries().stream().allMatch(this::isSent),
+        () -> "a false delivery was accepted: bundle " + delivery.sequence());
   }
 
   private boolean isSent(OutboxEntry entry) {
-    return entry.equals(pair.contracts(1 - side).sent(entry.index()));
+    return entry.equals(pair.contracts(1 - side).outbox().entry(entry.index()));
   }
 
   @Override
@@ -84,17 +82,12 @@ final class ChainCheck implements ChainObserver {
     int node = pair.plan().nodeOf(side, submitter);
     pair.coverage().count(Clause.DLV_3);
     pair.trace().tell(Trace.Kind.REFUSED, node, delivery.sequence(), reason);
-    guarded(() ->
-        pair.coverage()
-            .check(
-                Clause.DLV_2,
-                !pair.plan().isFaultless()
-                    || !pair.plan().isCalm(side)
-                    || !pair.plan().isTakeoverTimeoutSafe(side),
-                () ->
-                    pair.plan().nameOf(node)
-                        + " pays for a delivery that reverts in a fault-free run: "
-                        + reason));
+    SimPlan plan = pair.plan();
+    check(
+        Clause.DLV_2,
+        !plan.isFaultless() || !plan.isCalm(side) || !plan.isTakeoverTimeoutSafe(side),
+        () ->
+            plan.nameOf(node) + " pays for a delivery that reverts in a fault-free run: " + reason);
   }
 
   @Override
@@ -102,13 +95,7 @@ final class ChainCheck implements ChainObserver {
     pair.trace().tell(Trace.Kind.REORG, Trace.chain(side), depth, "");
   }
 
-  /** Violations must survive whatever called. */
-  private void guarded(Runnable check) {
-    try {
-      check.run();
-    } catch (Violation violation) {
-      pair.world().onViolation(violation);
-      throw violation;
-    }
+  private void check(Clause clause, boolean holds, Supplier<String> what) {
+    pair.world().guard(() -> pair.coverage().check(clause, holds, what));
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.sim.world;
 
 import dev.mallard.chain.Delivery;
+import dev.mallard.replica.BridgeReplica;
 import dev.mallard.store.journal.RecoveredDestination;
 import dev.mallard.store.journal.RecoveredSource;
 import dev.mallard.store.journal.StoreWrite;
@@ -16,8 +17,13 @@ public interface Checker {
   /** A message reached an honest replica. */
   default void onArrival(int from, SimReplica to, PeerMessage message) {}
 
-  /** An honest replica's writes are durable. */
-  default void onDurable(SimReplica replica, List<StoreWrite> writes) {}
+  /** An honest replica's commit is durable. */
+  default void onCommit(SimReplica replica, List<StoreWrite> writes) {
+    writes.forEach(write -> onDurable(replica, write));
+  }
+
+  /** One write of such a commit. */
+  default void onDurable(SimReplica replica, StoreWrite write) {}
 
   /** An honest replica starts with what its disk remembers. */
   default void onStart(
@@ -27,7 +33,7 @@ public interface Checker {
   default void onSubmitted(SimReplica replica, Delivery delivery) {}
 
   /** A loop of an honest replica has made a step. */
-  default void onStep(SimReplica replica) {}
+  default void onStep(SimReplica replica, BridgeReplica running) {}
 
   /** A loop of an honest replica stopped permanently. */
   default void onHalt(SimReplica replica, Throwable cause) {}

@@ -61,11 +61,8 @@ final class Clients {
 
   /** Whether everything has been sent, and a block or two has passed since. */
   boolean areDone() {
-    long blocks =
-        2
-            * Math.max(
-                pair.plan().sides().get(0).chain().blockMillis(),
-                pair.plan().sides().get(1).chain().blockMillis());
-    return pair.time().now() > lastSendAt + blocks;
+    long blockMillis =
+        Math.max(pair.plan().chain(0).blockMillis(), pair.plan().chain(1).blockMillis());
+    return pair.time().now() > lastSendAt + 2 * blockMillis;
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.sim.world;
 
 import dev.mallard.testnet.sim.time.Timeline;
+import java.util.Arrays;
 import java.util.function.BiConsumer;
 
 /**
@@ -11,16 +12,10 @@ final class Connections {
   /** A node's own limit is 35 s; shorter here, so that partitions outlast it. */
   private static final int SILENCE_MILLIS = 1_500;
 
-  /** What a connection can be about to become. */
-  private enum Next {
-    UP,
-    DOWN
-  }
-
   private static final class Link {
     private boolean isUp;
     private long goneUntil;
-    private Next next = Next.DOWN;
+    private boolean willBeUp;
     private int changes;
   }
 
@@ -40,9 +35,7 @@ final class Connections {
     this.nodes = nodes;
     this.onUp = onUp;
     this.links = new Link[nodes * nodes];
-    for (int link = 0; link < links.length; link++) {
-      links[link] = new Link();
-    }
+    Arrays.setAll(links, _ -> new Link());
   }
 
   private Link link(int one, int other) {
@@ -70,31 +63,31 @@ final class Connections {
   void onHungUp(int one, int other) {
     Link link = link(one, other);
     link.changes++;
-    link.next = Next.DOWN;
+    link.willBeUp = false;
     link.isUp = false;
   }
 
   /** Messages between the two arrive now, both ways. */
   void onReachable(int one, int other) {
-    change(one, other, Next.UP, 2 * delayMillis);
+    change(one, other, /* willBeUp= */ true, 2 * delayMillis);
   }
 
   /** A process of the two is gone. */
   void onKilled(int one, int other) {
-    change(one, other, Next.DOWN, delayMillis);
+    change(one, other, /* willBeUp= */ false, delayMillis);
   }
 
   /** Messages of one of the two get lost. */
   void onCut(int one, int other) {
-    change(one, other, Next.DOWN, SILENCE_MILLIS);
+    change(one, other, /* willBeUp= */ false, SILENCE_MILLIS);
   }
 
-  private void change(int one, int other, Next next, long millis) {
+  private void change(int one, int other, boolean willBeUp, long millis) {
     Link link = link(one, other);
-    if (link.next == next) {
+    if (link.willBeUp == willBeUp) {
       return;
     }
-    link.next = next;
+    link.willBeUp = willBeUp;
     int change = ++link.changes;
     time.after(
         millis,
@@ -102,8 +95,8 @@ final class Connections {
           if (change != link.changes) {
             return;
           }
-          boolean isNew = next == Next.UP && !link.isUp;
-          link.isUp = next == Next.UP;
+          boolean isNew = willBeUp && !link.isUp;
+          link.isUp = willBeUp;
           if (isNew) {
             link.goneUntil = time.now();
             onUp.accept(one, other);

@@ -34,19 +34,15 @@ final class FaultInjector {
         long seconds = VirtualChain.EPOCH_SECONDS + end.from() / 1000;
         pairsOf(end.side()).forEach(pair -> pair.endTables(end.side(), seconds));
       }
-      at(fault.from(), () -> begin(fault));
+      world.time.after(fault.from(), () -> begin(fault));
       if (fault.to() != Fault.FOR_EVER) {
-        at(Math.min(fault.to(), world.plan.healAtMillis()), () -> end(fault));
+        world.time.after(Math.min(fault.to(), world.plan.healAtMillis()), () -> end(fault));
       }
     }
   }
 
   private Stream<Pair> pairsOf(int side) {
     return world.pairs.stream().filter(pair -> pair.has(side));
-  }
-
-  private void at(long millis, Runnable event) {
-    world.time.after(millis, event);
   }
 
   private void begin(Fault fault) {
@@ -60,41 +56,33 @@ final class FaultInjector {
         cut(partition, 1);
       }
       case Fault.SlowLinks slow -> {
-        world.tell(
-            "links of "
-                + world.plan.nameOf(slow.node())
-                + " are slow by "
-                + slow.extraMillis()
-                + " ms");
+        world.tell("links of " + name(fault) + " are slow by " + slow.extraMillis() + " ms");
         world.network.slow(slow.node(), slow.extraMillis());
       }
       case Fault.Rpc rpc -> {
-        world.tell("the chain RPC of " + world.plan.nameOf(rpc.node()) + ": " + rpc.kind());
+        world.tell("the chain RPC of " + name(fault) + ": " + rpc.kind());
         world
             .chain(world.plan.sideOf(rpc.node()))
             .faults(world.plan.indexOf(rpc.node()))
-            .during(faultOf(rpc.kind()), rpc.to() - rpc.from());
+            .during(rpc.kind(), strength(rpc.kind()), rpc.to() - rpc.from());
       }
       case Fault.ChainHalt halt -> {
-        world.tell("chain " + world.plan.sideName(halt.side()) + " makes no blocks");
+        world.tell(chain(halt.side()) + " makes no blocks");
         world.chain(halt.side()).halt(halt.to() - halt.from());
       }
-      case Fault.TablesEnd end -> {
-        world.tell(
-            "chain " + world.plan.sideName(end.side()) + " no longer trusts any validator set");
-      }
+      case Fault.TablesEnd end ->
+          world.tell(chain(end.side()) + " no longer trusts any validator set");
       case Fault.NewEpoch next -> {
         StakeTable table = world.plan.tables(next.side()).get(++epochs[next.side()]);
-        world.tell(
-            "chain " + world.plan.sideName(next.side()) + " ends its epoch: " + table.stakes());
+        world.tell(chain(next.side()) + " ends its epoch: " + table.stakes());
         world.chain(next.side()).endEpoch(table);
       }
       case Fault.DiskFull full -> {
-        world.tell("the disk of " + world.plan.nameOf(full.node()) + " is full");
+        world.tell("the disk of " + name(fault) + " is full");
         world.node(full.node()).disk().fill();
       }
       case Fault.DiskReads reads -> {
-        world.tell("the disk of " + world.plan.nameOf(reads.node()) + " cannot be read");
+        world.tell("the disk of " + name(fault) + " cannot be read");
         world.node(reads.node()).disk().failReads(Integer.MAX_VALUE);
       }
     }
@@ -108,25 +96,22 @@ final class FaultInjector {
         cut(partition, -1);
       }
       case Fault.SlowLinks slow -> {
-        world.tell("links of " + world.plan.nameOf(slow.node()) + " are as before");
+        world.tell("links of " + name(fault) + " are as before");
         world.network.slow(slow.node(), -slow.extraMillis());
       }
-      case Fault.Rpc rpc ->
-          world.tell("the chain RPC of " + world.plan.nameOf(rpc.node()) + " is well");
-      case Fault.ChainHalt halt ->
-          world.tell("chain " + world.plan.sideName(halt.side()) + " goes on");
+      case Fault.Rpc rpc -> world.tell("the chain RPC of " + name(fault) + " is well");
+      case Fault.ChainHalt halt -> world.tell(chain(halt.side()) + " goes on");
       case Fault.TablesEnd end -> {
-        world.tell(
-            "chain " + world.plan.sideName(end.side()) + "'s council names the present validators");
+        world.tell(chain(end.side()) + "'s council names the present validators");
         pairsOf(end.side()).forEach(pair -> pair.renewTable(end.side()));
       }
       case Fault.NewEpoch next -> leavers.watch(next.side());
       case Fault.DiskFull full -> {
-        world.tell("the disk of " + world.plan.nameOf(full.node()) + " has room again");
+        world.tell("the disk of " + name(fault) + " has room again");
         restart(world.node(full.node()), disk -> disk.freeSpace());
       }
       case Fault.DiskReads reads -> {
-        world.tell("the disk of " + world.plan.nameOf(reads.node()) + " can be read again");
+        world.tell("the disk of " + name(fault) + " can be read again");
         restart(world.node(reads.node()), disk -> disk.failReads(0));
       }
     }
@@ -141,13 +126,12 @@ final class FaultInjector {
     }
   }
 
-  private static RpcFault faultOf(Fault.RpcKind kind) {
+  private static int strength(RpcFault kind) {
     return switch (kind) {
-      case DOWN -> new RpcFault.Down();
-      case STALE -> new RpcFault.Stale(STALE_BLOCKS);
-      case DROPS_LOGS -> new RpcFault.DropsLogs(PER_MILLE_OF_LOGS);
-      case ERRORS -> new RpcFault.Errors(PER_MILLE_OF_CALLS);
-      case BREAKS_FINALITY -> new RpcFault.BreaksFinality();
+      case STALE -> STALE_BLOCKS;
+      case DROPS_LOGS -> PER_MILLE_OF_LOGS;
+      case ERRORS -> PER_MILLE_OF_CALLS;
+      case DOWN, BREAKS_FINALITY -> 0;
     };
   }
 
@@ -174,5 +158,14 @@ final class FaultInjector {
 
   private String names(Set<Integer> group) {
     return group.stream().sorted().map(world.plan::nameOf).toList().toString();
+  }
+
+  /** Of the one node that the fault befalls. */
+  private String name(Fault fault) {
+    return world.plan.nameOf(fault.nodes().iterator().next());
+  }
+
+  private String chain(int side) {
+    return "chain " + world.plan.sideName(side);
   }
 }

@@ -17,6 +17,7 @@ import dev.mallard.certify.Attestations;
 import dev.mallard.certify.QuackCertificate;
 import dev.mallard.certify.SignedAttestation;
 import dev.mallard.chain.Delivery;
+import dev.mallard.chain.InboxState;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.stake.BridgeAddress;
@@ -193,7 +194,7 @@ final class Forgery {
   private FormerValidators former(int side) {
     int over = pair.epochsOver(side);
     return over == 0 || random.nextBoolean()
-        ? FormerValidators.of(pair.plan().sides().get(side).table())
+        ? FormerValidators.of(pair.plan().table(side))
         : FormerValidators.ended(pair.plan().tables(side).get(over - 1));
   }
 
@@ -207,12 +208,8 @@ final class Forgery {
     if (real == null || real.header().epoch().equals(epoch)) {
       return Optional.empty(); // what lies before an epoch's end all have
     }
-    List<OutboxEntry> entries = new ArrayList<>(real.entries());
-    entries.set(0, richer(entries.getFirst()));
-    Hash32 acc = real.header().accBefore();
-    for (OutboxEntry entry : entries) {
-      acc = new KeccakAccumulator().extend(real.header().stream(), acc, entry);
-    }
+    List<OutboxEntry> entries = richer(real.entries());
+    Hash32 acc = accAfter(real.header().stream(), real.header().accBefore(), entries);
     BundleHeader header = Altered.of(real.header(), Map.of("epoch", epoch, "accAfter", acc));
     return Optional.of(
         new PeerMessage.BundleMessage(
@@ -221,8 +218,15 @@ final class Forgery {
             0));
   }
 
-  private static OutboxEntry richer(OutboxEntry entry) {
-    return Altered.of(entry, "gasLimit", entry.gasLimit() + 1);
+  /** The first entry gets more gas. */
+  private static List<OutboxEntry> richer(List<OutboxEntry> sent) {
+    List<OutboxEntry> entries = new ArrayList<>(sent);
+    entries.set(0, Altered.of(sent.getFirst(), "gasLimit", sent.getFirst().gasLimit() + 1));
+    return entries;
+  }
+
+  private static Hash32 accAfter(StreamId stream, Hash32 before, List<OutboxEntry> entries) {
+    return new KeccakAccumulator().chain(stream, before, entries).getLast();
   }
 
   private Certificate ofTheLeague(BundleHeader header) {
@@ -244,16 +248,12 @@ final class Forgery {
    * The delivery with richer entries, certified by all validators of another epoch of its source.
    */
   Delivery ofAnotherEpoch(Delivery delivery) {
-    List<OutboxEntry> entries = new ArrayList<>(delivery.entries());
-    entries.set(0, richer(entries.getFirst()));
-    Hash32 acc = pair.contracts(self.side()).inboxLatest().acc();
-    long count = delivery.firstIndex() - 1;
-    if (pair.contracts(self.side()).inboxLatest().count() != count) {
+    InboxState inbox = pair.contracts(self.side()).inboxLatest();
+    if (inbox.count() != delivery.firstIndex() - 1) {
       return delivery; // overtaken: there is nothing to continue
     }
-    for (OutboxEntry entry : entries) {
-      acc = new KeccakAccumulator().extend(delivery.stream(), acc, entry);
-    }
+    List<OutboxEntry> entries = richer(delivery.entries());
+    Hash32 acc = accAfter(delivery.stream(), inbox.acc(), entries);
     FormerValidators former = former(1 - self.side());
     Epoch epoch = former.table().epoch();
     Attestation attestation =
@@ -267,17 +267,12 @@ final class Forgery {
     AttestationDigest digests =
         new AttestationDigest(delivery.stream().destination(), pair.inboxOf(self.side()));
     Certificate made = former.certify(attestation, digests);
+    Bytes signers = Bytes.wrap(made.signers().toByteArray());
+    Bytes signatures =
+        Bytes.concatenate(made.signatures().stream().map(Signature::compact).toList());
     return Altered.of(
         delivery,
-        Map.of(
-            "entries",
-            entries,
-            "epoch",
-            epoch,
-            "signers",
-            Bytes.wrap(made.signers().toByteArray()),
-            "signatures",
-            Bytes.concatenate(made.signatures().stream().map(Signature::compact).toList())));
+        Map.of("entries", entries, "epoch", epoch, "signers", signers, "signatures", signatures));
   }
 
   /** The delivery with a certificate that does not fit it. */

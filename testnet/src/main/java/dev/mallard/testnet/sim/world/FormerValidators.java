@@ -2,7 +2,6 @@ package dev.mallard.testnet.sim.world;
 
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Certificate;
-import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.AttestationDigest;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.stake.Epoch;
@@ -10,7 +9,6 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
 import dev.mallard.testnet.sim.plan.SimSignatures;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,19 +17,11 @@ import java.util.stream.IntStream;
  * Those who validated an RSM in another epoch. They have nothing to lose any more: Byzantine
  * replicas got hold of all their keys ([DLV-3]).
  */
-public final class FormerValidators {
+public record FormerValidators(StakeTable table, List<BridgeKey> keys) {
   /** Of those who never validated in a run; none has so many epochs. */
   static final Epoch EPOCH = new Epoch(1_000);
 
   private static final int KEYS_FROM = 1_000;
-
-  private final StakeTable table;
-  private final List<BridgeKey> keys;
-
-  private FormerValidators(StakeTable table, List<BridgeKey> keys) {
-    this.table = table;
-    this.keys = keys;
-  }
 
   /** Others than those of any table of a run, with keys of their own and as much stake. */
   public static FormerValidators of(StakeTable inForce) {
@@ -57,18 +47,12 @@ public final class FormerValidators {
         .toList();
   }
 
-  /** Their stake table. */
-  public StakeTable table() {
-    return table;
-  }
-
   /** All of them certify. */
   Certificate certify(Attestation attestation, AttestationDigest digests) {
     Hash32 digest = digests.of(attestation);
     BitSet signers = new BitSet();
     signers.set(0, keys.size());
-    List<Signature> signatures = new ArrayList<>();
-    keys.forEach(key -> signatures.add(key.sign(digest)));
-    return new Certificate(attestation, signers, signatures);
+    return new Certificate(
+        attestation, signers, keys.stream().map(key -> key.sign(digest)).toList());
   }
 }

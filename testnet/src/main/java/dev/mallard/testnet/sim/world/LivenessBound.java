@@ -1,7 +1,6 @@
 package dev.mallard.testnet.sim.world;
 
 import dev.mallard.c3b.base.C3bParameters;
-import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.follow.ChainFollower;
 import dev.mallard.stake.StakeTable;
@@ -26,24 +25,22 @@ final class LivenessBound {
   static long millis(List<Pair> pairs) {
     long oneWay =
         pairs.stream()
-            .map(Pair::plan)
-            .mapToLong(plan -> Math.max(oneWay(plan, 0), oneWay(plan, 1)))
+            .mapToLong(pair -> Math.max(oneWay(pair, 0), oneWay(pair, 1)))
             .max()
             .orElse(0);
     boolean isSteady = pairs.stream().allMatch(pair -> pair.plan().isSteady());
     return (isSteady ? 2 : 4) * oneWay + 3L * ChainFollower.BACKOFF_MILLIS_MAX;
   }
 
-  private static long oneWay(SimPlan plan, int side) {
-    StakeTable source = plan.sides().get(side).table();
-    StakeTable destination = plan.sides().get(1 - side).table();
-    ChainProfile from = plan.sides().get(side).chain();
-    ChainProfile to = plan.sides().get(1 - side).chain();
+  private static long oneWay(Pair pair, int side) {
+    SimPlan plan = pair.plan();
+    ChainProfile from = plan.chain(side);
+
     return from.blockMillis() * (from.finalityBlocks() + 2)
         + 2 * RETELL_MILLIS
-        + resends(plan.c3b(), source, destination)
+        + resends(plan.c3b(), plan.table(side), pair.schedule(side).pairs(1).size())
         + 4L * plan.c3b().lossTimeoutMillisMax()
-        + delivery(plan, destination, to);
+        + delivery(plan, plan.table(1 - side), plan.chain(1 - side));
   }
 
   /**
@@ -51,8 +48,7 @@ final class LivenessBound {
    * heartbeat late). Rounds go on from where the faults left them, so the walk may have to go round
    * twice.
    */
-  private static long resends(C3bParameters c3b, StakeTable source, StakeTable destination) {
-    int pairs = new TransmissionSchedule(source, destination, c3b.quantum()).pairs(1).size();
+  private static long resends(C3bParameters c3b, StakeTable source, int pairs) {
     long heartbeats = (long) c3b.heartbeatMillis() * Math.max(source.size(), 4);
     return 2L * pairs * (2L * c3b.lossTimeoutMillisMax() + heartbeats);
   }

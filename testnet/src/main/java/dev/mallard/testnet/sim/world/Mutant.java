@@ -1,7 +1,6 @@
 package dev.mallard.testnet.sim.world;
 
 import dev.mallard.chain.ChainConnector;
-import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.replica.ReplicaValues;
 import dev.mallard.replica.StateMachines;
@@ -33,19 +32,14 @@ public interface Mutant {
     return sound;
   }
 
-  /** Another way to the network. */
-  default PeerTransport transport(SimReplica replica, PeerTransport sound) {
-    return sound;
-  }
-
   /** What arrives, changed; null for nothing. */
   default @Nullable PeerMessage arrival(SimReplica to, int from, PeerMessage message) {
     return message;
   }
 
-  /** Other contracts on a side of a pair. */
-  default ContractLogic contracts(Pair pair, int side) {
-    return pair.soundLogic(side);
+  /** Other contracts. */
+  default ContractLogic contracts(ContractLogic sound) {
+    return sound;
   }
 
   /** Another way to the chain. */

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.sim.world;
 
 import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.c3b.schedule.TransmissionSchedule;
 import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.certify.SignedAttestation;
@@ -22,8 +23,8 @@ import dev.mallard.testnet.sim.trace.Trace;
 import dev.mallard.wire.PeerMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Two chains of a {@link World} and the streams between them: who takes part, what is true, and
@@ -40,7 +41,8 @@ public final class Pair {
   private final List<FinalizedBundles> bundles = new ArrayList<>();
   private final List<CertificateVerifier> judges = new ArrayList<>();
   private final List<SimReplica> replicas = new ArrayList<>();
-  private final Checkers checkers;
+  private final List<TransmissionSchedule> schedules = new ArrayList<>();
+  private final List<Checker> checkers;
   private final Supply supply;
 
   /** A council that waits for another epoch looks this often. */
@@ -59,22 +61,20 @@ public final class Pair {
     this.sides = new int[] {one, other};
     this.trace = new Trace(world.time, plan, isTraced);
     for (int side = 0; side < 2; side++) {
-      StakeTable local = plan.sides().get(side).table();
-      StakeTable remote = plan.sides().get(1 - side).table();
+      StakeTable local = plan.table(side);
+      StakeTable remote = plan.table(1 - side);
       bundles.add(
           new FinalizedBundles(new StreamId(local.rsm(), remote.rsm()), local, world.accumulator));
+      schedules.add(new TransmissionSchedule(local, remote, plan.c3b().quantum()));
       judges.add(
           new CertificateVerifier(
-              tables(1 - side),
+              StakeTables.these(plan.tables(1 - side)),
               world.attestationDigest(sides[side]),
               world.scheme,
               world.accumulator));
-    }
-    for (int side = 0; side < 2; side++) {
-      StakeTable remote = plan.sides().get(1 - side).table();
-      contracts.add(
-          chain(side)
-              .connect(remote, world.mutant.contracts(this, side), new ChainCheck(this, side)));
+      ContractLogic logic =
+          world.mutant.contracts(ContractLogic.of(judge(side), world.accumulator));
+      contracts.add(chain(side).connect(remote, logic, new ChainCheck(this, side)));
     }
     this.supply = new Supply(contracts.get(0), contracts.get(1));
     for (int node = 0; node < plan.nodes(); node++) {
@@ -83,22 +83,7 @@ public final class Pair {
       replicas.add(replica);
       process.add(replica);
     }
-    this.checkers = new Checkers(checkers.apply(this), world::onViolation);
-  }
-
-  /** The contracts of a side as they should be. */
-  public ContractLogic soundLogic(int side) {
-    return ContractLogic.of(
-        plan.sides().get(side).table().rsm(),
-        inboxOf(side),
-        tables(1 - side),
-        world.scheme,
-        world.accumulator);
-  }
-
-  /** Who validates a side in which epoch: all that the plan has for it. */
-  private StakeTables tables(int side) {
-    return StakeTables.these(plan.tables(side));
+    this.checkers = checkers.apply(this);
   }
 
   // --- what is there ---
@@ -128,8 +113,9 @@ public final class Pair {
     return world.coverage;
   }
 
-  Checkers checkers() {
-    return checkers;
+  /** Tells all checkers of an event. */
+  void observe(Consumer<Checker> event) {
+    world.guard(() -> checkers.forEach(event));
   }
 
   /** A side's chain. */
@@ -157,7 +143,8 @@ public final class Pair {
       return; // the stream was faster
     }
     contracts(1 - sideOf(council))
-        .announced()
+        .outbox()
+        .present()
         .filter(present -> present.epoch().compareTo(here.inboxLatest().epoch()) > 0)
         .ifPresentOrElse(
             here::renewTable, () -> time().after(COUNCIL_MILLIS, () -> renewTable(council)));
@@ -179,6 +166,11 @@ public final class Pair {
   /** Judges certificates of what arrives at a side. */
   public CertificateVerifier judge(int side) {
     return judges.get(side);
+  }
+
+  /** Of the stream from a side, as every replica should compute it ([SCHED-5]). */
+  public TransmissionSchedule schedule(int side) {
+    return schedules.get(side);
   }
 
   Supply supply() {
@@ -206,7 +198,7 @@ public final class Pair {
   }
 
   /** The opposite of {@link #numberOf}. */
-  private int nodeOf(int number) {
+  int nodeOf(int number) {
     int side = world.plan.sideOf(number) == sides[0] ? 0 : 1;
     return plan.nodeOf(side, world.plan.indexOf(number));
   }
@@ -256,7 +248,7 @@ public final class Pair {
   /** Somebody has the keys of a replica that is no more, and connects in its name. */
   void speakAs(SimReplica gone, int to, PeerMessage message) {
     trace.onMischief(message);
-    world.onMessage(gone.process().number(), numberOf(to), message);
+    replica(to).process().onMessage(gone.process().number(), message);
   }
 
   /** Whether a side of the world is one of the two. */
@@ -270,14 +262,6 @@ public final class Pair {
         .subject()
         .filter(stream -> bundles.stream().anyMatch(bundles -> bundles.stream().equals(stream)))
         .isPresent();
-  }
-
-  void onFate(int from, int to, PeerMessage message, Trace.Fate fate, long until) {
-    trace.onFate(nodeOf(from), nodeOf(to), message, fate, until);
-  }
-
-  @Nullable PeerMessage onArrival(int from, int to, PeerMessage message) {
-    return replicas.get(nodeOf(to)).onArrival(nodeOf(from), message);
   }
 
   boolean isConnected(int one, int other) {

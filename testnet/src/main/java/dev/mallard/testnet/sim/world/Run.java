@@ -2,13 +2,15 @@ package dev.mallard.testnet.sim.world;
 
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.testnet.sim.chain.VirtualChain;
-import dev.mallard.testnet.sim.chain.VirtualContracts;
+import dev.mallard.testnet.sim.chain.VirtualOutbox;
 import dev.mallard.testnet.sim.disk.CrashFate;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.spec.Violation;
 import dev.mallard.testnet.sim.time.Timeline;
 import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets things happen in a world: faults first, then healing, after which everything is owed within
@@ -55,7 +57,7 @@ public final class Run {
       pair.replicas().stream()
           .filter(Run::isOwed)
           .forEach(settled -> world.coverage.count(Clause.G_2));
-      pair.checkers().tell(each -> each.onEnd());
+      pair.observe(Checker::onEnd);
     }
   }
 
@@ -93,10 +95,9 @@ public final class Run {
 
   private static boolean isSettled(Pair pair) {
     for (int side = 0; side < 2; side++) {
-      VirtualContracts source = pair.contracts(side);
-      VirtualContracts destination = pair.contracts(1 - side);
-      if (source.finalizedOutboxCount() != source.outboxCount()
-          || destination.inboxFinalized().count() != source.outboxCount()) {
+      VirtualOutbox outbox = pair.contracts(side).outbox();
+      if (outbox.finalizedCount() != outbox.count()
+          || pair.contracts(1 - side).inboxFinalized().count() != outbox.count()) {
         return false;
       }
     }
@@ -123,33 +124,28 @@ public final class Run {
     StringBuilder text = new StringBuilder();
     for (Pair pair : world.pairs) {
       for (int side = 0; side < 2; side++) {
-        text.append("stream ")
-            .append(pair.plan().sideName(side))
-            .append('-')
-            .append(pair.plan().sideName(1 - side))
-            .append(": sent ")
-            .append(pair.contracts(side).outboxCount())
-            .append(", accepted ")
-            .append(pair.contracts(1 - side).inboxFinalized().count())
-            .append(", bundles ")
-            .append(pair.bundles(side).count())
-            .append("; ");
+        text.append(
+            String.format(
+                Locale.ROOT,
+                "stream %s-%s: sent %d, accepted %d, bundles %d; ",
+                pair.plan().sideName(side),
+                pair.plan().sideName(1 - side),
+                pair.contracts(side).outbox().count(),
+                pair.contracts(1 - side).inboxFinalized().count(),
+                pair.bundles(side).count()));
       }
       for (SimReplica replica : pair.replicas()) {
         if (!isSettled(pair, replica)) {
-          BridgeReplica running = replica.replica();
-          text.append(replica.name())
-              .append(' ')
-              .append(
-                  running == null
-                      ? "is down; "
-                      : running.source().core().status()
-                          + " "
-                          + running.destination().core().status()
-                          + "; ");
+          text.append(replica.name() + " " + status(replica.replica()) + "; ");
         }
       }
     }
     return text.toString();
+  }
+
+  private static String status(@Nullable BridgeReplica running) {
+    return running == null
+        ? "is down"
+        : running.source().core().status() + " " + running.destination().core().status();
   }
 }

@@ -15,7 +15,6 @@ import dev.mallard.store.kv.StoreException;
 import dev.mallard.testnet.sim.disk.CrashFate;
 import dev.mallard.testnet.sim.disk.VirtualDisk;
 import dev.mallard.testnet.sim.disk.VirtualJournal;
-import dev.mallard.testnet.sim.plan.QueueLimits;
 import dev.mallard.testnet.sim.time.FollowerTimer;
 import dev.mallard.testnet.sim.time.VirtualWorkers;
 import dev.mallard.wire.PeerMessage;
@@ -37,6 +36,7 @@ public final class SimNode {
   private final World world;
   private final int number;
   private final BridgeKey key;
+  private final boolean isHonest;
   private final VirtualDisk disk;
   private final List<SimReplica> replicas = new ArrayList<>();
   private @Nullable VirtualJournal journal;
@@ -52,6 +52,7 @@ public final class SimNode {
     this.world = world;
     this.number = number;
     this.key = key;
+    this.isHonest = !world.plan.byzantine().containsKey(number);
     this.disk = new VirtualDisk(name());
   }
 
@@ -91,19 +92,18 @@ public final class SimNode {
                 replicas.stream()
                     .flatMap(each -> Stream.of(each.values().outgoing(), each.values().incoming()))
                     .toList()),
-            QueueLimits.store(world.plan),
+            world.plan.storeLimits(),
             world.time,
-            world::fsyncMillis);
+            world.delay(world.plan.machine().fsyncMillis()));
     journal = opened;
-    Mutant mutant = isHonest() ? world.mutant : Mutant.NONE;
-    ChainConnector chain = mutant.chain(this, world.chain(side()).rpc(index()));
+    ChainConnector chain = mutant().chain(this, world.chain(side()).rpc(index()));
     PeerRouter routes =
         new PeerRouter(
             table().rsm(),
             replicas.stream()
                 .map(each -> each.values().outgoing().destination())
                 .collect(Collectors.toSet()));
-    VirtualWorkers workers = workers(world::workMillis);
+    VirtualWorkers workers = workers(world.delay(world.plan.machine().workMillis()));
     for (SimReplica replica : replicas) {
       routes.add(replica.open(opened, workers, chain));
     }
@@ -121,7 +121,8 @@ public final class SimNode {
   /** Some that die with this process. */
   VirtualWorkers workers(LongSupplier millis) {
     int born = life;
-    return new VirtualWorkers(world.time, millis, queueMax(), () -> isUp && life == born);
+    return new VirtualWorkers(
+        world.time, millis, world.plan.queueMax(), () -> isUp && life == born);
   }
 
   void crash(CrashFate fate) {
@@ -163,17 +164,17 @@ public final class SimNode {
     if (routes == null) {
       return;
     }
-    PeerMessage taken = world.pairOf(from, number, message).onArrival(from, number, message);
+    Pair pair = world.pairOf(from, number, message);
+    PeerMessage taken = pair.replica(pair.nodeOf(number)).onArrival(pair.nodeOf(from), message);
     if (taken != null) {
-      ReplicaId sender = world.idOf(from);
-      ReplicaId speaker = isHonest() ? world.mutant.speaker(this, sender, taken) : sender;
+      ReplicaId speaker = mutant().speaker(this, world.plan.replicaOf(from), taken);
       routes.onMessages(speaker, List.of(taken), () -> {});
     }
   }
 
   void onConnected(int peer) {
     if (router != null) {
-      router.onConnected(world.idOf(peer));
+      router.onConnected(world.plan.replicaOf(peer));
     }
   }
 
@@ -216,7 +217,7 @@ public final class SimNode {
   }
 
   private StakeTable table() {
-    return world.plan.sides().get(side()).table();
+    return world.plan.table(side());
   }
 
   /** Another stream than a given one, that it serves in the same direction; itself if none. */
@@ -248,18 +249,17 @@ public final class SimNode {
 
   /** Whether it does what the protocol says. */
   boolean isHonest() {
-    return !world.plan.byzantine().containsKey(number);
+    return isHonest;
   }
 
-  /** What may wait for a loop or for the workers, from outside. */
-  int queueMax() {
-    return QueueLimits.offeredMax(world.plan);
+  /** Only honest nodes run the mutant. */
+  Mutant mutant() {
+    return isHonest ? world.mutant : Mutant.NONE;
   }
 
   /** What waits for its disk; null if it never ran. */
-  @Nullable CommitQueue commits() {
-    VirtualJournal open = journal;
-    return open == null ? null : open.queue();
+  public @Nullable CommitQueue commits() {
+    return journal == null ? null : journal.queue();
   }
 
   /** Whether its process runs. */
@@ -291,7 +291,8 @@ public final class SimNode {
     return key;
   }
 
-  VirtualDisk disk() {
+  /** Its disk. */
+  public VirtualDisk disk() {
     return disk;
   }
 }

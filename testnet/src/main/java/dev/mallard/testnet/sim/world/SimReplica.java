@@ -1,6 +1,5 @@
 package dev.mallard.testnet.sim.world;
 
-import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
@@ -24,17 +23,17 @@ import dev.mallard.replica.Topology;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochTables;
-import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
-import dev.mallard.store.journal.CommitQueue;
 import dev.mallard.store.journal.Journal;
 import dev.mallard.store.journal.RecoveredDestination;
+import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.testnet.sim.chain.VirtualRpc;
-import dev.mallard.testnet.sim.disk.VirtualDisk;
 import dev.mallard.testnet.sim.disk.VirtualJournal;
+import dev.mallard.testnet.sim.forward.ForwardingJournal;
 import dev.mallard.testnet.sim.forward.ForwardingSubmitter;
+import dev.mallard.testnet.sim.forward.NoOpIndex;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.time.VirtualWorkers;
 import dev.mallard.wire.PeerMessage;
@@ -43,6 +42,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,8 +85,8 @@ public final class SimReplica {
   private ReplicaValues newValues() {
     SimPlan plan = pair.plan();
     int side = side();
-    StakeTable local = plan.sides().get(side).table();
-    StakeTable remote = plan.sides().get(1 - side).table();
+    StakeTable local = plan.table(side);
+    StakeTable remote = plan.table(1 - side);
     return new ReplicaValues(
         Topology.of(local, remote, index()),
         plan.c3b(),
@@ -107,17 +108,16 @@ public final class SimReplica {
     EpochTables remotes = values.topology().remotes();
     remotes.settle(pair.contracts(side()).believed());
     remotes.onTime(VirtualLoop.wallMillis(world.time));
-    Mutant mutant = isHonest() ? world.mutant : Mutant.NONE;
-    Journal watched = isHonest() ? new WatchedJournal(pair, this, disk) : disk;
+    Mutant mutant = process.mutant();
     ReplicaPorts ports =
         new ReplicaPorts(
             name -> newLoop(),
             workers,
             workers,
-            process.workers(world::rpcMillis),
+            process.workers(world.delay(world.plan.machine().rpcMillis())),
             transport(),
-            watched,
-            world.index,
+            isHonest() ? observed(disk) : disk,
+            new NoOpIndex(),
             submitter(chain.submitter(values.incoming())),
             key(),
             world.scheme,
@@ -136,10 +136,7 @@ public final class SimReplica {
   /** Begins; returns what is to be read of the chain for it. */
   LinkFollower start(ChainConnector chain) {
     BridgeReplica made = Objects.requireNonNull(replica);
-    if (isHonest()) {
-      pair.checkers()
-          .tell(each -> each.onStart(this, made.recovered(), Objects.requireNonNull(held)));
-    }
+    observe(each -> each.onStart(this, made.recovered(), Objects.requireNonNull(held)));
     made.start();
     lookAtRegistry(made);
     return new LinkFollower(
@@ -155,7 +152,7 @@ public final class SimReplica {
   private void lookAtRegistry(BridgeReplica running) {
     if (running == replica) {
       if (running.source().isUncertified()) {
-        pair.contracts(side()).registered().ifPresent(running.source()::onRegistry);
+        pair.contracts(side()).outbox().presentFinally().ifPresent(running.source()::onRegistry);
       }
       world.time.after(REGISTRY_MILLIS, () -> lookAtRegistry(running));
     }
@@ -227,33 +224,46 @@ public final class SimReplica {
   }
 
   private StreamLoop newLoop() {
-    VirtualLoop loop =
-        new VirtualLoop(
-            world.time,
-            new VirtualLoop.Pace(
-                values.c3b().tickMillis(),
-                Math.max(values.c3b().tickMillis(), IDLE_TICK_MILLIS),
-                queueMax(),
-                world::lagMillis),
-            new VirtualLoop.Watch() {
-              @Override
-              public void onStep() {
-                if (isHonest() && replica != null) {
-                  pair.checkers().tell(each -> each.onStep(SimReplica.this));
-                }
-              }
+    int tickMillis = values.c3b().tickMillis();
+    VirtualLoop.Pace pace =
+        new VirtualLoop.Pace(
+            tickMillis,
+            Math.max(tickMillis, IDLE_TICK_MILLIS),
+            world.plan.queueMax(),
+            world.delay(world.plan.machine().lagMillis()));
+    loops.add(new VirtualLoop(world.time, pace, this::onStep, this::onHalt));
+    return loops.getLast();
+  }
 
-              @Override
-              public void onHalt(Throwable cause) {
-                process.onSick();
-                tell("a stream halts: " + cause.getMessage());
-                if (isHonest()) {
-                  pair.checkers().tell(each -> each.onHalt(SimReplica.this, cause));
-                }
-              }
-            });
-    loops.add(loop);
-    return loop;
+  private void onStep() {
+    BridgeReplica running = replica;
+    if (running != null) {
+      observe(each -> each.onStep(this, running));
+    }
+  }
+
+  private void onHalt(Throwable cause) {
+    process.onSick();
+    tell("a stream halts: " + cause.getMessage());
+    observe(each -> each.onHalt(this, cause));
+  }
+
+  /** Checkers watch honest replicas only. */
+  private void observe(Consumer<Checker> event) {
+    if (isHonest()) {
+      pair.observe(event);
+    }
+  }
+
+  /** Tells the checkers what is durable, before the replica hears of it. */
+  private Journal observed(Journal disk) {
+    return new ForwardingJournal(disk) {
+      @Override
+      public CompletableFuture<Void> commit(List<StoreWrite> writes) {
+        return super.commit(writes)
+            .thenRun(() -> observe(each -> each.onCommit(SimReplica.this, writes)));
+      }
+    };
   }
 
   /** Something that is rare and needs words. */
@@ -265,7 +275,7 @@ public final class SimReplica {
 
   private PeerTransport transport() {
     PeerTransport network = new NodeTransport();
-    return byzantine == null ? world.mutant.transport(this, network) : byzantine.transport(network);
+    return byzantine == null ? network : byzantine.transport(network);
   }
 
   private DeliverySubmitter submitter(DeliverySubmitter honest) {
@@ -277,7 +287,7 @@ public final class SimReplica {
         delivery -> {
           Submission submission = honest.submit(delivery);
           if (submission instanceof Submission.Sent) {
-            pair.checkers().tell(each -> each.onSubmitted(this, delivery));
+            observe(each -> each.onSubmitted(this, delivery));
           }
           return submission;
         });
@@ -308,22 +318,18 @@ public final class SimReplica {
     if (message.wireVersion() > pair.plan().wireVersion(node, to)) {
       return false; // as a real link drops it
     }
-    if (isHonest()) {
-      pair.checkers().tell(each -> each.onSend(this, to, message));
-    }
+    observe(each -> each.onSend(this, to, message));
     pair.trace().onSend(node, to, message);
     return world.network.send(process.number(), pair.numberOf(to), message);
   }
 
   /** A message reached it; what is handed on to the node, null for nothing. */
   @Nullable PeerMessage onArrival(int from, PeerMessage message) {
-    if (isHonest()) {
-      pair.checkers().tell(each -> each.onArrival(from, this, message));
-    }
+    observe(each -> each.onArrival(from, this, message));
     if (byzantine != null) {
       byzantine.onHeard(message);
     }
-    return isHonest() ? world.mutant.arrival(this, from, message) : message;
+    return process.mutant().arrival(this, from, message);
   }
 
   // --- views ---
@@ -351,16 +357,6 @@ public final class SimReplica {
   /** 0 or 1. */
   public int side() {
     return pair.plan().sideOf(node);
-  }
-
-  /** What may wait for a loop or for the workers, from outside. */
-  public int queueMax() {
-    return process.queueMax();
-  }
-
-  /** What waits for its disk; null if it never ran. */
-  public @Nullable CommitQueue commits() {
-    return process.commits();
   }
 
   /** Its index in its stake table. */
@@ -398,11 +394,6 @@ public final class SimReplica {
     return pair.replica(pair.nodeOf(other));
   }
 
-  /** Signs with this replica's key. */
-  public Signature sign(Hash32 digest) {
-    return key().sign(digest);
-  }
-
   /** Whether a node is of the same RSM. */
   public boolean isLocal(int other) {
     return pair.plan().sideOf(other) == side();
@@ -420,12 +411,8 @@ public final class SimReplica {
     pair.plan().nodesOf(side()).filter(peer -> peer != node).forEach(peer -> send(peer, message));
   }
 
-  BridgeKey key() {
+  /** Its bridge key. */
+  public BridgeKey key() {
     return process.key();
-  }
-
-  /** The disk of its process. */
-  public VirtualDisk disk() {
-    return process.disk();
   }
 }

@@ -50,7 +50,7 @@ final class ValidatorExits {
   private int lastEpoch(SimNode node) {
     List<StakeTable> tables = world.plan.tables(node.side());
     return IntStream.range(0, tables.size())
-        .filter(i -> tables.get(i).indexOf(world.idOf(node.number())).isPresent())
+        .filter(i -> tables.get(i).indexOf(world.plan.replicaOf(node.number())).isPresent())
         .map(i -> (int) tables.get(i).epoch().number())
         .max()
         .orElse(0);

@@ -5,6 +5,7 @@ import dev.mallard.testnet.sim.chain.VirtualChain;
 import dev.mallard.testnet.sim.spec.Violation;
 import dev.mallard.testnet.sim.time.Timeline;
 import java.util.ArrayDeque;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,12 +14,6 @@ import org.jspecify.annotations.Nullable;
  * idle as a node's does.
  */
 final class VirtualLoop implements StreamLoop {
-  /** Hears of every step, for checkers; and of the end. */
-  interface Watch {
-    void onStep();
-
-    void onHalt(Throwable cause);
-  }
 
   /**
    * How fast a loop is.
@@ -31,7 +26,8 @@ final class VirtualLoop implements StreamLoop {
 
   private final Timeline time;
   private final Pace pace;
-  private final Watch watch;
+  private final Runnable onStep;
+  private final Consumer<Throwable> onHalt;
   private final ArrayDeque<Work> queue = new ArrayDeque<>();
   private @Nullable Driven driven;
   private int offered;
@@ -42,10 +38,12 @@ final class VirtualLoop implements StreamLoop {
   private long nextTickAt;
   private int tickPlan;
 
-  VirtualLoop(Timeline time, Pace pace, Watch watch) {
+  /** Checkers hear of every step, and of a halt. */
+  VirtualLoop(Timeline time, Pace pace, Runnable onStep, Consumer<Throwable> onHalt) {
     this.time = time;
     this.pace = pace;
-    this.watch = watch;
+    this.onStep = onStep;
+    this.onHalt = onHalt;
   }
 
   @Override
@@ -125,7 +123,7 @@ final class VirtualLoop implements StreamLoop {
     isRunning = true;
     try {
       step.run();
-      watch.onStep();
+      onStep.run();
     } catch (Violation violation) {
       throw violation;
     } catch (RuntimeException | Error bug) {
@@ -137,19 +135,20 @@ final class VirtualLoop implements StreamLoop {
 
   private void tick() {
     lastTickAt = time.now();
-    Driven drives = driven;
-    if (drives != null) {
+
+    if (driven != null) {
+      Driven drives = driven;
       step(() -> drives.onTick(time.now()));
       drain();
-      planTick(time.now() + (drives.isIdle() ? pace.idleTickMillis() : pace.tickMillis()));
+      planTick(time.now() + (driven.isIdle() ? pace.idleTickMillis() : pace.tickMillis()));
     }
   }
 
   /** Work made a quiet loop busy: its next tick is due earlier. */
   private void hasten() {
-    Driven drives = driven;
+
     long due = Math.max(time.now(), lastTickAt + pace.tickMillis());
-    if (drives != null && due < nextTickAt && !drives.isIdle()) {
+    if (driven != null && due < nextTickAt && !driven.isIdle()) {
       planTick(due);
     }
   }
@@ -170,10 +169,10 @@ final class VirtualLoop implements StreamLoop {
   public void halt(Throwable cause) {
     if (!isEnded) {
       isEnded = true;
-      watch.onHalt(cause);
-      Driven drives = driven;
-      if (drives != null) {
-        drives.onHalt(cause);
+      onHalt.accept(cause);
+
+      if (driven != null) {
+        driven.onHalt(cause);
       }
     }
   }

@@ -10,27 +10,10 @@ import java.util.stream.IntStream;
 
 /** Links between all nodes: delay, loss, duplicates, disorder, partitions, slow links. */
 final class VirtualNetwork {
-  /** Where messages arrive. */
-  interface Arrivals {
-    /** Whether the node's process runs. */
-    boolean isUp(int node);
-
-    /** Two nodes have a new connection. */
-    void onConnected(int one, int other);
-
-    /** Counts the node's starts: a connection ends with the process. */
-    int life(int node);
-
-    /** A message is there. */
-    void onMessage(int from, int to, PeerMessage message);
-
-    /** What becomes of a message, for the trace. */
-    void onFate(int from, int to, PeerMessage message, Trace.Fate fate, long until);
-  }
 
   private final Timeline time;
   private final Random random;
-  private final Arrivals arrivals;
+  private final World world;
   private final int nodes;
   private final Connections connections;
   private final int[] cuts;
@@ -38,13 +21,13 @@ final class VirtualNetwork {
   private final int[] slowMillis;
   private NetPlan plan;
 
-  VirtualNetwork(Timeline time, Random random, NetPlan plan, int nodes, Arrivals arrivals) {
-    this.time = time;
-    this.random = random;
-    this.plan = plan;
-    this.nodes = nodes;
-    this.arrivals = arrivals;
-    this.connections = new Connections(time, plan.delayMillis(), nodes, arrivals::onConnected);
+  VirtualNetwork(World world) {
+    this.world = world;
+    this.time = world.time;
+    this.random = world.random;
+    this.plan = world.plan.net();
+    this.nodes = world.plan.nodes();
+    this.connections = new Connections(time, plan.delayMillis(), nodes, this::onConnected);
     this.cuts = new int[nodes * nodes];
     this.lastArrival = new long[nodes * nodes];
     this.slowMillis = new int[nodes];
@@ -71,6 +54,11 @@ final class VirtualNetwork {
     others(node).forEach(other -> connections.onKilled(node, other));
   }
 
+  private void onConnected(int one, int other) {
+    world.node(one).onConnected(other);
+    world.node(other).onConnected(one);
+  }
+
   /** A node ends a connection, and takes no new one for a while. */
   void hangUp(int node, int peer, int millis) {
     connections.onHungUp(node, peer);
@@ -88,7 +76,7 @@ final class VirtualNetwork {
   private void review(int one, int other) {
     if (cuts[one * nodes + other] > 0 || cuts[other * nodes + one] > 0) {
       connections.onCut(one, other);
-    } else if (arrivals.isUp(one) && arrivals.isUp(other)) {
+    } else if (world.node(one).isUp() && world.node(other).isUp()) {
       connections.onReachable(one, other);
     }
   }
@@ -112,13 +100,13 @@ final class VirtualNetwork {
   /** Sends; false if the sender can see that it is in vain. */
   boolean send(int from, int to, PeerMessage message) {
     if (from != to && !connections.isUp(from, to)) {
-      arrivals.onFate(from, to, message, Trace.Fate.DOWN, time.now());
+      onFate(from, to, message, Trace.Fate.DOWN, time.now());
       return false;
     }
     boolean isCut = cuts[from * nodes + to] > 0;
     if (isCut || isPermille(plan.lossPermille())) {
       Trace.Fate fate = isCut ? Trace.Fate.CUT : Trace.Fate.LOST;
-      arrivals.onFate(from, to, message, fate, time.now());
+      onFate(from, to, message, fate, time.now());
       return true; // the sender cannot know
     }
     deliver(from, to, message, Trace.Fate.ARRIVES);
@@ -137,17 +125,22 @@ final class VirtualNetwork {
       at = Math.max(at, lastArrival[link]);
       lastArrival[link] = at;
     }
-    int life = arrivals.life(to);
-    arrivals.onFate(from, to, message, fate, at);
+    int life = world.node(to).life();
+    onFate(from, to, message, fate, at);
     time.after(
         at - time.now(),
         () -> {
-          if (arrivals.isUp(to) && arrivals.life(to) == life) {
-            arrivals.onMessage(from, to, message);
+          if (world.node(to).isUp() && world.node(to).life() == life) {
+            world.node(to).onMessage(from, message);
           } else {
-            arrivals.onFate(from, to, message, Trace.Fate.ENDED, time.now());
+            onFate(from, to, message, Trace.Fate.ENDED, time.now());
           }
         });
+  }
+
+  private void onFate(int from, int to, PeerMessage message, Trace.Fate fate, long until) {
+    Pair pair = world.pairOf(from, to, message);
+    pair.trace().onFate(pair.nodeOf(from), pair.nodeOf(to), message, fate, until);
   }
 
   private boolean isPermille(int permille) {

@@ -9,11 +9,8 @@ import dev.mallard.replica.StateMachines;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StakeTable;
-import dev.mallard.store.index.MessageIndex;
 import dev.mallard.testnet.sim.chain.RememberedAccumulator;
 import dev.mallard.testnet.sim.chain.VirtualChain;
-import dev.mallard.testnet.sim.forward.NoOpIndex;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.plan.SimSignatures;
 import dev.mallard.testnet.sim.spec.Coverage;
@@ -26,17 +23,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Two or more chains, the node processes of their validators, and everything that can go wrong, in
  * virtual time. What any two chains have to do with each other is a {@link Pair}'s.
  */
-public final class World implements VirtualNetwork.Arrivals {
+public final class World {
   /** Bundles that readings in flight may add beyond the window when a node is killed. */
   public static final int READING_BUNDLES_MAX = 256;
 
-  final SimPlan plan;
+  public final SimPlan plan;
   final Mutant mutant;
   public final Timeline time = new Timeline();
   final Random random;
@@ -44,7 +42,7 @@ public final class World implements VirtualNetwork.Arrivals {
   final RememberedAccumulator accumulator = new RememberedAccumulator();
   public final SimSignatures scheme = new SimSignatures();
   final SignerCheck signers = new SignerCheck(scheme);
-  final MessageIndex index = new NoOpIndex();
+
   final VirtualNetwork network;
   private final List<AckDigest> ackDigests = new ArrayList<>();
   private final List<AttestationDigest> attestationDigests = new ArrayList<>();
@@ -58,14 +56,14 @@ public final class World implements VirtualNetwork.Arrivals {
     this.plan = plan;
     this.mutant = mutant;
     this.random = new Random(plan.seed() ^ 0x5DEECE66DL);
-    this.network = new VirtualNetwork(time, random, plan.net(), plan.nodes(), this);
+    this.network = new VirtualNetwork(this);
     int sides = plan.sides().size();
     for (int side = 0; side < sides; side++) {
-      RsmId id = plan.sides().get(side).table().rsm();
+      RsmId id = plan.table(side).rsm();
       ackDigests.add(new AckDigest(id));
       attestationDigests.add(new AttestationDigest(id, inboxOf(side)));
       Random itsOwn = new Random(plan.seed() * 7 + side);
-      chains.add(new VirtualChain(id, time, plan.sides().get(side).chain(), itsOwn));
+      chains.add(new VirtualChain(id, time, plan.chain(side), itsOwn));
     }
     for (int node = 0; node < plan.nodes(); node++) {
       nodes.add(new SimNode(this, node, keyOf(node)));
@@ -78,7 +76,7 @@ public final class World implements VirtualNetwork.Arrivals {
   }
 
   private BridgeKey keyOf(int node) {
-    long rsm = plan.sides().get(plan.sideOf(node)).table().rsm().value();
+    long rsm = plan.table(plan.sideOf(node)).rsm().value();
     return BridgeKey.of(scheme, SimSignatures.privateKey(rsm, plan.indexOf(node)));
   }
 
@@ -89,17 +87,22 @@ public final class World implements VirtualNetwork.Arrivals {
     return BridgeAddress.of(address, 0);
   }
 
-  void onViolation(Violation found) {
-    if (violation == null) {
-      violation = found;
+  /** Runs a check and keeps the first violation, which a future or a catch-all may swallow. */
+  void guard(Runnable check) {
+    try {
+      check.run();
+    } catch (Violation found) {
+      if (violation == null) {
+        violation = found;
+      }
+      throw found;
     }
   }
 
   /** Ends the run with the first violation, wherever it was thrown. */
   void throwIfViolated() {
-    Violation found = violation;
-    if (found != null) {
-      throw found;
+    if (violation != null) {
+      throw violation;
     }
   }
 
@@ -124,32 +127,6 @@ public final class World implements VirtualNetwork.Arrivals {
     pairs.forEach(pair -> pair.trace().tell(Trace.Kind.FAULT, Trace.NOBODY, 0, what));
   }
 
-  @Override
-  public void onConnected(int one, int other) {
-    nodes.get(one).onConnected(other);
-    nodes.get(other).onConnected(one);
-  }
-
-  @Override
-  public boolean isUp(int node) {
-    return nodes.get(node).isUp();
-  }
-
-  @Override
-  public int life(int node) {
-    return nodes.get(node).life();
-  }
-
-  @Override
-  public void onMessage(int from, int to, PeerMessage message) {
-    nodes.get(to).onMessage(from, message);
-  }
-
-  @Override
-  public void onFate(int from, int to, PeerMessage message, Trace.Fate fate, long until) {
-    pairOf(from, to, message).onFate(from, to, message, fate, until);
-  }
-
   /** Whose matter a message is: of the two chains between which it goes, or else of its stream. */
   Pair pairOf(int from, int to, PeerMessage message) {
     if (pairs.size() == 1) {
@@ -164,26 +141,9 @@ public final class World implements VirtualNetwork.Arrivals {
         .orElseGet(theirs::getFirst);
   }
 
-  // --- how long things take ---
-
-  private long upTo(int millis) {
-    return millis == 0 ? 0 : random.nextInt(millis + 1);
-  }
-
-  long lagMillis() {
-    return upTo(plan.machine().lagMillis());
-  }
-
-  long workMillis() {
-    return upTo(plan.machine().workMillis());
-  }
-
-  long fsyncMillis() {
-    return upTo(plan.machine().fsyncMillis());
-  }
-
-  long rpcMillis() {
-    return upTo(plan.machine().rpcMillis());
+  /** Draws how long a step takes, each time it is asked. */
+  LongSupplier delay(int millisMax) {
+    return () -> millisMax == 0 ? 0 : random.nextInt(millisMax + 1);
   }
 
   // --- what is there ---
@@ -229,7 +189,7 @@ public final class World implements VirtualNetwork.Arrivals {
 
   private int sideOf(RsmId rsm) {
     for (int side = 0; side < plan.sides().size(); side++) {
-      if (plan.sides().get(side).table().rsm().equals(rsm)) {
+      if (plan.table(side).rsm().equals(rsm)) {
         return side;
       }
     }
@@ -238,11 +198,6 @@ public final class World implements VirtualNetwork.Arrivals {
 
   int nodeOf(ReplicaId id) {
     int side = sideOf(id.rsm());
-    return plan.nodeOf(side, plan.sides().get(side).table().indexOf(id).orElseThrow());
-  }
-
-  ReplicaId idOf(int node) {
-    StakeTable table = plan.sides().get(plan.sideOf(node)).table();
-    return table.replica(plan.indexOf(node));
+    return plan.nodeOf(side, plan.table(side).indexOf(id).orElseThrow());
   }
 }

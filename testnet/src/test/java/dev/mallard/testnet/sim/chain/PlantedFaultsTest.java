@@ -118,18 +118,8 @@ final class PlantedFaultsTest {
   @Test
   void anApplicationThatRefundsTwiceMakesMoney() throws ChainUnavailableException {
     Transfers good = new Transfers();
-    Application generous =
-        new Application() {
-          @Override
-          public void onSend(OutboxEntry entry, Ledger ledger) {
-            good.onSend(entry, ledger);
-          }
-
-          @Override
-          public boolean onMessage(OutboxEntry entry, Ledger ledger) {
-            return good.onMessage(entry, ledger);
-          }
-
+    Transfers generous =
+        new Transfers() {
           @Override
           public boolean onReceipt(OutboxEntry sent, Outcome outcome, Ledger ledger) {
             good.onReceipt(sent, outcome, ledger);
@@ -146,18 +136,8 @@ final class PlantedFaultsTest {
   @Test
   void anApplicationThatRefundsWhatWasExecutedIsSeen() throws ChainUnavailableException {
     Transfers good = new Transfers();
-    Application confused =
-        new Application() {
-          @Override
-          public void onSend(OutboxEntry entry, Ledger ledger) {
-            good.onSend(entry, ledger);
-          }
-
-          @Override
-          public boolean onMessage(OutboxEntry entry, Ledger ledger) {
-            return good.onMessage(entry, ledger);
-          }
-
+    Transfers confused =
+        new Transfers() {
           @Override
           public boolean onReceipt(OutboxEntry sent, Outcome outcome, Ledger ledger) {
             return good.onReceipt(sent, Outcome.FAILED, ledger);

@@ -3,6 +3,7 @@ package dev.mallard.testnet.sim.chain;
 import dev.mallard.c3b.stream.Attestation;
 import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.AttestationDigest;
+import dev.mallard.certify.CertificateVerifier;
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.stake.BridgeAddress;
@@ -67,16 +68,16 @@ final class TwoChains {
   private static ContractLogic contracts(
       long source, long destination, RememberedAccumulator shared) {
     return ContractLogic.of(
-        new RsmId(destination),
-        INBOX,
-        StakeTables.only(table(source)),
-        new SimSignatures(),
+        new CertificateVerifier(
+            StakeTables.only(table(source)),
+            new AttestationDigest(new RsmId(destination), INBOX),
+            new SimSignatures(),
+            shared),
         shared);
   }
 
   static InboxRules rules(long source, long destination) {
-    return new ContractRules(
-        new RsmId(destination), INBOX, StakeTables.only(table(source)), new SimSignatures());
+    return contracts(source, destination).rules();
   }
 
   static StakeTable table(long rsm) {
@@ -110,10 +111,11 @@ final class TwoChains {
       VirtualContracts source, long first, long last, long sequence, Epoch epoch, int signers) {
     List<OutboxEntry> entries = new ArrayList<>();
     for (long index = first; index <= last; index++) {
-      entries.add(source.sent(index));
+      entries.add(source.outbox().entry(index));
     }
     Attestation attestation =
-        new Attestation(source.outgoing(), epoch, sequence, last, source.accAt(last), HEADER);
+        new Attestation(
+            source.outgoing(), epoch, sequence, last, source.outbox().accAt(last), HEADER);
     return certified(entries, attestation, signers);
   }
 
@@ -132,7 +134,7 @@ final class TwoChains {
     return new Delivery(
         attestation.stream(),
         before,
-        (source.equals(left.chain().id()) ? left : right).accAt(before),
+        (source.equals(left.chain().id()) ? left : right).outbox().accAt(before),
         entries,
         attestation.epoch(),
         attestation.sequence(),

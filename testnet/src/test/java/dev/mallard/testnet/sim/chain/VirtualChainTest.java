@@ -44,7 +44,7 @@ final class VirtualChainTest {
     List<Long> order = world.right.executions().stream().map(Execution::index).toList();
     assertEquals(LongStream.rangeClosed(1, 5).boxed().toList(), order);
     assertEquals(5, world.right.inboxLatest().count());
-    assertEquals(world.left.accAt(5), world.right.inboxLatest().acc());
+    assertEquals(world.left.outbox().accAt(5), world.right.inboxLatest().acc());
     assertEquals(10 + 11 + 12 + 13 + 14, world.right.ledger().minted());
   }
 
@@ -107,7 +107,7 @@ final class VirtualChainTest {
     assertEquals(
         List.of(Outcome.EXECUTED, Outcome.FAILED, Outcome.EXPIRED, Outcome.EXECUTED),
         world.right.executions().stream().map(Execution::outcome).toList());
-    assertEquals(1, world.right.outboxCount());
+    assertEquals(1, world.right.outbox().count());
     submit(world.left, world.delivery(world.right, 1, 1, TwoChains.ENOUGH));
     world.blocks(1);
     assertEquals(
@@ -130,8 +130,10 @@ final class VirtualChainTest {
     assertEquals(before.number(), world.left.chain().heads().latest().ref().number());
     assertNotEquals(before, world.left.chain().heads().latest().ref());
     world.blocks(1);
-    assertEquals(List.of(1L, 2L), List.of(world.left.sent(1).index(), world.left.sent(2).index()));
-    assertEquals(7, Transfers.amountOf(world.left.sent(2)));
+    assertEquals(
+        List.of(1L, 2L),
+        List.of(world.left.outbox().entry(1).index(), world.left.outbox().entry(2).index()));
+    assertEquals(7, Transfers.amountOf(world.left.outbox().entry(2)));
     assertEquals(5 + 7, world.left.ledger().locked());
     assertEquals(List.of(2), world.leftSeen.reorgs);
   }
@@ -146,7 +148,7 @@ final class VirtualChainTest {
     world.blocks(1);
     assertEquals(3, world.right.inboxLatest().count());
     assertEquals(3, world.right.executions().size());
-    assertEquals(1, world.right.outboxCount());
+    assertEquals(1, world.right.outbox().count());
     assertEquals(10 + 11 + 12, world.right.ledger().minted());
   }
 

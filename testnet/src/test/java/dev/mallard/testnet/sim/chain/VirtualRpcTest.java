@@ -55,9 +55,9 @@ final class VirtualRpcTest {
       all.addAll(progress.blocks());
       cursor = progress.next();
     }
-    assertEquals(world.left.finalizedEntries(), all);
+    assertEquals(world.left.outbox().finalized(), all);
     assertEquals(BLOCKS * A_BLOCK, cursor.count());
-    assertEquals(world.left.accAt(cursor.count()), cursor.acc());
+    assertEquals(world.left.outbox().accAt(cursor.count()), cursor.acc());
     assertEquals(world.left.chain().heads().finalized().ref(), cursor.block());
     assertEquals(new OutboxRead.Progress(List.of(), cursor), read(cursor, 2));
   }
@@ -76,12 +76,12 @@ final class VirtualRpcTest {
   @Test
   void aMissingLogMakesAReadingSuspect() throws ChainUnavailableException {
     sendInBlocks();
-    faults.on(new RpcFault.DropsLogs(100));
+    faults.during(RpcFault.DROPS_LOGS, 100, Long.MAX_VALUE);
     int suspect = 0;
     for (int i = 0; i < 100; i++) {
       switch (read(start(), 32)) {
         case OutboxRead.Progress progress ->
-            assertEquals(world.left.finalizedEntries(), progress.blocks());
+            assertEquals(world.left.outbox().finalized(), progress.blocks());
         case OutboxRead.Suspect reading -> suspect++;
         case OutboxRead.FinalityBroken broken -> throw new AssertionError(broken);
       }
@@ -93,7 +93,7 @@ final class VirtualRpcTest {
   @Test
   void allLogsMissingIsSuspectToo() throws ChainUnavailableException {
     sendInBlocks();
-    faults.on(new RpcFault.DropsLogs(1000));
+    faults.during(RpcFault.DROPS_LOGS, 1000, Long.MAX_VALUE);
     assertInstanceOf(OutboxRead.Suspect.class, read(start(), 32));
   }
 
@@ -108,7 +108,7 @@ final class VirtualRpcTest {
   void aStaleRpcWaitsUntilItIsNotBehindWhatWasSeen() throws ChainUnavailableException {
     world.blocks(10);
     BlockHead seen = rpc.heads().finalized();
-    faults.during(new RpcFault.Stale(3), 10 * TwoChains.BLOCK_MILLIS);
+    faults.during(RpcFault.STALE, 3, 10 * TwoChains.BLOCK_MILLIS);
     assertThrows(ChainUnavailableException.class, rpc::heads);
     world.blocks(3);
     assertEquals(seen, rpc.heads().finalized());
@@ -122,7 +122,7 @@ final class VirtualRpcTest {
   void aRpcThatIsDownAnswersNothingAndComesBack() throws ChainUnavailableException {
     List<Long> hints = new ArrayList<>();
     rpc.onHeadHint(() -> hints.add(world.time.now()));
-    faults.during(new RpcFault.Down(), 2 * TwoChains.BLOCK_MILLIS + 1);
+    faults.during(RpcFault.DOWN, 0, 2 * TwoChains.BLOCK_MILLIS + 1);
     assertThrows(ChainUnavailableException.class, rpc::heads);
     assertThrows(ChainUnavailableException.class, () -> read(start(), 1));
     world.blocks(3);
@@ -135,7 +135,7 @@ final class VirtualRpcTest {
 
   @Test
   void errorsComeAsOftenAsSaid() {
-    faults.on(new RpcFault.Errors(300));
+    faults.during(RpcFault.ERRORS, 300, Long.MAX_VALUE);
     int errors = 0;
     for (int i = 0; i < 1000; i++) {
       try {
@@ -153,7 +153,7 @@ final class VirtualRpcTest {
   void finalityBreaksOnlyWhereAFaultSaysSo() throws ChainUnavailableException {
     sendInBlocks();
     OutboxCursor cursor = start();
-    faults.during(new RpcFault.BreaksFinality(), 1);
+    faults.during(RpcFault.BREAKS_FINALITY, 0, 1);
     assertInstanceOf(OutboxRead.FinalityBroken.class, read(cursor, 32));
     world.blocks(1);
     assertInstanceOf(OutboxRead.Progress.class, read(cursor, 32));

@@ -132,7 +132,7 @@ final class VirtualSubmitterTest {
   void aSubmissionWithoutAnAnswerIsFoundAgain() throws ChainUnavailableException {
     TwoChains world = world(CALM);
     DeliverySubmitter submitter = submitter(world);
-    world.right.chain().faults(0).on(new RpcFault.Errors(1000));
+    world.right.chain().faults(0).during(RpcFault.ERRORS, 1000, Long.MAX_VALUE);
     long taken = 0;
     while (taken == 0) {
       assertThrows(ChainUnavailableException.class, () -> submitter.submit(delivery(world)));
@@ -149,7 +149,7 @@ final class VirtualSubmitterTest {
     TwoChains world = world(CALM);
     submitter(world).submit(delivery(world));
     world.blocks(1);
-    world.right.chain().faults(1).on(new RpcFault.Stale(2));
+    world.right.chain().faults(1).during(RpcFault.STALE, 2, Long.MAX_VALUE);
     DeliverySubmitter stale = world.right.chain().rpc(1).submitter(world.right.incoming());
     Submission.Sent sent = assertInstanceOf(Submission.Sent.class, stale.submit(delivery(world)));
     world.blocks(1);

@@ -78,7 +78,7 @@ final class WildChainsTest {
       if (sent.containsKey(replica)) {
         submitter.check(sent.get(replica));
       }
-      long last = from.finalizedOutboxCount();
+      long last = from.outbox().finalizedCount();
       long first = Math.max(1, to.inboxLatest().count() - random.nextInt(3));
       if (first <= last
           && submitter.submit(world.delivery(from, first, last, TwoChains.ENOUGH))

@@ -79,6 +79,9 @@ public class PlanFileTest {
           "faults" : []         | "faults" : [{"fault": "Flood", "node": 1, "from": 1, "to": 2}] | Flood
           "faults" : []         | "faults" : [{"fault": "Crash", "node": 9, "from": 1, "to": 2}] | there is no node 9, only 0 to 7
           "faults" : []         | "faults" : [{"fault": "Crash", "node": 1, "from": 2, "to": 1}] | must begin before it ends and before 60000 ms
+          "faults" : []         | "faults" : [null]            | null
+          "chains" : [          | "chains" : [null,            | null
+          "liars" : {}          | "liars" : {"1": null}        | null
           "liars" : {}          | "liars" : {"1": ["SINGS"]}   | SINGS
           "liars" : {}          | "liars" : {"0": ["NO_ACKS"]} | Byzantine replicas of side a have stake 40, at most r = 33
           """)

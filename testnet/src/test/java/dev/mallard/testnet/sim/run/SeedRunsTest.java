@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.mutants.Mutants;
+import dev.mallard.testnet.sim.plan.PlanGenerator;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.Mutant;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -29,7 +29,7 @@ class SeedRunsTest {
   private final RunLog log = new RunLog(new PrintWriter(Writer.nullWriter()));
 
   private static SimPlan plan(long seed) {
-    return Simulation.plan(seed, Optional.empty());
+    return PlanGenerator.draw(seed);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.sim.run;
 
 import dev.mallard.testnet.sim.Simulation;
+import dev.mallard.testnet.sim.plan.PlanGenerator;
 import dev.mallard.testnet.sim.plan.SideSpec;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.plan.TrafficPlan;
@@ -66,12 +67,8 @@ public final class SpeedBench {
   /** The drawn plan, with traffic that fills about a hundred blocks on each chain. */
   private static SimPlan plan(long seed) {
     SimPlan drawn =
-        Simulation.plan(seed, Optional.of(SideSpec.parse("40,30,20,10/25,25,25,25", "bft/bft")));
-    int blockMillis =
-        (int)
-            Math.max(
-                drawn.sides().get(0).chain().blockMillis(),
-                drawn.sides().get(1).chain().blockMillis());
+        PlanGenerator.draw(seed, Optional.of(SideSpec.parse("40,30,20,10/25,25,25,25", "bft/bft")));
+    int blockMillis = (int) Math.max(drawn.chain(0).blockMillis(), drawn.chain(1).blockMillis());
     TrafficPlan traffic = drawn.traffic();
     return new SimPlan(
         seed,

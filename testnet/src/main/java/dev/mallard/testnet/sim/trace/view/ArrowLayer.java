@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.trace.view;
 
-import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.trace.Trace;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,28 +9,21 @@ import java.util.Map;
 import java.util.Set;
 
 /** Bundles on their way, across and to local peers. */
-final class ArrowLayer {
+final class ArrowLayer extends Layer {
   private static final double CROSS_AT = 0.82;
   private static final double HEAD = 5;
   private static final double NUMBER_WIDTH = 15;
 
+  private record Segment(double x1, double y1, double x2, double y2) {}
+
   private record Ended(Trace.Kind kind, int from, int to, long sequence, long at) {}
 
-  private final SimPlan plan;
-  private final Names names;
-  private final Window window;
-  private final Scale scale;
-  private final Svg svg;
   private final Map<String, Integer> rounds = new HashMap<>();
   private final Set<Ended> ended = new HashSet<>();
   private final Map<Integer, Double> numberedTo = new HashMap<>();
 
-  ArrowLayer(SimPlan plan, Window window, Scale scale, Svg svg) {
-    this.plan = plan;
-    this.names = new Names(plan);
-    this.window = window;
-    this.scale = scale;
-    this.svg = svg;
+  ArrowLayer(Simulation.Result result, Scale scale, Svg svg) {
+    super(result, scale, svg);
   }
 
   void draw(List<Trace.Event> events) {
@@ -68,23 +61,21 @@ final class ArrowLayer {
     int stream = 1 - plan.sideOf(event.node());
     String look =
         event.tampering() == Trace.Tampering.NONE ? "copy " + Style.stream(stream) : "lie";
-    double end = end(event);
-    double x1 = scale.x(event.at());
-    double y1 = scale.y(event.node());
-    double x2 = at(x1, scale.x(event.until()), end);
-    double y2 = at(y1, scale.y(event.to()), end);
-    svg.line(x1, y1, x2, y2, "class=\"" + look + "\"");
-    if (end < 1 && event.tampering() == Trace.Tampering.NONE) {
-      svg.use("faint", x2, y2, "");
+    Segment line = line(event, look);
+    if (isLost(event) && event.tampering() == Trace.Tampering.NONE) {
+      svg.use("faint", line.x2(), line.y2(), "");
     }
   }
 
-  private double end(Trace.Event event) {
-    return isLost(event) ? CROSS_AT : 1;
-  }
-
-  private static double at(double from, double to, double part) {
-    return from + (to - from) * part;
+  /** Draws the way of a message; that of a lost one ends short. */
+  private Segment line(Trace.Event event, String look) {
+    double part = isLost(event) ? CROSS_AT : 1;
+    double x1 = scale.x(event.at());
+    double y1 = scale.y(event.node());
+    double x2 = x1 + (scale.x(event.until()) - x1) * part;
+    double y2 = y1 + (scale.y(event.to()) - y1) * part;
+    svg.line(x1, y1, x2, y2, "class=\"" + look + "\"");
+    return new Segment(x1, y1, x2, y2);
   }
 
   private void drawCrossing(Trace.Event event) {
@@ -102,7 +93,7 @@ final class ArrowLayer {
       return;
     }
     String look = isTampered ? "lie" : round > 1 ? "again" : "first " + Style.stream(side);
-    svg.open("", title(event, isTampered, round));
+    svg.open(title(event, isTampered, round));
     arrow(
         event,
         look,
@@ -114,49 +105,29 @@ final class ArrowLayer {
   }
 
   private String title(Trace.Event event, boolean isTampered, int round) {
+    Names names = new Names(plan);
     String who = names.of(event.node()) + " to " + names.of(event.to());
     String what =
         isTampered ? event.tampering().words() : round > 1 ? "round " + round : "first crossing";
-    return "bundle "
-        + Names.stream(plan.sideOf(event.node()))
-        + " "
-        + Names.number(event.sequence())
-        + ", "
-        + who
-        + ", "
-        + what
-        + ", sent "
-        + Clock.of(event.at())
-        + (isLost(event) ? ", lost" : ", arrives " + Clock.of(event.until()));
+    String bundle = Names.stream(plan.sideOf(event.node())) + " " + Names.number(event.sequence());
+    String end = isLost(event) ? "lost" : "arrives " + Names.time(event.until());
+    return String.join(", ", "bundle " + bundle, who, what, "sent " + Names.time(event.at()), end);
   }
 
   private void arrow(Trace.Event event, String look, String colour) {
-    double end = end(event);
-    double x1 = scale.x(event.at());
-    double y1 = scale.y(event.node());
-    double x2 = at(x1, scale.x(event.until()), end);
-    double y2 = at(y1, scale.y(event.to()), end);
-    svg.line(x1, y1, x2, y2, "class=\"" + look + "\"");
-    if (end < 1) {
-      svg.use("lost", x2, y2, "");
+    Segment line = line(event, look);
+    double x = line.x2();
+    double y = line.y2();
+    if (isLost(event)) {
+      svg.use("lost", x, y, "");
       return;
     }
-    double length = Math.hypot(x2 - x1, y2 - y1);
-    double dx = (x2 - x1) / length * HEAD;
-    double dy = (y2 - y1) / length * HEAD;
-    String head =
-        "M"
-            + point(x2, y2)
-            + "L"
-            + point(x2 - dx - dy / 2, y2 - dy + dx / 2)
-            + "L"
-            + point(x2 - dx + dy / 2, y2 - dy - dx / 2)
-            + "Z";
-    svg.path(head, "fill=\"" + colour + "\"");
-  }
-
-  private static String point(double x, double y) {
-    return Svg.number(x) + " " + Svg.number(y);
+    double length = Math.hypot(x - line.x1(), y - line.y1());
+    double dx = (x - line.x1()) / length * HEAD;
+    double dy = (y - line.y1()) / length * HEAD;
+    String left = Svg.point(x - dx - dy / 2, y - dy + dx / 2);
+    String right = Svg.point(x - dx + dy / 2, y - dy - dx / 2);
+    svg.path("M" + Svg.point(x, y) + "L" + left + "L" + right + "Z", "fill=\"" + colour + "\"");
   }
 
   /** The bundle's number where it starts, if there is room. */

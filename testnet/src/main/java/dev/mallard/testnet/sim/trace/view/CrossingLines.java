@@ -58,7 +58,7 @@ final class CrossingLines {
     return new Bundle(plan.sideOf(event.node()), event.sequence());
   }
 
-  List<Line> lines(long firstOrder) {
+  List<Line> lines() {
     Map<Same, List<Sending>> together = new LinkedHashMap<>();
     sendings.forEach((sending, told) -> {
       Same same =
@@ -68,18 +68,17 @@ final class CrossingLines {
     });
     List<Line> lines = new ArrayList<>();
     together.forEach((same, bundles) ->
-        lines.add(
-            new Line(
-                same.at(),
-                firstOrder + lines.size(),
-                names.of(same.from()) + " -> " + names.of(same.to()),
-                text(same, bundles))));
+        lines.add(new Line(same.at(), who(same.from(), same.to()), text(same, bundles))));
     for (Trace.Event event : ended) {
-      String who = names.of(event.node()) + " -> " + names.of(event.to());
+
       String what = stream(event.node()) + event.sequence() + " " + event.fate().words();
-      lines.add(new Line(event.at(), firstOrder + lines.size(), who, what));
+      lines.add(new Line(event.at(), who(event.node(), event.to()), what));
     }
     return lines;
+  }
+
+  private String who(int from, int to) {
+    return names.of(from) + " -> " + names.of(to);
   }
 
   private String stream(int from) {

@@ -14,18 +14,11 @@ final class EventText {
     }
     return switch (event.kind()) {
       case BLOCK -> block(event);
-      case HELD -> numbered(plan, event) + " held";
-      case CERTIFIED -> numbered(plan, event) + " certificate on disk";
+      case HELD -> "bundle " + numbered(plan, event) + " held";
+      case CERTIFIED -> "bundle " + numbered(plan, event) + " certificate on disk";
       case QUACKED -> "quack: " + stream(plan, event) + " up to " + event.sequence();
-      case DELIVERED ->
-          "its delivery is executed: " + incoming(plan, event) + " up to " + event.sequence();
-      case REFUSED ->
-          "its delivery is refused: "
-              + incoming(plan, event)
-              + " up to "
-              + event.sequence()
-              + ", "
-              + event.text();
+      case DELIVERED -> "its delivery is executed: " + delivery(plan, event);
+      case REFUSED -> "its delivery is refused: " + delivery(plan, event) + ", " + event.text();
       case REORG -> "replaces its last " + event.sequence() + " blocks";
       case STARTS -> "starts";
       case KILLED -> "is killed";
@@ -38,12 +31,12 @@ final class EventText {
     return new Names(plan).streamOf(event.kind(), event.node());
   }
 
-  private static String incoming(SimPlan plan, Trace.Event event) {
-    return Names.stream(1 - plan.sideOf(event.node()));
+  private static String delivery(SimPlan plan, Trace.Event event) {
+    return Names.stream(1 - plan.sideOf(event.node())) + " up to " + event.sequence();
   }
 
   private static String numbered(SimPlan plan, Trace.Event event) {
-    return "bundle " + stream(plan, event) + " " + Names.number(event.sequence());
+    return stream(plan, event) + " " + Names.number(event.sequence());
   }
 
   private static String block(Trace.Event event) {
@@ -62,21 +55,14 @@ final class EventText {
   private static String message(SimPlan plan, Trace.Event event) {
     String tampering =
         switch (event.tampering()) {
-          case NONE -> "";
+          case NONE, WITHHELD -> "";
           case CHANGED -> event.text().isEmpty() ? " (changed)" : " (" + event.text() + ")";
           case UNASKED -> " (unasked)";
-          case WITHHELD -> "";
         };
     String fate =
         event.fate() == Trace.Fate.ARRIVES
-            ? ", arrives at " + Clock.of(event.until())
+            ? ", arrives at " + Names.time(event.until())
             : ": " + event.fate().words();
-    return event.kind().words()
-        + " "
-        + stream(plan, event)
-        + " "
-        + Names.number(event.sequence())
-        + tampering
-        + fate;
+    return event.kind().words() + " " + numbered(plan, event) + tampering + fate;
   }
 }

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.sim.trace.view;
 
 import dev.mallard.testnet.sim.Simulation;
+import dev.mallard.testnet.sim.chain.RpcFault;
 import dev.mallard.testnet.sim.plan.Fault;
-import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.trace.Trace;
 import java.util.HashMap;
 import java.util.List;
@@ -11,22 +11,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** What is wrong on which lane, and for how long, as shades under the arrows. */
-final class FaultLayer {
+final class FaultLayer extends Layer {
   private static final long BEGINNING_MILLIS = 100;
   private static final double NAMED_WIDTH_MIN = 34;
 
-  private final Simulation.Result result;
-  private final SimPlan plan;
-  private final Window window;
-  private final Scale scale;
-  private final Svg svg;
-
-  FaultLayer(Simulation.Result result, Window window, Scale scale, Svg svg) {
-    this.result = result;
-    this.plan = result.plan();
-    this.window = window;
-    this.scale = scale;
-    this.svg = svg;
+  FaultLayer(Simulation.Result result, Scale scale, Svg svg) {
+    super(result, scale, svg);
   }
 
   void draw() {
@@ -73,7 +63,7 @@ final class FaultLayer {
     }
   }
 
-  private static String name(Fault.RpcKind kind) {
+  private static String name(RpcFault kind) {
     return switch (kind) {
       case DOWN -> "offline";
       case STALE -> "stale";
@@ -102,7 +92,7 @@ final class FaultLayer {
       double middle, double height, long from, long to, String look, String what, int third) {
     double left = scale.x(from);
     double width = Math.max(2, scale.x(to) - left);
-    svg.open("", what + ", " + Clock.of(from) + " to " + Clock.of(to) + " s");
+    svg.open(what + ", " + Names.time(from) + " to " + Names.time(to) + " s");
     svg.rect(left, middle - height / 2 + 1, width, height - 2, look);
     if (width >= NAMED_WIDTH_MIN + 3.5 * what.length()) {
       double y = third == 0 ? middle - height / 2 + 10 : middle + 3;
@@ -137,7 +127,7 @@ final class FaultLayer {
     }
     double left = scale.x(from);
     double width = Math.max(2, scale.x(to) - left);
-    svg.open("", plan.nameOf(node) + " is down, " + Clock.of(from) + " to " + Clock.of(to) + " s");
+    svg.open(plan.nameOf(node) + " is down, " + Names.time(from) + " to " + Names.time(to) + " s");
     double height = scale.laneHeight() * 0.56;
     svg.rect(left, scale.y(node) - height / 2, width, height, Style.DOWN);
     if (width >= NAMED_WIDTH_MIN) {

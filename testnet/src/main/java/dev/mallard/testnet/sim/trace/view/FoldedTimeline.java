@@ -3,6 +3,7 @@ package dev.mallard.testnet.sim.trace.view;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.trace.Trace;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -27,11 +28,10 @@ final class FoldedTimeline {
 
   List<Line> lines(List<Trace.Event> events) {
     events.forEach(this::on);
-    int told = lines.size();
-    lines.addAll(crossings.lines(told));
-    lines.addAll(stages.lines(lines.size()));
+    lines.addAll(crossings.lines());
+    lines.addAll(stages.lines());
     lines.addAll(counts.lines());
-    lines.sort(null);
+    lines.sort(Comparator.comparingLong(Line::at));
     return lines;
   }
 
@@ -46,14 +46,14 @@ final class FoldedTimeline {
       case HELD, CERTIFIED, QUACKED, STARTS -> stages.on(event);
       case BLOCK -> {
         if (!event.text().isEmpty()) {
-          add(event, EventText.of(plan, event));
+          add(event);
         }
       }
-      default -> add(event, EventText.of(plan, event));
+      default -> add(event);
     }
   }
 
-  private void add(Trace.Event event, String what) {
-    lines.add(new Line(event.at(), lines.size(), names.of(event.node()), what));
+  private void add(Trace.Event event) {
+    lines.add(new Line(event.at(), names.of(event.node()), EventText.of(plan, event)));
   }
 }

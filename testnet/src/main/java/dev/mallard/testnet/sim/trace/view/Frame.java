@@ -3,30 +3,18 @@ package dev.mallard.testnet.sim.trace.view;
 import dev.mallard.stake.Stake;
 import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.plan.Misbehaviour;
-import dev.mallard.testnet.sim.plan.SimPlan;
 import java.util.Locale;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** Everything of a picture that does not move: title, lanes, axis, legend. */
-final class Frame {
+final class Frame extends Layer {
   private static final long[] AXIS_STEPS_MILLIS = {100, 200, 500, 1_000, 2_000, 5_000, 10_000};
   private static final double AXIS_STEP_PIXELS_MIN = 70;
   private static final double TITLE_CHARACTER = 11;
   private static final int STAKE_CHARACTERS_MAX = 6;
 
-  private final Simulation.Result result;
-  private final SimPlan plan;
-  private final Window window;
-  private final Scale scale;
-  private final Svg svg;
-
-  Frame(Simulation.Result result, Window window, Scale scale, Svg svg) {
-    this.result = result;
-    this.plan = result.plan();
-    this.window = window;
-    this.scale = scale;
-    this.svg = svg;
+  Frame(Simulation.Result result, Scale scale, Svg svg) {
+    super(result, scale, svg);
   }
 
   void title() {
@@ -56,10 +44,10 @@ final class Frame {
         Locale.ROOT,
         "%d and %d replicas, %d bundles, %s s of virtual time; network %d to %d ms, %d ‰ lost, %d ‰"
             + " duplicated%s",
-        plan.sides().get(0).table().size(),
-        plan.sides().get(1).table().size(),
+        plan.table(0).size(),
+        plan.table(1).size(),
         result.bundles(),
-        Clock.of(result.endMillis()),
+        Names.time(result.endMillis()),
         plan.net().delayMillis(),
         plan.net().delayMillis() + plan.net().jitterMillis(),
         plan.net().lossPermille(),
@@ -92,7 +80,7 @@ final class Frame {
         !acts.isEmpty() ? "#fdf2f8" : plan.indexOf(node) % 2 == 0 ? "#fafbfd" : "#ffffff";
     svg.rect(8, y - height / 2, scale.right() - 8, height, "fill=\"" + background + "\"");
     svg.line(Scale.LEFT, y, scale.right(), y, "stroke=\"#e2e8f0\"");
-    svg.open("", acts.isEmpty() ? "" : "Byzantine: " + new TreeSet<>(acts));
+    svg.open(acts.isEmpty() ? "" : "Byzantine: " + acts);
     svg.text(20, y + 4, "class=\"lane\"", plan.nameOf(node));
     svg.text(46, y + 4, "class=\"stake\"", "stake " + stake(node));
     if (!acts.isEmpty()) {
@@ -103,7 +91,7 @@ final class Frame {
   }
 
   private String stake(int node) {
-    Stake stake = plan.sides().get(plan.sideOf(node)).table().stakeOf(plan.indexOf(node));
+    Stake stake = plan.table(plan.sideOf(node)).stakeOf(plan.indexOf(node));
     String units = stake.units().toString();
     return units.length() <= STAKE_CHARACTERS_MAX
         ? units

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.sim.trace.view;
 
-import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.trace.Trace;
 import java.util.HashMap;
 import java.util.List;
@@ -8,26 +8,19 @@ import java.util.Locale;
 import java.util.Map;
 
 /** What replicas and chains reach: certified, held, quacked, executed; and the chains' blocks. */
-final class MarkLayer {
+final class MarkLayer extends Layer {
   private static final double BLOCK_WIDTH = 7;
   private static final double EMPTY_BLOCK_WIDTH = 1.2;
   private static final double KEPT_WIDTH = 6;
   private static final double TICK_WIDTH = 3;
   private static final double LABEL_CHARACTER = 5.4;
 
-  private final SimPlan plan;
-  private final Window window;
-  private final Scale scale;
-  private final Svg svg;
   private final Map<Integer, Double> labelledTo = new HashMap<>();
   private final Map<Integer, Double> keptTo = new HashMap<>();
   private final Map<Integer, Double> tickedTo = new HashMap<>();
 
-  MarkLayer(SimPlan plan, Window window, Scale scale, Svg svg) {
-    this.plan = plan;
-    this.window = window;
-    this.scale = scale;
-    this.svg = svg;
+  MarkLayer(Simulation.Result result, Scale scale, Svg svg) {
+    super(result, scale, svg);
   }
 
   void draw(List<Trace.Event> events) {
@@ -96,7 +89,7 @@ final class MarkLayer {
   private void refused(Trace.Event event) {
     int side = plan.sideOf(event.node());
     double x = scale.x(event.at());
-    svg.open("", "refused: " + event.text());
+    svg.open("refused: " + event.text());
     svg.line(x, scale.y(event.node()), x, scale.chainY(side), "class=\"submit bad\"");
     svg.use("refused", x, scale.chainY(side), "");
     svg.close();
@@ -113,7 +106,7 @@ final class MarkLayer {
     String[] parts = event.text().split(" ", 3);
     String numbers = parts[0].equals(parts[1]) ? parts[0] : parts[0] + "-" + parts[1];
     String stream = Style.stream(side);
-    svg.open("", "block " + event.sequence() + ": bundle " + numbers);
+    svg.open("block " + event.sequence() + ": bundle " + numbers);
     String look = "rx=\"1.5\" class=\"f" + stream + "\"";
     svg.rect(x - BLOCK_WIDTH / 2, y - 8, BLOCK_WIDTH, 16, look);
     svg.close();
@@ -133,7 +126,7 @@ final class MarkLayer {
     int side = event.node() == Trace.chain(0) ? 0 : 1;
     double x = scale.x(event.at());
     double y = scale.chainY(side);
-    svg.open("", event.sequence() + " blocks are replaced");
+    svg.open(event.sequence() + " blocks are replaced");
     svg.path(
         String.format(Locale.ROOT, "M%.1f %.1fq-6 -6 -12 0m0 -5v5h5", x, y - 9), "class=\"bad\"");
     svg.close();

@@ -2,9 +2,11 @@ package dev.mallard.testnet.sim.trace.view;
 
 import dev.mallard.testnet.sim.trace.Trace;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
@@ -15,25 +17,13 @@ final class MessageCounts {
   private static final long SPANS_MAX = 24;
   private static final long SPAN_MILLIS_MIN = 1_000;
 
-  private record Count(Trace.Kind kind, Trace.Fate fate) implements Comparable<Count> {
-    @Override
-    public int compareTo(Count that) {
-      int byKind = kind.compareTo(that.kind);
-      return byKind != 0 ? byKind : fate.compareTo(that.fate);
-    }
-  }
-
-  private record Tampered(Trace.Tampering tampering, Trace.Kind kind)
-      implements Comparable<Tampered> {
-    @Override
-    public int compareTo(Tampered that) {
-      int byTampering = tampering.compareTo(that.tampering);
-      return byTampering != 0 ? byTampering : kind.compareTo(that.kind);
-    }
+  private record Tampered(Trace.Tampering how, Trace.Kind kind) {
+    static final Comparator<Tampered> ORDER =
+        Comparator.comparing(Tampered::how).thenComparing(Tampered::kind);
   }
 
   private static final class Span {
-    final Map<Count, Integer> counts = new TreeMap<>();
+    final Map<Trace.Kind, Map<Trace.Fate, Integer>> counts = new TreeMap<>();
     final Map<Integer, Map<Tampered, Integer>> tampered = new TreeMap<>();
   }
 
@@ -50,10 +40,12 @@ final class MessageCounts {
   void on(Trace.Event event) {
     Span span = spans.computeIfAbsent(event.at() / spanMillis, ignored -> new Span());
     if (event.tampering() == Trace.Tampering.NONE) {
-      span.counts.merge(new Count(event.kind(), event.fate()), 1, Integer::sum);
+      span.counts
+          .computeIfAbsent(event.kind(), _ -> new TreeMap<>())
+          .merge(event.fate(), 1, Integer::sum);
     } else if (event.fate() != Trace.Fate.DUPLICATE) {
       span.tampered
-          .computeIfAbsent(event.node(), ignored -> new TreeMap<>())
+          .computeIfAbsent(event.node(), _ -> new TreeMap<>(Tampered.ORDER))
           .merge(new Tampered(event.tampering(), event.kind()), 1, Integer::sum);
     }
   }
@@ -64,43 +56,35 @@ final class MessageCounts {
       long end = (number + 1) * spanMillis;
       String since = String.format(Locale.ROOT, "in %d s: ", spanMillis / 1_000);
       span.tampered.forEach((node, tampered) ->
-          lines.add(
-              new Line(
-                  end,
-                  Long.MAX_VALUE - 1,
-                  names.of(node),
-                  since + "misbehaviour: " + tampered(tampered))));
+          lines.add(new Line(end, names.of(node), since + "misbehaviour: " + tampered(tampered))));
+
       if (!span.counts.isEmpty()) {
-        lines.add(new Line(end, Long.MAX_VALUE, "", since + counts(span.counts)));
+        lines.add(new Line(end, "", since + counts(span.counts)));
       }
     });
     return lines;
   }
 
-  private static String counts(Map<Count, Integer> counts) {
-    Map<Trace.Kind, Integer> totals = new TreeMap<>();
-    Map<Trace.Kind, StringBuilder> troubles = new TreeMap<>();
-    counts.forEach((count, times) -> {
-      boolean isExtra = count.fate() == Trace.Fate.ENDED || count.fate() == Trace.Fate.DUPLICATE;
-      totals.merge(count.kind(), isExtra ? 0 : times, Integer::sum);
-      if (count.fate() != Trace.Fate.ARRIVES) {
-        StringBuilder text = troubles.computeIfAbsent(count.kind(), k -> new StringBuilder());
-        text.append(text.isEmpty() ? " (" : ", ").append(times).append(' ');
-        text.append(count.fate().words());
+  private static String counts(Map<Trace.Kind, Map<Trace.Fate, Integer>> counts) {
+    StringJoiner text = new StringJoiner(", ");
+    counts.forEach((kind, fates) -> {
+      StringJoiner troubles = new StringJoiner(", ", " (", ")").setEmptyValue("");
+      int sent = 0;
+      for (Map.Entry<Trace.Fate, Integer> count : fates.entrySet()) {
+        Trace.Fate fate = count.getKey();
+        sent += fate == Trace.Fate.ENDED || fate == Trace.Fate.DUPLICATE ? 0 : count.getValue();
+        if (fate != Trace.Fate.ARRIVES) {
+          troubles.add(count.getValue() + " " + fate.words());
+        }
       }
+      text.add(kind.words(sent) + troubles);
     });
-    List<String> parts = new ArrayList<>();
-    totals.forEach((kind, total) -> {
-      StringBuilder trouble = troubles.get(kind);
-      parts.add(kind.words(total) + (trouble == null ? "" : trouble + ")"));
-    });
-    return String.join(", ", parts);
+    return text.toString();
   }
 
   private static String tampered(Map<Tampered, Integer> tampered) {
     List<String> parts = new ArrayList<>();
-    tampered.forEach(
-        (key, times) -> parts.add(key.kind().words(times) + " " + key.tampering().words()));
+    tampered.forEach((key, times) -> parts.add(key.kind().words(times) + " " + key.how().words()));
     return String.join(", ", parts);
   }
 }

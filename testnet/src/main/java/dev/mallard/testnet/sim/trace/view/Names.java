@@ -4,6 +4,7 @@ import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.trace.Trace;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -21,13 +22,9 @@ final class Names {
   /** {@code a0}, {@code b3!} for a Byzantine replica, {@code chain a}. */
   String of(int node) {
     if (node >= 0) {
-      return plan.nameOf(node) + (isByzantine(node) ? "!" : "");
+      return plan.nameOf(node) + (plan.byzantine().containsKey(node) ? "!" : "");
     }
     return node == Trace.NOBODY ? "" : "chain " + (node == Trace.chain(0) ? "a" : "b");
-  }
-
-  boolean isByzantine(int node) {
-    return plan.byzantine().containsKey(node);
   }
 
   /** Names in order of nodes. */
@@ -75,5 +72,10 @@ final class Names {
   /** A number as Byzantine replicas may make it up: cut when it says nothing. */
   static String number(long sequence) {
     return sequence < 0 || sequence > SEQUENCE_SHOWN_MAX ? "(absurd)" : Long.toString(sequence);
+  }
+
+  /** Virtual time: seconds with thousandths. */
+  static String time(long millis) {
+    return String.format(Locale.ROOT, "%d.%03d", millis / 1_000, millis % 1_000);
   }
 }

@@ -5,7 +5,7 @@ import dev.mallard.testnet.sim.trace.Trace;
 import java.util.List;
 
 /** Where things are in a picture: time to the right, lanes from top to bottom. */
-final class Scale {
+record Scale(SimPlan plan, Window window, double pixelsPerMilli) {
   static final double LEFT = 148;
   static final double TOP = 150;
 
@@ -23,18 +23,6 @@ final class Scale {
 
   private static final double PIXELS_PER_MILLI_MAX = 0.4;
 
-  private final SimPlan plan;
-  private final Window window;
-  private final double pixelsPerMilli;
-  private final double lane;
-
-  private Scale(SimPlan plan, Window window, double pixelsPerMilli) {
-    this.plan = plan;
-    this.window = window;
-    this.pixelsPerMilli = pixelsPerMilli;
-    this.lane = size(0) > SMALL_SIDE_MAX || size(1) > SMALL_SIDE_MAX ? BIG_LANE : SMALL_LANE;
-  }
-
   /** A scale that fits what happens in a window. */
   static Scale of(SimPlan plan, Window window, List<Trace.Event> events) {
     long crossings =
@@ -48,7 +36,7 @@ final class Scale {
   }
 
   private int size(int side) {
-    return plan.sides().get(side).table().size();
+    return plan.table(side).size();
   }
 
   double x(long at) {
@@ -61,7 +49,7 @@ final class Scale {
   }
 
   double laneHeight() {
-    return lane;
+    return size(0) > SMALL_SIDE_MAX || size(1) > SMALL_SIDE_MAX ? BIG_LANE : SMALL_LANE;
   }
 
   double chainHeight() {
@@ -71,17 +59,19 @@ final class Scale {
   /** The middle of a replica's lane. */
   double y(int node) {
     double index = plan.indexOf(node) + 0.5;
-    return plan.sideOf(node) == 0 ? TOP + index * lane : chainY(1) + CHAIN_LANE / 2 + index * lane;
+    return plan.sideOf(node) == 0
+        ? TOP + index * laneHeight()
+        : chainY(1) + CHAIN_LANE / 2 + index * laneHeight();
   }
 
   /** The middle of a chain's lane. */
   double chainY(int side) {
-    double first = TOP + size(0) * lane + CHAIN_LANE / 2;
+    double first = TOP + size(0) * laneHeight() + CHAIN_LANE / 2;
     return side == 0 ? first : first + CHAIN_LANE + GAP;
   }
 
   double bottom() {
-    return chainY(1) + CHAIN_LANE / 2 + size(1) * lane;
+    return chainY(1) + CHAIN_LANE / 2 + size(1) * laneHeight();
   }
 
   double right() {

@@ -3,13 +3,11 @@ package dev.mallard.testnet.sim.trace.view;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.trace.Trace;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -40,20 +38,20 @@ final class StageLines {
         .add(event.sequence());
   }
 
-  List<Line> lines(long firstOrder) {
+  List<Line> lines() {
     Map<Same, List<Reached>> open = new LinkedHashMap<>();
     List<Line> lines = new ArrayList<>();
     steps.forEach((at, numbers) -> {
       Same same = new Same(at.kind(), plan.sideOf(at.node()), text(at.kind(), numbers));
       List<Reached> group = open.computeIfAbsent(same, ignored -> new ArrayList<>());
       if (!group.isEmpty() && at.at() - group.getFirst().at() > TOGETHER_MILLIS) {
-        lines.add(line(same, group, firstOrder + lines.size()));
+        lines.add(line(same, group));
         group.clear();
       }
       group.add(new Reached(at.node(), at.at()));
     });
-    open.forEach((same, group) -> lines.add(line(same, group, firstOrder + lines.size())));
-    lines.sort(Comparator.naturalOrder());
+    open.forEach((same, group) -> lines.add(line(same, group)));
+
     return lines;
   }
 
@@ -65,9 +63,8 @@ final class StageLines {
     };
   }
 
-  private Line line(Same same, List<Reached> group, long order) {
-    Map<Integer, Long> nodes = new TreeMap<>();
-    group.forEach(reached -> nodes.putIfAbsent(reached.node(), reached.at()));
+  private Line line(Same same, List<Reached> group) {
+    List<Integer> nodes = group.stream().map(Reached::node).distinct().toList();
     long first = group.getFirst().at();
     long span = group.getLast().at() - first;
     String within =
@@ -80,6 +77,6 @@ final class StageLines {
           case QUACKED -> "quack: " + Names.stream(same.side()) + " up to " + same.numbers();
           default -> "starts";
         };
-    return new Line(first, order, names.of(nodes.keySet()), what + within);
+    return new Line(first, names.of(nodes), what + within);
   }
 }

@@ -32,9 +32,7 @@ public final class Svg {
 
   /** A straight line. */
   public void line(double x1, double y1, double x2, double y2, String attributes) {
-    out.append("<path d=\"M").append(number(x1)).append(' ').append(number(y1));
-    out.append('L').append(number(x2)).append(' ').append(number(y2)).append("\" ");
-    out.append(attributes).append("/>\n");
+    path("M" + point(x1, y1) + "L" + point(x2, y2), attributes);
   }
 
   /** Any line, as SVG describes it. */
@@ -68,8 +66,8 @@ public final class Svg {
   }
 
   /** Opens a group with a tool tip. */
-  void open(String attributes, String title) {
-    out.append("<g ").append(attributes).append('>');
+  void open(String title) {
+    out.append("<g >");
     if (!title.isEmpty()) {
       out.append("<title>").append(escape(title)).append("</title>");
     }
@@ -80,7 +78,11 @@ public final class Svg {
     out.append("</g>\n");
   }
 
-  static String number(double value) {
+  static String point(double x, double y) {
+    return number(x) + " " + number(y);
+  }
+
+  private static String number(double value) {
     String text = String.format(Locale.ROOT, "%.1f", value);
     return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
   }

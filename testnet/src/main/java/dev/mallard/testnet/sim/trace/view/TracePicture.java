@@ -15,9 +15,9 @@ public final class TracePicture {
   public static String of(Simulation.Result result, Window wanted) {
     Window window = within(result, wanted);
     List<Trace.Event> events = result.trace().events();
-    Scale scale = Scale.of(result.plan(), window, events);
+    Scale scale = Scale.of(result.trace().plan(), window, events);
     Svg svg = new Svg();
-    Frame frame = new Frame(result, window, scale, svg);
+    Frame frame = new Frame(result, scale, svg);
     String label = "A run of the simulator, seed " + result.plan().seed();
     svg.begin(scale.width(), frame.height(), /* isFixedSize= */ true, label);
     svg.raw(Style.STYLE).raw(Style.DEFINITIONS);
@@ -25,9 +25,9 @@ public final class TracePicture {
     new Legend(svg).draw();
     frame.lanes();
     frame.axis();
-    new FaultLayer(result, window, scale, svg).draw();
-    new ArrowLayer(result.plan(), window, scale, svg).draw(events);
-    new MarkLayer(result.plan(), window, scale, svg).draw(events);
+    new FaultLayer(result, scale, svg).draw();
+    new ArrowLayer(result, scale, svg).draw(events);
+    new MarkLayer(result, scale, svg).draw(events);
     frame.turns();
     frame.footer();
     return svg.end();

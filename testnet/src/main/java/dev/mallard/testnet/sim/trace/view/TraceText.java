@@ -2,8 +2,11 @@ package dev.mallard.testnet.sim.trace.view;
 
 import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.plan.SimPlan;
+import dev.mallard.testnet.sim.spec.Clause;
+import dev.mallard.testnet.sim.spec.Violation;
 import dev.mallard.testnet.sim.trace.Trace;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -33,13 +36,13 @@ public final class TraceText {
     for (Line line : lines(result, detail)) {
       String format = "%10s  %-" + WHO_WIDTH + "s  %s%n";
       text.append(
-          String.format(Locale.ROOT, format, Clock.of(line.at()), line.who(), line.what())
+          String.format(Locale.ROOT, format, Names.time(line.at()), line.who(), line.what())
               .replace(System.lineSeparator(), "\n"));
     }
     return text.append("\nThe plan\n")
         .append(result.plan().describe().indent(2))
         .append('\n')
-        .append(Ending.of(result))
+        .append(verdict(result))
         .toString();
   }
 
@@ -49,11 +52,11 @@ public final class TraceText {
         Locale.ROOT,
         "Seed %d: %d replicas on side a, %d on side b; %d bundles, %d events, %s s%n",
         plan.seed(),
-        plan.sides().get(0).table().size(),
-        plan.sides().get(1).table().size(),
+        plan.table(0).size(),
+        plan.table(1).size(),
         result.bundles(),
         result.events(),
-        Clock.of(result.endMillis()));
+        Names.time(result.endMillis()));
   }
 
   private static List<Line> lines(Simulation.Result result, Detail detail) {
@@ -69,13 +72,31 @@ public final class TraceText {
     List<Line> lines = new ArrayList<>();
     for (Trace.Event event : events) {
       String who = names.of(event.node());
-      lines.add(
-          new Line(
-              event.at(),
-              lines.size(),
-              event.isMessage() ? who + " -> " + names.of(event.to()) : who,
-              EventText.of(plan, event)));
+      if (event.isMessage()) {
+        who += " -> " + names.of(event.to());
+      }
+      lines.add(new Line(event.at(), who, EventText.of(plan, event)));
     }
     return lines;
+  }
+
+  /** A line if all held; else what was broken, and what that clause says. */
+  private static String verdict(Simulation.Result result) {
+    return result
+        .violation()
+        .map(found ->
+            "VIOLATED at " + Names.time(result.endMillis()) + " s\n" + broken(found) + "\n")
+        .orElse(
+            "ALL HELD: every guarantee was checked at each step, and all that is owed arrived.\n");
+  }
+
+  private static String broken(Violation found) {
+    String meaning =
+        Arrays.stream(Clause.values())
+            .filter(clause -> clause.tag().equals(found.clause()))
+            .map(clause -> "  [" + clause.tag() + "] says: " + clause.meaning())
+            .findAny()
+            .orElse("  No clause: the code failed in a way that it should not.");
+    return "  " + found.getMessage() + "\n" + meaning;
   }
 }

@@ -1,11 +1,15 @@
 package dev.mallard.testnet.sim.trace.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.stake.FaultModel;
+import dev.mallard.stake.Stake;
 import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.plan.Fault;
+import dev.mallard.testnet.sim.plan.SimPlan;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,6 +46,21 @@ class TracePictureTest {
     for (String arrow : List.of("first ab", "first ba", "again", "copy ab", "copy ba")) {
       assertTrue(paths(picture, arrow) > 1, arrow);
     }
+  }
+
+  @Test
+  void aThirdChainIsNotDrawnOverTheSecond() throws Exception {
+    SimPlan plan =
+        Runs.plan()
+            .with(draft ->
+                draft.sides.add(
+                    new SimPlan.Side(
+                        SimPlan.newTable(3, List.of(Stake.of(1)), FaultModel::bft),
+                        draft.sides.getFirst().chain())));
+    Document picture = parse(TracePicture.of(Runs.traced(plan), Window.ALL));
+    List<String> texts = all(picture, "text").map(Element::getTextContent).toList();
+    assertTrue(texts.contains("b0"), texts::toString);
+    assertFalse(texts.contains("c0"), texts::toString);
   }
 
   @Test

@@ -1,15 +1,16 @@
-package dev.mallard.testnet.sim.world;
+package dev.mallard.testnet.sim.forward;
 
 import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 
-/** Never sends what it is given: a Byzantine replica that lets its turns pass. */
-final class SilentSubmitter implements DeliverySubmitter {
+/** Sends nothing, and gives the same answer to every delivery. */
+public record StubSubmitter(Submission answer, boolean hasEmptyBlocks)
+    implements DeliverySubmitter {
   @Override
   public Submission submit(Delivery delivery) {
-    return new Submission.CannotPay("a Byzantine replica withholds the delivery");
+    return answer;
   }
 
   @Override
