@@ -62,12 +62,9 @@ public record AttackResult(
 
   /** What users noticed; empty if not much. */
   public List<String> delays() {
-    List<String> delays = new ArrayList<>();
-    check(
-        delays,
-        paid || during.p50() <= SLOWER_MAX * usual.p50(),
-        "transfers took " + during.p50() + " ms, usual are " + usual.p50() + " ms");
-    return delays;
+    return paid || during.p50() <= SLOWER_MAX * usual.p50()
+        ? List.of()
+        : List.of("transfers took " + during.p50() + " ms, usual are " + usual.p50() + " ms");
   }
 
   /** Both. */

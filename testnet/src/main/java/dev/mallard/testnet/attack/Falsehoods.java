@@ -13,10 +13,10 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Statements that are well-formed and untrue. One thread. */
@@ -60,11 +60,8 @@ final class Falsehoods {
   Certificate certificate(Attestation attestation, int signers) {
     BitSet all = new BitSet();
     all.set(0, signers);
-    List<Signature> signatures = new ArrayList<>();
-    for (int i = 0; i < signers; i++) {
-      signatures.add(signature());
-    }
-    return new Certificate(attestation, all, signatures);
+    return new Certificate(
+        attestation, all, Stream.generate(this::signature).limit(signers).toList());
   }
 
   /** All fits but the signatures, so they have to be checked. */

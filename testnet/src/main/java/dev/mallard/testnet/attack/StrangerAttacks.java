@@ -2,10 +2,13 @@ package dev.mallard.testnet.attack;
 
 import dev.mallard.testnet.attack.Attack.Attacker;
 import dev.mallard.testnet.localnet.NetworkState;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
@@ -62,7 +65,7 @@ final class StrangerAttacks {
   }
 
   private static void shakeHands(Scene scene) throws IOException {
-    SSLContext tls = AnybodysTls.withoutKey();
+    SSLContext tls = tlsWithoutKey();
     for (NetworkState.Node node : scene.marks()) {
       scene.repeat(
           CALLERS,
@@ -77,6 +80,18 @@ final class StrangerAttacks {
               line.awaitEnd();
             }
           });
+    }
+  }
+
+  /** It accepts any certificate: an attacker does not care who answers. */
+  private static SSLContext tlsWithoutKey() throws IOException {
+    try {
+      SSLContext context = SSLContext.getInstance("TLSv1.3");
+      context.init(
+          new KeyManager[0], InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IOException("this Java has no TLS 1.3", e);
     }
   }
 }

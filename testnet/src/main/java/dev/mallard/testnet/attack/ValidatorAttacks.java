@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -130,11 +131,7 @@ final class ValidatorAttacks {
   }
 
   private static List<PeerMessage> several(IntFunction<PeerMessage> message) {
-    List<PeerMessage> messages = new ArrayList<>();
-    for (int i = 0; i < AT_ONCE; i++) {
-      messages.add(message.apply(i));
-    }
-    return messages;
+    return IntStream.range(0, AT_ONCE).mapToObj(message).toList();
   }
 
   private static Attestation ahead(Lane lane, int distance) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** One replica's copy of the source's log, read like a chain: each batch is a block. */
-final class BatchLog {
+public final class BatchLog {
   private final Batches batches;
   private final Goal goal;
   private final Accumulator accumulator;
@@ -35,26 +35,24 @@ final class BatchLog {
       List<OutboxEntry> entries = batches.entries(last);
       List<Hash32> accs = accumulator.chain(Clusters.STREAM, acc, entries);
       acc = accs.getLast();
-      blocks.add(
-          new BlockEntries(
-              new BlockHead(block(last), block(last - 1).hash(), last),
-              entries,
-              entries.stream().map(BatchLog::transaction).toList(),
-              accs));
+      List<Hash32> transactions = entries.stream().map(BatchLog::transaction).toList();
+      blocks.add(new BlockEntries(head(last), entries, transactions, accs));
     }
     return new OutboxRead.Progress(
-        blocks, new OutboxCursor(block(last), batches.entriesUpTo(last), acc));
+        blocks, new OutboxCursor(head(last).ref(), batches.entriesUpTo(last), acc));
   }
 
   /** One for each entry, scattered as hashes are. */
   private static Hash32 transaction(OutboxEntry entry) {
-    return block(new SplittableRandom(entry.index()).nextLong() >>> 1).hash();
+    return hash(new SplittableRandom(entry.index()).nextLong() >>> 1);
   }
 
-  /** A block that is known by its number. */
-  static BlockRef block(long number) {
-    byte[] hash = new byte[Hash32.HASH_BYTES];
-    ByteBuffer.wrap(hash).putLong(number);
-    return new BlockRef(number, Hash32.of(hash));
+  /** A block that follows from its number alone. */
+  public static BlockHead head(long number) {
+    return new BlockHead(new BlockRef(number, hash(number)), hash(number - 1), number);
+  }
+
+  private static Hash32 hash(long number) {
+    return Hash32.of(ByteBuffer.allocate(Hash32.HASH_BYTES).putLong(number).array());
   }
 }

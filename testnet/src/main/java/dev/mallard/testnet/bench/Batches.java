@@ -63,13 +63,8 @@ class Batches {
 
   private static int checked(int messageBytes) {
     if (messageBytes < NUMBER_BYTES || messageBytes > MESSAGE_BYTES_MAX) {
-      throw new IllegalArgumentException(
-          "a message has "
-              + NUMBER_BYTES
-              + " to "
-              + MESSAGE_BYTES_MAX
-              + " bytes, not "
-              + messageBytes);
+      String range = NUMBER_BYTES + " to " + MESSAGE_BYTES_MAX;
+      throw new IllegalArgumentException("a message has " + range + " bytes, not " + messageBytes);
     }
     return messageBytes;
   }

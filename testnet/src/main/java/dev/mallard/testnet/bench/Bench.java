@@ -162,7 +162,7 @@ public final class Bench {
             new BenchReport.Course(
                 contender.title(), COURSE_MILLIS / STEPS, way.messagesASecond(measurement)));
       } catch (IOException | IllegalStateException failed) {
-        out.printf(Locale.ROOT, "%n%s: no figures. %s%n", contender.title(), reason(failed));
+        onFailure(contender.title(), failed);
       }
     }
     if (!courses.isEmpty()) {
@@ -182,25 +182,20 @@ public final class Bench {
         for (Contender contender : experiment.contenders()) {
           showProgress(experiment.title() + ": " + step.title() + ", " + contender.title());
           Optional<Figures> figures = measured(experiment, step, contender);
-          if (round > 0 && figures.isPresent()) {
-            measured
-                .computeIfAbsent(new Cell(step, contender), any -> new ArrayList<>())
-                .add(figures.get());
+          List<Figures> counted =
+              measured.computeIfAbsent(new Cell(step, contender), _ -> new ArrayList<>());
+          if (round > 0) {
+            figures.ifPresent(counted::add);
           }
         }
       }
     }
     showProgress("");
     isWarm = true;
-    return new BenchReport.Answer(
-        experiment.title(),
-        experiment.paper(),
-        experiment.steps().stream()
-            .flatMap(step ->
-                experiment.contenders().stream().map(contender -> new Cell(step, contender)))
-            .filter(measured::containsKey)
-            .map(cell -> row(cell, measured.getOrDefault(cell, List.of())))
-            .toList());
+    List<BenchReport.Row> rows = new ArrayList<>();
+    measured.values().removeIf(List::isEmpty);
+    measured.forEach((cell, figures) -> rows.add(row(cell, figures)));
+    return new BenchReport.Answer(experiment.title(), experiment.paper(), rows);
   }
 
   /** On a terminal each line replaces the one before. */
@@ -223,19 +218,14 @@ public final class Bench {
     try {
       return Optional.of(new Measurement(contender, step.scene(), millis).run());
     } catch (IOException | IllegalStateException failed) {
-      out.printf(
-          Locale.ROOT,
-          "%n%s, %s, %s: no figures. %s%n",
-          experiment.title(),
-          step.title(),
-          contender.title(),
-          reason(failed));
+      onFailure(String.join(", ", experiment.title(), step.title(), contender.title()), failed);
       return Optional.empty();
     }
   }
 
-  private static String reason(Exception failed) {
-    return failed.getMessage() + (failed.getCause() == null ? "" : ": " + failed.getCause());
+  private void onFailure(String what, Exception failed) {
+    String cause = failed.getCause() == null ? "" : ": " + failed.getCause();
+    out.printf(Locale.ROOT, "%n%s: no figures. %s%s%n", what, failed.getMessage(), cause);
   }
 
   private static BenchReport.Row row(Cell cell, List<Figures> measured) {

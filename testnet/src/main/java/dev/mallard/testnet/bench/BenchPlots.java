@@ -89,8 +89,8 @@ public final class BenchPlots {
       List<Double> values = new ArrayList<>();
       for (String step : answer.steps()) {
         values.add(
-            answer.rows().stream()
-                .filter(row -> row.step().equals(step) && row.contender().equals(contender))
+            answer.rowsOf(step).stream()
+                .filter(row -> row.contender().equals(contender))
                 .mapToDouble(figure)
                 .findFirst()
                 .orElse(Double.NaN));

@@ -25,9 +25,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -149,7 +146,11 @@ final class Clusters implements AutoCloseable {
               });
       replica.bind(network);
       network.expect(table.equals(source) ? destination : source);
-      run(replica, () -> await(network));
+      run(
+          replica,
+          () ->
+              Hosts.await(
+                  network.start().toCompletionStage(), SECONDS_MAX, "a replica cannot listen"));
     }
   }
 
@@ -184,16 +185,6 @@ final class Clusters implements AutoCloseable {
         usual.retry());
   }
 
-  private static void await(PeerNetwork network) throws IOException {
-    try {
-      network.start().toCompletionStage().toCompletableFuture().get(SECONDS_MAX, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("a replica cannot listen: " + e.getMessage(), e);
-    }
-  }
-
   private void connect() throws IOException {
     List<Registry> registries =
         List.of(registry(source, sources), registry(destination, destinations));
@@ -207,15 +198,12 @@ final class Clusters implements AutoCloseable {
   }
 
   private Registry registry(StakeTable table, List<Replica> replicas) {
-    return new Registry(
-        table,
-        table.validators().stream()
-            .map(validator -> {
-              Replica replica = replicas.get(validator.index());
-              return new RegistryEntry(
-                  validator, hosts.address(number(replica)) + ":" + replica.network().port());
-            })
-            .toList());
+    List<RegistryEntry> entries = new ArrayList<>();
+    for (Replica replica : replicas) {
+      String endpoint = hosts.address(number(replica)) + ":" + replica.network().port();
+      entries.add(new RegistryEntry(table.validators().get(replica.index()), endpoint));
+    }
+    return new Registry(table, entries);
   }
 
   private boolean isConnected(Replica replica) {

@@ -6,7 +6,6 @@ import dev.mallard.c3b.stream.Certificate;
 import dev.mallard.c3b.stream.EncodedEntries;
 import dev.mallard.c3b.stream.OfferedBundle;
 import dev.mallard.certify.Protection;
-import dev.mallard.net.PeerListener;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.Quorum;
@@ -95,13 +94,13 @@ enum DirectContender implements Contender {
 
   @Override
   public Running start(Clusters clusters, Scene scene, Batches batches, Goal goal, Path folder) {
-    Routes running = new Routes();
+    Routes running = new Routes(clusters);
     for (Replica replica : Clusters.alive(clusters.destinations()).toList()) {
-      replica.listen(running.receiver(clusters, replica, isLed()));
+      replica.listen(running.receiver(replica));
     }
     List<Replica> senders = Clusters.alive(clusters.sources()).toList();
     for (Replica replica : isLed() ? senders.subList(0, 1) : senders) {
-      running.transmit(this, clusters, replica, batches, goal);
+      running.thread().execute(() -> running.transmit(replica, batches, goal));
     }
     return running;
   }
@@ -111,10 +110,15 @@ enum DirectContender implements Contender {
     return this == LEADERS || this == ONE_TO_U_AND_ONE;
   }
 
-  private static final class Routes implements Running {
+  private final class Routes implements Running {
+    private final Clusters clusters;
     private final List<ExecutorService> threads = new ArrayList<>();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private volatile boolean isClosed;
+
+    Routes(Clusters clusters) {
+      this.clusters = clusters;
+    }
 
     private ExecutorService thread() {
       ExecutorService thread =
@@ -127,20 +131,16 @@ enum DirectContender implements Contender {
       return thread;
     }
 
-    void transmit(
-        DirectContender route, Clusters clusters, Replica replica, Batches batches, Goal goal) {
-      thread()
-          .execute(() -> {
-            for (long batch = 1; !isClosed && goal.isWanted(batch); batch++) {
-              int[] receivers = route.receivers(clusters, replica.index(), batch);
-              if (receivers.length > 0) {
-                PeerMessage message = message(batch, new EncodedEntries(batches.batch(batch)));
-                for (int receiver : receivers) {
-                  send(replica, clusters.destinations().get(receiver).id(), message);
-                }
-              }
-            }
-          });
+    void transmit(Replica replica, Batches batches, Goal goal) {
+      for (long batch = 1; !isClosed && goal.isWanted(batch); batch++) {
+        int[] receivers = receivers(clusters, replica.index(), batch);
+        if (receivers.length > 0) {
+          PeerMessage message = message(batch, new EncodedEntries(batches.batch(batch)));
+          for (int receiver : receivers) {
+            send(replica, clusters.destinations().get(receiver).id(), message);
+          }
+        }
+      }
     }
 
     /** Waits for room: nothing that goes to the living is dropped. */
@@ -150,44 +150,31 @@ enum DirectContender implements Contender {
       }
     }
 
-    PeerListener receiver(Clusters clusters, Replica replica, boolean isPassingOn) {
+    Replica.Receiver receiver(Replica replica) {
       ExecutorService worker = thread();
-      return new PeerListener() {
-        @Override
-        public void onMessages(ReplicaId from, List<PeerMessage> messages, Runnable processed) {
-          if (isClosed) {
-            processed.run();
-            return;
-          }
-          worker.execute(() -> {
-            boolean hasCrossed = from.rsm().equals(Clusters.STREAM.source());
-            for (PeerMessage message : messages) {
-              if (message instanceof PeerMessage.BundleMessage bundle) {
-                take(bundle, isPassingOn && hasCrossed);
-              }
-            }
-            processed.run();
-          });
+      return (from, messages, processed) -> {
+        if (isClosed) {
+          processed.run();
+          return;
         }
-
-        private void take(PeerMessage.BundleMessage message, boolean isToBePassedOn) {
-          OfferedBundle bundle = message.bundle();
-          replica.sink().take(bundle.header().sequence(), bundle.body().encoded());
-          if (isToBePassedOn) {
-            for (Replica other : clusters.destinations()) {
-              if (!other.equals(replica)) {
-                send(replica, other.id(), message);
-              }
-            }
-          }
-        }
-
-        @Override
-        public void onConnected(ReplicaId peer) {}
-
-        @Override
-        public void onDisconnected(ReplicaId peer) {}
+        worker.execute(() -> {
+          messages.forEach(message -> take(replica, from, message));
+          processed.run();
+        });
       };
+    }
+
+    private void take(Replica replica, ReplicaId from, PeerMessage message) {
+      if (message instanceof PeerMessage.BundleMessage sent) {
+        replica.sink().take(sent.bundle().header().sequence(), sent.bundle().body().encoded());
+        if (isLed() && from.rsm().equals(Clusters.STREAM.source())) {
+          for (Replica other : clusters.destinations()) {
+            if (!other.equals(replica)) {
+              send(replica, other.id(), message);
+            }
+          }
+        }
+      }
     }
 
     @Override

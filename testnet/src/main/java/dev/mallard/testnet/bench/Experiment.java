@@ -1,7 +1,6 @@
 package dev.mallard.testnet.bench;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -111,12 +110,8 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
         "one replica has more stake than the others",
         "Fig. 8i: flat until that replica is busy",
         IntStream.of(1, 2, 4, 8, 16, 32, 64)
-            .mapToObj(times -> {
-              List<Long> stakes =
-                  Stream.concat(Stream.of((long) times), Collections.nCopies(3, 1L).stream())
-                      .toList();
-              return new Step(times + " times", Scene.of(stakes, SMALL));
-            })
+            .mapToObj(times ->
+                new Step(times + " times", Scene.of(List.of((long) times, 1L, 1L, 1L), SMALL)))
             .toList(),
         List.of(MallardContender.PLAIN));
   }
@@ -124,13 +119,11 @@ record Experiment(String title, String paper, List<Step> steps, List<Contender> 
   private static Experiment withByzantine() {
     List<Step> steps = new ArrayList<>(List.of(new Step("all honest", Scene.of(4, SMALL))));
     for (FalseAck falseAck : FalseAck.values()) {
+      String says = "says " + falseAck.name().toLowerCase(Locale.ROOT).replace('_', ' ');
       for (int bits : new int[] {1, 16, 256}) {
         steps.add(
             new Step(
-                "says "
-                    + falseAck.name().toLowerCase(Locale.ROOT).replace('_', ' ')
-                    + ", phi-lists of "
-                    + bits,
+                says + ", phi-lists of " + bits,
                 Scene.of(4, SMALL).withThirdByzantine(falseAck, bits)));
       }
     }

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.bench;
 
 import dev.mallard.c3b.ack.SignedAck;
+import dev.mallard.c3b.stream.Signature;
 import dev.mallard.certify.AckDigest;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.net.PeerTransport;
@@ -37,12 +38,8 @@ enum FalseAck {
           }
           SignedAck ack = told.ack();
           long held = instead(ack.cumulative());
-          SignedAck said =
-              new SignedAck(
-                  ack.stream(),
-                  ack.epoch(),
-                  held,
-                  signer.sign(digest.text(ack.stream(), ack.epoch(), held)));
+          Signature signature = signer.sign(digest.text(ack.stream(), ack.epoch(), held));
+          SignedAck said = new SignedAck(ack.stream(), ack.epoch(), held, signature);
           return honest.send(to, new PeerMessage.AckMessage(said, told.phi(), told.crossing()));
         });
   }

@@ -9,13 +9,10 @@ import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.SignerRecovery;
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.BundleLimits;
-import dev.mallard.chain.Delivery;
-import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.Submission;
-import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.deliver.DeliveryLimits;
 import dev.mallard.deliver.DeliveryPlan;
 import dev.mallard.deliver.DeliveryTurns;
@@ -45,11 +42,11 @@ import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.testnet.sim.forward.NoOpIndex;
+import dev.mallard.testnet.sim.forward.StubSubmitter;
 import dev.mallard.testnet.sim.plan.Altered;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -138,26 +135,20 @@ enum MallardContender implements Contender {
   @Override
   public Running start(Clusters clusters, Scene scene, Batches batches, Goal goal, Path folder)
       throws IOException {
-    Nodes running = new Nodes();
+    Nodes running = new Nodes(new ArrayList<>());
     try {
       for (Replica replica : Clusters.alive(clusters.all()).toList()) {
-        running.add(new Node(clusters, scene, replica, batches, goal, folder));
+        running.nodes().add(new Node(clusters, scene, replica, batches, goal, folder));
       }
     } catch (StoreException e) {
       running.close();
       throw new IOException(e.getMessage(), e);
     }
-    running.nodes.forEach(Node::start);
+    running.nodes().forEach(Node::start);
     return running;
   }
 
-  private static final class Nodes implements Running {
-    private final Deque<Node> nodes = new ArrayDeque<>();
-
-    void add(Node node) {
-      nodes.add(node);
-    }
-
+  private record Nodes(List<Node> nodes) implements Running {
     @Override
     public void check() {
       nodes.forEach(Node::check);
@@ -166,12 +157,8 @@ enum MallardContender implements Contender {
     @Override
     public void crash(Replica replica) {
       replica.crash();
-      nodes.stream().filter(node -> node.replica.equals(replica)).toList().forEach(this::end);
-    }
-
-    private void end(Node node) {
-      nodes.remove(node);
-      node.close();
+      nodes.stream().filter(node -> node.replica.equals(replica)).forEach(Node::close);
+      nodes.removeIf(node -> node.replica.equals(replica));
     }
 
     @Override
@@ -230,7 +217,7 @@ enum MallardContender implements Contender {
                   transport(scene, replica, signer),
                   arrivals,
                   index(),
-                  new NoChain(),
+                  new StubSubmitter(new Submission.AlreadyDelivered(), /* hasEmptyBlocks= */ true),
                   signer,
                   recovery,
                   mayRead::release,
@@ -245,12 +232,11 @@ enum MallardContender implements Contender {
     }
 
     private PeerTransport transport(Scene scene, Replica replica, BridgeSigner signer) {
-      return isSource || !scene.isFaulty(replica.index())
-          ? replica.network()
-          : scene
-              .falseAck()
-              .<PeerTransport>map(falseAck -> falseAck.told(replica.network(), signer))
-              .orElse(replica.network());
+      boolean isByzantine =
+          !isSource && scene.isFaulty(replica.index()) && scene.falseAck().isPresent();
+      return isByzantine
+          ? scene.falseAck().get().told(replica.network(), signer)
+          : replica.network();
     }
 
     private Journal journal(Replica replica, Path folder) throws StoreException {
@@ -289,10 +275,8 @@ enum MallardContender implements Contender {
               return;
             }
             source.onOutbox(progress);
-          } else {
-            if (mayRead.tryAcquire(WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
-              mayRead.drainPermits();
-            }
+          } else if (mayRead.tryAcquire(WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+            mayRead.drainPermits();
           }
         }
       } catch (InterruptedException closed) {
@@ -304,7 +288,7 @@ enum MallardContender implements Contender {
     private void onProgress(long batch, Batches batches) {
       InboxState taken =
           new InboxState(
-              BatchLog.block(batch),
+              BatchLog.head(batch).ref(),
               batches.entriesUpTo(batch),
               batch,
               batches.epoch(batch),
@@ -342,18 +326,6 @@ enum MallardContender implements Contender {
           new ReplicaId(locals.newest().rsm(), BridgeAddress.ZERO),
           held,
           highest);
-    }
-  }
-
-  private static final class NoChain implements DeliverySubmitter {
-    @Override
-    public Submission submit(Delivery delivery) {
-      return new Submission.AlreadyDelivered();
-    }
-
-    @Override
-    public SubmissionStatus check(Submission.Sent sent) {
-      throw new IllegalStateException("nothing was submitted");
     }
   }
 }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ObjIntConsumer;
 
 /**
  * One contender on two fresh clusters.
@@ -30,19 +31,53 @@ record Measurement(Contender contender, Scene scene, int millis) {
   private static final Duration TIDY_UP = Duration.ofSeconds(2);
 
   /** Counters at one moment. */
-  private record Sample(long nanos, long cpuNanos, long messages) {
-    static Sample of(Contender contender, Clusters clusters, Contender.Running running) {
-      OperatingSystemMXBean system =
-          (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-      return new Sample(
-          System.nanoTime(),
-          system.getProcessCpuTime() + running.helperNanos(),
-          contender.delivered(clusters));
-    }
-  }
+  private record Sample(long nanos, long cpuNanos, long messages) {}
 
   /** What runs. */
-  private record Run(Clusters clusters, Contender.Running running, Batches batches, Goal goal) {}
+  private record Run(
+      Contender contender,
+      Clusters clusters,
+      Contender.Running running,
+      Batches batches,
+      Goal goal) {
+    long delivered() {
+      return contender.delivered(clusters);
+    }
+
+    Sample sample() {
+      var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+      return new Sample(
+          System.nanoTime(), system.getProcessCpuTime() + running.helperNanos(), delivered());
+    }
+
+    /** On a busy machine some contenders take long to begin, or deliver in large heaps. */
+    void awaitMoreThan(long messages) throws IOException {
+      if (!awaitDelivered(messages + 1)) {
+        throw new IOException(
+            contender.title() + ": nothing arrived in " + ARRIVAL.toSeconds() + " s");
+      }
+    }
+
+    /** Ends the source, and waits until all its messages are delivered; returns their number. */
+    long awaitAll() throws IOException {
+      long messages = batches.messagesUpTo(goal.end());
+      if (!awaitDelivered(messages)) {
+        String share = " has delivered " + delivered() + " of " + messages + " messages, ";
+        throw new IOException(
+            contender.title() + share + ARRIVAL.toSeconds() + " s after the last one was sent");
+      }
+      return messages;
+    }
+
+    private boolean awaitDelivered(long messages) {
+      return Await.until(
+          ARRIVAL,
+          () -> {
+            running.check();
+            return delivered() >= messages;
+          });
+    }
+  }
 
   /** What happens while it runs. */
   @FunctionalInterface
@@ -62,12 +97,12 @@ record Measurement(Contender contender, Scene scene, int millis) {
     Sample[] samples = new Sample[2];
     double wireBytes =
         fromStart(run -> {
-          Sample now = Sample.of(contender, run.clusters(), run.running());
+          Sample now = run.sample();
           samples[0] = new Sample(now.nanos(), now.cpuNanos(), 0);
           TimeUnit.MILLISECONDS.sleep(millis);
-          awaitMoreThan(0, run.clusters(), run.running());
-          awaitAll(run.clusters(), run.running(), run.batches().messagesUpTo(run.goal().end()));
-          samples[1] = Sample.of(contender, run.clusters(), run.running());
+          run.awaitMoreThan(0);
+          run.awaitAll();
+          samples[1] = run.sample();
         });
     return figures(samples[0], samples[1], wireBytes);
   }
@@ -76,10 +111,10 @@ record Measurement(Contender contender, Scene scene, int millis) {
     Sample[] samples = new Sample[2];
     double wireBytes =
         during(run -> {
-          samples[0] = Sample.of(contender, run.clusters(), run.running());
+          samples[0] = run.sample();
           TimeUnit.MILLISECONDS.sleep(millis);
-          awaitMoreThan(samples[0].messages(), run.clusters(), run.running());
-          samples[1] = Sample.of(contender, run.clusters(), run.running());
+          run.awaitMoreThan(samples[0].messages());
+          samples[1] = run.sample();
         });
     return figures(samples[0], samples[1], wireBytes);
   }
@@ -131,21 +166,15 @@ record Measurement(Contender contender, Scene scene, int millis) {
     return new StakeTable(first.rsm(), new Epoch(epoch), validators, first.faultModel());
   }
 
-  /** What somebody does to it at the beginning of a step. */
-  @FunctionalInterface
-  private interface Act {
-    void at(Run run, int step);
-  }
-
-  private List<Double> run(int steps, Act act) throws IOException {
+  private List<Double> run(int steps, ObjIntConsumer<Run> atStep) throws IOException {
     List<Double> course = new ArrayList<>();
     var _ =
         during(run -> {
-          Sample before = Sample.of(contender, run.clusters(), run.running());
+          Sample before = run.sample();
           for (int step = 0; step < steps; step++) {
-            act.at(run, step);
+            atStep.accept(run, step);
             TimeUnit.MILLISECONDS.sleep(millis / steps);
-            Sample after = Sample.of(contender, run.clusters(), run.running());
+            Sample after = run.sample();
             course.add(
                 1e9 * (after.messages() - before.messages()) / (after.nanos() - before.nanos()));
             before = after;
@@ -160,7 +189,7 @@ record Measurement(Contender contender, Scene scene, int millis) {
       int settleMillis = contender.isSlowToSettle() ? millis : 0;
       TimeUnit.MILLISECONDS.sleep(
           contender.warmMillis() + settleMillis + scene.network().fillMillis());
-      awaitMoreThan(0, run.clusters(), run.running());
+      run.awaitMoreThan(0);
       course.take(run);
     });
   }
@@ -177,14 +206,11 @@ record Measurement(Contender contender, Scene scene, int millis) {
     try (AtExit _ = new AtExit(() -> Await.until(TIDY_UP, () -> isDeleted(folder)));
         Clusters clusters = Clusters.connected(scene, contender, batches, folder);
         Contender.Running running = contender.start(clusters, scene, batches, goal, folder)) {
-      course.take(new Run(clusters, running, batches, goal));
+      Run run = new Run(contender, clusters, running, batches, goal);
+      course.take(run);
       running.check();
-      long messages = batches.messagesUpTo(goal.end());
-      if (contender.isLossless()) {
-        awaitAll(clusters, running, messages);
-      } else {
-        messages = contender.delivered(clusters);
-      }
+      goal.end();
+      long messages = contender.isLossless() ? run.awaitAll() : run.delivered();
       return (double) clusters.traffic().bytes() / messages / scene.messageBytes();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -201,45 +227,6 @@ record Measurement(Contender contender, Scene scene, int millis) {
       return true;
     } catch (IOException busy) {
       return false;
-    }
-  }
-
-  /** On a busy machine some contenders take long to begin, or deliver in large heaps. */
-  private void awaitMoreThan(long messages, Clusters clusters, Contender.Running running)
-      throws IOException {
-    boolean hasArrived =
-        Await.until(
-            ARRIVAL,
-            () -> {
-              running.check();
-              return contender.delivered(clusters) > messages;
-            });
-    if (!hasArrived) {
-      throw new IOException(
-          contender.title() + ": nothing arrived in " + ARRIVAL.toSeconds() + " s");
-    }
-  }
-
-  /** Until everything that the source has said is delivered. */
-  private void awaitAll(Clusters clusters, Contender.Running running, long messages)
-      throws IOException {
-    boolean isAll =
-        Await.until(
-            ARRIVAL,
-            () -> {
-              running.check();
-              return contender.delivered(clusters) >= messages;
-            });
-    if (!isAll) {
-      throw new IOException(
-          contender.title()
-              + " has delivered "
-              + contender.delivered(clusters)
-              + " of "
-              + messages
-              + " messages, "
-              + ARRIVAL.toSeconds()
-              + " s after the last one was sent");
     }
   }
 

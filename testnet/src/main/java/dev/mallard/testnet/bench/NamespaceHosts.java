@@ -15,9 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,8 +69,12 @@ final class NamespaceHosts implements Hosts {
         make(i);
         Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         loops.add(vertx);
-        int number = i;
-        await(vertx, () -> enter("/run/netns/" + name(number)));
+        String namespace = "/run/netns/" + name(i);
+        Executor loop = task -> vertx.runOnContext(_ -> task.run());
+        Hosts.await(
+            CompletableFuture.runAsync(() -> enter(namespace), loop),
+            SECONDS_MAX,
+            "a host cannot be used");
       }
       isMade = true;
     } finally {
@@ -122,8 +124,8 @@ final class NamespaceHosts implements Hosts {
       case Network.Loopback none -> {}
       case Network.Interfaces(String rate) -> {
         String limit = " root tbf rate " + rate + " burst 64kb latency 100ms";
-        CommandResult.must(("tc -n " + host + " qdisc add dev eth0" + limit).split(" "));
-        CommandResult.must(("tc qdisc add dev " + host + limit).split(" "));
+        tc("-n " + host + " qdisc add dev eth0" + limit);
+        tc("qdisc add dev " + host + limit);
       }
       case Network.Ocean(String rate, int roundTripMillis) -> limitEachPair(number, rate);
     }
@@ -131,43 +133,20 @@ final class NamespaceHosts implements Hosts {
 
   /** What goes to a host on the other side has a queue of its own. */
   private void limitEachPair(int number, String rate) throws IOException {
-    String tc = "tc -n " + name(number);
-    CommandResult.must((tc + " qdisc add dev eth0 root handle 1: htb").split(" "));
+    String host = "-n " + name(number);
+    tc(host + " qdisc add dev eth0 root handle 1: htb");
     for (int other = 0; other < hosts; other++) {
       if (isNear(other) != isNear(number)) {
         String queue = "1:" + Integer.toHexString(other + 1);
-        CommandResult.must(
-            (tc + " class add dev eth0 parent 1: classid " + queue + " htb rate " + rate)
-                .split(" "));
-        CommandResult.must(
-            (tc
-                    + " filter add dev eth0 parent 1: protocol ip u32 match ip dst "
-                    + address(other)
-                    + " flowid "
-                    + queue)
-                .split(" "));
+        tc(host + " class add dev eth0 parent 1: classid " + queue + " htb rate " + rate);
+        String match = "u32 match ip dst " + address(other);
+        tc(host + " filter add dev eth0 parent 1: protocol ip " + match + " flowid " + queue);
       }
     }
   }
 
-  private static void await(Vertx vertx, Runnable step) throws IOException {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    vertx.runOnContext(ignored -> {
-      try {
-        step.run();
-        done.complete(null);
-      } catch (RuntimeException e) {
-        done.completeExceptionally(e);
-      }
-    });
-    try {
-      done.get(SECONDS_MAX, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("a host cannot be used: " + e.getMessage(), e);
-    }
+  private static void tc(String arguments) throws IOException {
+    CommandResult.must(("tc " + arguments).split(" "));
   }
 
   /** From now on sockets of this thread are opened there. */

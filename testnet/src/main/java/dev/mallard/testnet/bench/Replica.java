@@ -12,19 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /** One replica of a cluster: its key, its sockets, and whoever hears what arrives there. */
 final class Replica implements PeerListener {
-  private static final PeerListener NOBODY =
-      new PeerListener() {
-        @Override
-        public void onMessages(ReplicaId from, List<PeerMessage> messages, Runnable processed) {
-          processed.run();
-        }
+  /** A listener that ignores connections. */
+  interface Receiver extends PeerListener {
+    @Override
+    default void onConnected(ReplicaId peer) {}
 
-        @Override
-        public void onConnected(ReplicaId peer) {}
+    @Override
+    default void onDisconnected(ReplicaId peer) {}
+  }
 
-        @Override
-        public void onDisconnected(ReplicaId peer) {}
-      };
+  private static final Receiver NOBODY = (from, messages, processed) -> processed.run();
 
   private final ReplicaId id;
   private final int index;

@@ -23,19 +23,19 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
-import dev.mallard.stake.Validator;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.journal.StoreIdentity;
 import dev.mallard.store.journal.StoreWrite;
 import dev.mallard.store.kv.StoreException;
 import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.sim.plan.SimPlan;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -118,13 +118,8 @@ public class PartsBench {
   }
 
   private static StakeTable table(RsmId rsm) {
-    List<Validator> validators = new ArrayList<>();
-    for (int i = 0; i < REPLICAS; i++) {
-      byte[] address = new byte[BridgeAddress.ADDRESS_BYTES];
-      address[0] = (byte) (i + 1);
-      validators.add(new Validator(i, BridgeAddress.of(address), Stake.of(1)));
-    }
-    return new StakeTable(rsm, Epoch.FIRST, validators, FaultModel.bft(Stake.of(REPLICAS)));
+    return SimPlan.newTable(
+        rsm.value(), Collections.nCopies(REPLICAS, Stake.of(1)), FaultModel::bft);
   }
 
   /** A fresh store. */

@@ -86,12 +86,9 @@ final class HostProcess implements AutoCloseable {
   HostStatus awaitReply() throws IOException, InterruptedException {
     String reply = replies.poll(REPLY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     if (reply == null) {
+      String late = "process " + name + " did not reply within " + REPLY_TIMEOUT.toSeconds() + " s";
       throw new IOException(
-          "process "
-              + name
-              + " did not reply within "
-              + REPLY_TIMEOUT.toSeconds()
-              + " s: this machine is overloaded; use fewer validators or a longer --block-millis");
+          late + ": this machine is overloaded; use fewer validators or a longer --block-millis");
     }
     if (reply.isEmpty()) {
       throw new IOException(ended());
@@ -102,13 +99,8 @@ final class HostProcess implements AutoCloseable {
   private String ended() throws IOException {
     List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
     List<String> last = lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size());
-    return ("process "
-            + name
-            + " ended; its last output:\n"
-            + String.join("\n", last)
-            + "\n"
-            + jvmOutput)
-        .strip();
+    String output = String.join("\n", last) + "\n" + jvmOutput;
+    return ("process " + name + " ended; its last output:\n" + output).strip();
   }
 
   ProcessUsage usage() {

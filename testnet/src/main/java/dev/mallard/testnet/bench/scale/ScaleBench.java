@@ -164,13 +164,8 @@ public final class ScaleBench {
     for (int step = 0; step < steps.size() || outstanding() > 0; step++) {
       block(
           step < steps.size() ? steps.get(step) : List.of(Order.Block.EMPTY), Order.Reply.PROGRESS);
-      onState(
-          name
-              + ": "
-              + (total(held) - total(before))
-              + " bundles held, "
-              + outstanding()
-              + " in flight");
+      long done = total(held) - total(before);
+      onState(name + ": " + done + " bundles held, " + outstanding() + " in flight");
     }
     double seconds = secondsSince(began);
     double cpu = fleet.cpuSeconds() - cpuBefore;

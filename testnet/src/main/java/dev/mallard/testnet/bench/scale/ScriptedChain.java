@@ -5,14 +5,12 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
-import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.Submission;
-import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -21,7 +19,8 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Registry;
-import java.nio.ByteBuffer;
+import dev.mallard.testnet.bench.BatchLog;
+import dev.mallard.testnet.sim.forward.StubSubmitter;
 import java.util.List;
 
 /**
@@ -29,25 +28,17 @@ import java.util.List;
  * bundle is executed, so deliveries are assembled and change nothing.
  */
 record ScriptedChain(RsmId rsm, Layout layout, ScriptedBlocks blocks)
-    implements ChainConnector, ValidatorList, DeliverySubmitter {
-  /** The same in every process. */
-  static BlockHead head(long number) {
-    return new BlockHead(new BlockRef(number, hash(number)), hash(number - 1), number);
-  }
-
-  private static Hash32 hash(long number) {
-    return Hash32.of(ByteBuffer.allocate(Hash32.HASH_BYTES).putLong(number).array());
-  }
+    implements ChainConnector, ValidatorList {
 
   @Override
   public ChainHeads heads() {
-    BlockHead newest = head(blocks.newest());
+    BlockHead newest = BatchLog.head(blocks.newest());
     return new ChainHeads(newest, newest);
   }
 
   @Override
   public OutboxCursor start(StreamId stream) {
-    return new OutboxCursor(head(0).ref(), 0, Hash32.ZERO);
+    return new OutboxCursor(BatchLog.head(0).ref(), 0, Hash32.ZERO);
   }
 
   @Override
@@ -75,17 +66,7 @@ record ScriptedChain(RsmId rsm, Layout layout, ScriptedBlocks blocks)
 
   @Override
   public DeliverySubmitter submitter(StreamId incoming) {
-    return this;
-  }
-
-  @Override
-  public Submission submit(Delivery delivery) {
-    return new Submission.AlreadyDelivered();
-  }
-
-  @Override
-  public SubmissionStatus check(Submission.Sent sent) {
-    return new SubmissionStatus.Dropped();
+    return new StubSubmitter(new Submission.AlreadyDelivered(), hasEmptyBlocks());
   }
 
   @Override

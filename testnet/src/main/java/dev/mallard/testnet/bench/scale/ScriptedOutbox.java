@@ -9,6 +9,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.bench.BatchLog;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,11 +61,8 @@ final class ScriptedOutbox {
   /** The accumulator after a bundle. */
   synchronized Hash32 acc(long sequence) {
     while (accs.size() <= sequence) {
-      Hash32 acc = accs.getLast();
-      for (OutboxEntry entry : entries(bundles.get(accs.size() - 1))) {
-        acc = accumulator.extend(stream, acc, entry);
-      }
-      accs.add(acc);
+      List<OutboxEntry> entries = entries(bundles.get(accs.size() - 1));
+      accs.add(accumulator.chain(stream, accs.getLast(), entries).getLast());
     }
     return accs.get((int) sequence);
   }
@@ -77,14 +75,14 @@ final class ScriptedOutbox {
         return new OutboxRead.Progress(read, at);
       }
       Bundle bundle = bundles.get(place);
-      BlockHead head = ScriptedChain.head(bundle.block());
+      BlockHead head = BatchLog.head(bundle.block());
       read.add(
           new BlockEntries(
               head, entries(bundle), Collections.nCopies(bundle.messages(), head.ref().hash())));
       at = new OutboxCursor(head.ref(), count(place + 1L), acc(place + 1L));
     }
     return new OutboxRead.Progress(
-        read, new OutboxCursor(ScriptedChain.head(lastBlock).ref(), at.count(), at.acc()));
+        read, new OutboxCursor(BatchLog.head(lastBlock).ref(), at.count(), at.acc()));
   }
 
   private static List<OutboxEntry> entries(Bundle bundle) {
