@@ -40,13 +40,14 @@ public final class NodeApi implements BundleSource {
   private static final int NOT_FOUND = 404;
   private static final int TOO_FAST = 429;
   private static final Duration BUNDLES_TIMEOUT = Duration.ofSeconds(30);
-  private static final int RESPONSE_BYTES_MAX = 4 << 20;
+  private static final int BUNDLES_BYTES_MAX = 4 << 20;
+
+  /** The largest is the list of peers: under 1 KiB for each validator of each chain. */
+  private static final int RESPONSE_BYTES_MAX = 32 << 20;
+
   private static final int PAGE = 200;
   private static final int PAGES_MAX = 20;
   private static final String ANY_JSON = "application/json";
-  private static final HttpResponse.BodyHandler<String> TEXT =
-      HttpResponse.BodyHandlers.limiting(
-          HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8), RESPONSE_BYTES_MAX);
   private static final JsonMapper JSON = JsonMapper.shared();
 
   /** A node that listens on all addresses is asked at this one. */
@@ -202,8 +203,14 @@ public final class NodeApi implements BundleSource {
     };
   }
 
+  private static HttpResponse.BodyHandler<String> text(int bytesMax) {
+    return HttpResponse.BodyHandlers.limiting(
+        HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8), bytesMax);
+  }
+
   private HttpResponse<String> getBounded(String path) throws IOException {
-    CompletableFuture<HttpResponse<String>> answer = http.sendAsync(request(path, ANY_JSON), TEXT);
+    CompletableFuture<HttpResponse<String>> answer =
+        http.sendAsync(request(path, ANY_JSON), text(BUNDLES_BYTES_MAX));
     try {
       return answer.get(BUNDLES_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException failed) {
@@ -247,7 +254,7 @@ public final class NodeApi implements BundleSource {
 
   private Optional<HttpResponse<String>> get(String path, String accept) {
     try {
-      return Optional.of(http.send(request(path, accept), TEXT));
+      return Optional.of(http.send(request(path, accept), text(RESPONSE_BYTES_MAX)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();

@@ -22,7 +22,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
-import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.MutableConfigOverride;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
@@ -35,7 +34,6 @@ public final class Json {
       JsonMapper.builder()
           .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
           .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-          .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
           .changeDefaultPropertyInclusion(
               all -> all.withValueInclusion(JsonInclude.Include.NON_ABSENT))
           .withConfigOverride(String.class, Json::absentIsEmpty)
@@ -44,6 +42,8 @@ public final class Json {
               new SimpleModule()
                   .addSerializer(BigInteger.class, ToStringSerializer.instance)
                   .addSerializer(Stake.class, ToStringSerializer.instance)
+                  .addSerializer(Enum.class, writtenAs(Json::word))
+                  .addKeySerializer(Enum.class, new EnumKey())
                   .addSerializer(RsmId.class, writtenAs(RsmId::value))
                   .addSerializer(BridgeAddress.class, writtenAs(BridgeAddress::toHex))
                   .addSerializer(Hash32.class, writtenAs(Hash32::toHex))
@@ -54,6 +54,14 @@ public final class Json {
 
   private static void absentIsEmpty(MutableConfigOverride type) {
     type.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
+  }
+
+  /** Jackson's own lower case follows the machine's locale. */
+  private static final class EnumKey extends ValueSerializer<Object> {
+    @Override
+    public void serialize(Object key, JsonGenerator out, SerializationContext context) {
+      out.writeName(word((Enum<?>) key));
+    }
   }
 
   private static <T> ValueSerializer<T> writtenAs(Function<T, Object> form) {

@@ -185,6 +185,8 @@ public final class HttpEndpoint {
 
   /** An answer longer than the limit. */
   public static final class TooLongException extends IOException {
+    private static final long serialVersionUID = 1L;
+
     private TooLongException(int bytesMax) {
       super("the answer is longer than " + bytesMax + " bytes");
     }
