@@ -181,7 +181,7 @@ final class ValidatorFeesCommand extends BaseCommand {
       report("");
       try (ChainClient client = chain.connect()) {
         for (RsmId home : homes.on(chain, client)) {
-          isComplete &= settle(client, home, FeeAccount.open(client, chain.inbox(), home, key));
+          isComplete &= settle(client, home, new FeeAccount(client, chain.inbox(), home, key));
         }
       } catch (IOException failed) {
         isComplete = false;

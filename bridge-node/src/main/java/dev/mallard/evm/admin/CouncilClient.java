@@ -71,12 +71,12 @@ public final class CouncilClient {
    * @throws IOException if a single account does
    */
   public static CouncilClient open(DeployedChain on) throws IOException {
-    BridgeAddress admin = askAddress(on.outbox().admin());
+    String admin = ask(on.outbox().admin());
     return at(on, admin)
         .orElseThrow(() ->
             new IOException(
                 "account "
-                    + admin.toHex()
+                    + admin
                     + " administers chain "
                     + on.id()
                     + " alone: with its key, `mallard council call` makes a call, and"
@@ -84,8 +84,8 @@ public final class CouncilClient {
   }
 
   /** The council at an administrator's address; empty if that is something else. */
-  static Optional<CouncilClient> at(DeployedChain on, BridgeAddress admin) throws IOException {
-    return on.council(admin.toHex()).map(council -> new CouncilClient(on, council));
+  static Optional<CouncilClient> at(DeployedChain on, String admin) throws IOException {
+    return on.council(admin).map(council -> new CouncilClient(on, council));
   }
 
   /**

@@ -36,13 +36,7 @@ public final class FirstEpoch {
    * @param endpoint empty if what was written there is none
    */
   public record Candidate(
-      BridgeAddress key, BigInteger stake, Optional<Endpoint> endpoint, boolean isLeftOut) {
-    private static Candidate of(StakeRegistry.Validator registered, Set<BridgeAddress> leftOut) {
-      BridgeAddress key = BridgeAddress.fromHex(registered.bridgeKey);
-      return new Candidate(
-          key, registered.stake, Endpoint.parse(registered.endpoint), leftOut.contains(key));
-    }
-  }
+      BridgeAddress key, BigInteger stake, Optional<Endpoint> endpoint, boolean isLeftOut) {}
 
   private FirstEpoch(ChainEnd end, List<Candidate> candidates) {
     this.end = end;
@@ -59,7 +53,10 @@ public final class FirstEpoch {
     List<Candidate> candidates = new ArrayList<>();
     if (!end.hasEpoch()) {
       for (Object waiting : ask(end.registry().candidates())) {
-        candidates.add(Candidate.of((StakeRegistry.Validator) waiting, leftOut));
+        var registered = (StakeRegistry.Validator) waiting;
+        BridgeAddress key = BridgeAddress.fromHex(registered.bridgeKey);
+        Optional<Endpoint> endpoint = Endpoint.parse(registered.endpoint);
+        candidates.add(new Candidate(key, registered.stake, endpoint, leftOut.contains(key)));
       }
       if (candidates.stream().allMatch(Candidate::isLeftOut)) {
         throw new IOException("chain " + end.id() + " has no validators yet: they register first");

@@ -1,6 +1,6 @@
 package dev.mallard.evm.admin;
 
-import static dev.mallard.evm.client.ContractViews.askAddress;
+import static dev.mallard.evm.client.ContractViews.ask;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.evm.admin.CouncilClient.Proposal;
@@ -8,7 +8,6 @@ import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
-import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,8 +75,8 @@ public final class TokenChange {
     return data;
   }
 
-  private BridgeAddress admin() throws IOException {
-    return askAddress(end.bridge().admin());
+  private String admin() throws IOException {
+    return ask(end.bridge().admin());
   }
 
   /** Whether the account is the administrator, or a validator on its council. */
@@ -85,7 +84,7 @@ public final class TokenChange {
     Optional<CouncilClient> council = CouncilClient.at(end, admin());
     return council.isPresent()
         ? council.get().isValidator(end.admin())
-        : isSame(admin().toHex(), end.admin().address());
+        : isSame(admin(), end.admin().address());
   }
 
   /**
@@ -97,8 +96,7 @@ public final class TokenChange {
     if (step.isDone().holds()) {
       return end.plan(List.of());
     }
-    Optional<String> refusal =
-        end.chain().refusal(admin().toHex(), end.file().bridge().toHex(), data);
+    Optional<String> refusal = end.chain().refusal(admin(), end.file().bridge().toHex(), data);
     if (refusal.isPresent()) {
       throw new IOException(
           "chain " + end.id() + " would refuse to " + what() + ": " + refusal.get());
@@ -138,10 +136,10 @@ public final class TokenChange {
     }
     Optional<CouncilClient> council = CouncilClient.at(end, admin());
     if (council.isEmpty()) {
-      String next = "its administrator " + admin().toHex() + " runs this command";
-      if (end.chain().isContract(admin().toHex())) {
+      String next = "its administrator " + admin() + " runs this command";
+      if (end.chain().isContract(admin())) {
         next =
-            ("its administrator, the contract " + admin().toHex())
+            ("its administrator, the contract " + admin())
                 + (", calls " + end.file().bridge().toHex() + " with " + data);
       }
       return new Status(State.OPEN, OptionalLong.empty(), next);

@@ -1,11 +1,11 @@
 package dev.mallard.evm.audit;
 
+import dev.mallard.config.Amounts;
 import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.message.StreamProgress;
 import dev.mallard.guide.Governance;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
@@ -145,7 +145,7 @@ public record AuditReport(
 
     /** An amount in whole tokens, exactly. */
     public String format(BigInteger amount) {
-      return new BigDecimal(amount, decimals).stripTrailingZeros().toPlainString();
+      return Amounts.format(amount, decimals);
     }
   }
 }

@@ -75,15 +75,20 @@ public final class ChainClient implements AutoCloseable {
 
   private final long chainId;
   private final Web3j web3j;
+
+  /** Batched requests drop the logs of receipts, so receipts are requested singly. */
+  private final Web3j unbatched;
+
   private final EvmNode node;
   private final TransactionClient transactions;
   private @Nullable ProbeReport probed;
   private volatile Consumer<String> progress = line -> {};
 
-  private ChainClient(long chainId, EvmNode node, Web3j web3j) {
+  private ChainClient(long chainId, EvmNode node, boolean isBatched) {
     this.chainId = chainId;
     this.node = node;
-    this.web3j = web3j;
+    this.unbatched = node.web3j();
+    this.web3j = isBatched ? node.web3jForMany() : unbatched;
     this.transactions = node.transactions(new RsmId(chainId));
   }
 
@@ -121,28 +126,23 @@ public final class ChainClient implements AutoCloseable {
   public static ChainClient connect(URI rpc, ChainProfile overrides) throws IOException {
     EvmNode node = new EvmNode(rpc, overrides);
     try {
-      return new ChainClient(node.chainId(), node, node.web3j());
-    } catch (IOException unreachable) {
+      return new ChainClient(node.chainId(), node, /* isBatched= */ false);
+    } catch (IOException cause) {
       throw new IOException(
-          "no chain answers at "
-              + node.name()
-              + " ("
-              + unreachable.getMessage()
-              + "): check the address",
-          unreachable);
+          "no chain answers at " + node.name() + " (" + cause.getMessage() + "): check the address",
+          cause);
     }
   }
 
   /** The chain at an RPC address. */
   public static ChainClient open(long chainId, String rpcUrl) {
-    EvmNode node = new EvmNode(URI.create(rpcUrl));
-    return new ChainClient(chainId, node, node.web3j());
+    return new ChainClient(chainId, new EvmNode(URI.create(rpcUrl)), /* isBatched= */ false);
   }
 
   /** The same, with a short timeout and small responses: third parties cause the requests. */
   public static ChainClient openForStrangers(long chainId, URI rpc) {
     EvmNode node = new EvmNode(rpc, THIRD_PARTY_TIMEOUT, THIRD_PARTY_BYTES_MAX);
-    return new ChainClient(chainId, node, node.web3jForMany());
+    return new ChainClient(chainId, node, /* isBatched= */ true);
   }
 
   /** From now on tells the hash of each transaction before it is sent, and what is waited for. */
@@ -292,7 +292,7 @@ public final class ChainClient implements AutoCloseable {
 
   /** The receipt, if the transaction is in a block. */
   public Optional<TransactionReceipt> receipt(String hash) throws IOException {
-    return ok(web3j.ethGetTransactionReceipt(hash).send()).getTransactionReceipt();
+    return ok(unbatched.ethGetTransactionReceipt(hash).send()).getTransactionReceipt();
   }
 
   /**
@@ -483,6 +483,7 @@ public final class ChainClient implements AutoCloseable {
   @Override
   public void close() {
     web3j.shutdown();
+    unbatched.shutdown();
   }
 
   private <T extends Response<?>> T ok(T answer) throws IOException {

@@ -1,9 +1,9 @@
 package dev.mallard.evm.client;
 
+import dev.mallard.config.Amounts;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -171,7 +171,7 @@ public record TokenMetadata(String name, String symbol, OptionalInt decimals) {
     if (decimals.isEmpty()) {
       return units + " smallest units" + (symbol.isEmpty() ? "" : " of " + symbol);
     }
-    return new BigDecimal(units, decimals.getAsInt()).stripTrailingZeros().toPlainString()
+    return Amounts.format(units, decimals.getAsInt())
         + " "
         + (symbol.isEmpty() ? "tokens" : symbol);
   }

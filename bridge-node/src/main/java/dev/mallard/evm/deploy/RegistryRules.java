@@ -4,6 +4,7 @@ import dev.mallard.config.Amounts;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -74,7 +75,7 @@ public record RegistryRules(
               + UNBONDING_MIN.toDays()
               + " are needed, or bonds in the StakeRegistry");
     }
-    Duration table = shorter(unbonding.multipliedBy(2).dividedBy(3), TABLE_MAX);
+    Duration table = Collections.min(List.of(unbonding.multipliedBy(2).dividedBy(3), TABLE_MAX));
     return new RegistryRules(
         StakePlace.STAKING_MODULE,
         bondMin,
@@ -82,7 +83,7 @@ public record RegistryRules(
         EPOCH_MIN,
         table.dividedBy(7),
         table,
-        shorter(unbonding.dividedBy(4), EVIDENCE_MAX));
+        Collections.min(List.of(unbonding.dividedBy(4), EVIDENCE_MAX)));
   }
 
   /** All of them, in words. */
@@ -114,9 +115,5 @@ public record RegistryRules(
       lines.add("a departed validator stays slashable for only " + Safeguards.words(evidence));
     }
     return lines.stream().map(line -> line + Safeguards.TESTS_ONLY).toList();
-  }
-
-  private static Duration shorter(Duration one, Duration other) {
-    return one.compareTo(other) < 0 ? one : other;
   }
 }

@@ -4,13 +4,11 @@ import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.AnswerPayload;
-import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.SentSearch;
@@ -23,16 +21,12 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.tuweni.bytes.Bytes;
-import org.web3j.protocol.Web3j;
-import org.web3j.protocol.core.methods.response.EthGetTransactionReceipt;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.utils.Numeric;
@@ -41,24 +35,20 @@ import org.web3j.utils.Numeric;
  * Reads a message's details from the receipts of its transactions, with at most four RPC requests.
  * The node therefore stores no payloads.
  */
-public final class MessageReceipts implements AutoCloseable {
+public final class MessageReceipts {
   private static final BigInteger NEVER = BigInteger.valueOf(Long.MAX_VALUE);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** Third parties choose how much a transaction logs ([G-4]). */
-  private static final int RECEIPT_BYTES_MAX = 1 << 20;
-
   private static final int READS_MAX = 4;
 
   private final Semaphore reads = new Semaphore(READS_MAX, true);
-
-  /** The clients for third parties drop the logs of receipts. */
-  private final Map<RsmId, Web3j> withLogs = new ConcurrentHashMap<>();
-
   private final Function<RsmId, DeployedChain> chains;
 
-  /** The caller closes the chains. */
+  /**
+   * The clients of the chains must bound responses: third parties choose how much a transaction
+   * logs ([G-4]).
+   */
   public MessageReceipts(Function<RsmId, DeployedChain> chains) {
     this.chains = chains;
   }
@@ -85,7 +75,7 @@ public final class MessageReceipts implements AutoCloseable {
       MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn) throws IOException {
     DeployedChain source = chains.apply(id.stream().source());
     DeployedChain destination = chains.apply(id.stream().destination());
-    Optional<TransactionReceipt> sending = receipt(source, sentIn);
+    Optional<TransactionReceipt> sending = source.chain().receipt(sentIn.toHex());
     if (sending.isEmpty()) {
       return Optional.empty();
     }
@@ -100,7 +90,9 @@ public final class MessageReceipts implements AutoCloseable {
     }
     OutboxEntry entry = own.get().entry();
     Optional<TransactionReceipt> delivery =
-        deliveredIn.isEmpty() ? Optional.empty() : receipt(destination, deliveredIn.get());
+        deliveredIn.isEmpty()
+            ? Optional.empty()
+            : destination.chain().receipt(deliveredIn.get().toHex());
     return Optional.of(
         new MessageDetails(
             entry,
@@ -112,19 +104,6 @@ public final class MessageReceipts implements AutoCloseable {
                 ? keptUntil(own.get(), destination)
                 : OptionalLong.empty(),
             delivery.isEmpty() ? Optional.empty() : stored(id, delivery.get(), destination)));
-  }
-
-  private Optional<TransactionReceipt> receipt(DeployedChain chain, Hash32 transaction)
-      throws IOException {
-    ChainFile file = chain.file();
-    Web3j rpc =
-        withLogs.computeIfAbsent(
-            file.id(), any -> new EvmNode(file.rpc(), TIMEOUT, RECEIPT_BYTES_MAX).web3j());
-    EthGetTransactionReceipt response = rpc.ethGetTransactionReceipt(transaction.toHex()).send();
-    if (response.hasError()) {
-      throw new IOException("chain " + file.id() + " refused to serve a receipt");
-    }
-    return response.getTransactionReceipt();
   }
 
   private static Optional<BridgeAddress> transferSender(
@@ -171,15 +150,12 @@ public final class MessageReceipts implements AutoCloseable {
   private static Optional<MessageDetails.GatewayFailure> stored(
       MessageId id, TransactionReceipt delivery, DeployedChain destination) throws IOException {
     long from = id.stream().source().value();
+    Optional<BridgeAddress> address = destination.file().gateway();
     Optional<Log> failed =
-        destination
-            .file()
-            .gateway()
-            .map(at ->
-                EventLogs.of(delivery.getLogs(), at, Gateway.MESSAGEFAILED_EVENT, from, id.index()))
-            .orElse(List.of())
-            .stream()
-            .findFirst();
+        address.flatMap(at ->
+            EventLogs.of(delivery.getLogs(), at, Gateway.MESSAGEFAILED_EVENT, from, id.index())
+                .stream()
+                .findFirst());
     if (failed.isEmpty()) {
       return Optional.empty();
     }
@@ -198,10 +174,5 @@ public final class MessageReceipts implements AutoCloseable {
     return until.signum() == 0
         ? OptionalLong.empty()
         : OptionalLong.of(until.min(deadline).min(NEVER).longValueExact());
-  }
-
-  @Override
-  public void close() {
-    withLogs.values().forEach(Web3j::shutdown);
   }
 }

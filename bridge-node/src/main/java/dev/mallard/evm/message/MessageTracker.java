@@ -54,7 +54,7 @@ public record MessageTracker(DeployedChain source, DeployedChain destination)
 
   /** Where a message left the source; empty if none has that number yet. */
   public Optional<Mark> departure(MessageId id) throws IOException {
-    if (id.index() > count().sent()) {
+    if (id.index() > source.sentTo(destination)) {
       return Optional.empty();
     }
     BigInteger index = BigInteger.valueOf(id.index());
@@ -72,7 +72,7 @@ public record MessageTracker(DeployedChain source, DeployedChain destination)
 
   /** What became of a message on the destination; empty as long as it is on its way. */
   public Optional<Arrival> arrival(MessageId id) throws IOException {
-    if (id.index() > count().arrived()) {
+    if (id.index() > destination.acceptedFrom(source)) {
       return Optional.empty();
     }
     Optional<Log> delivered =

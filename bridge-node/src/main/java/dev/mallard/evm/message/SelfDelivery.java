@@ -70,7 +70,7 @@ public final class SelfDelivery {
     try {
       while (at.count() < target.index()) {
         // Only the first can be simulated before anything is sent.
-        Delivery delivery = transactions == 0 ? accepted(at) : fetch(at, unchecked -> {});
+        Delivery delivery = transactions == 0 ? accepted(at) : fetch(at, /* isSimulated= */ false);
         gas += Math.min(DeliveryCost.gas(delivery), chain.gasMax());
         transactions++;
         at = new Position(delivery.lastIndex(), delivery.sequence(), at.epoch());
@@ -117,36 +117,29 @@ public final class SelfDelivery {
   /** The next delivery, which the Inbox accepts in a simulation. */
   private Delivery accepted(Position at) throws IOException {
     requireOpenInbox(at);
-    return fetch(
-        at,
-        delivery -> {
-          if (delivery.epoch().number() != at.epoch()) {
-            throw new IOException(
-                "has a certificate of epoch "
-                    + delivery.epoch().number()
-                    + ", and the Inbox trusts the validator set of epoch "
-                    + at.epoch()
-                    + "; after a replacement of the set, only the destination's nodes can have"
-                    + " older messages signed again");
-          }
-          Optional<String> refusal =
-              chain.refusal(
-                  destination.admin().address(),
-                  inbox.getContractAddress(),
-                  InboxCalls.deliver(delivery));
-          if (refusal.isPresent()) {
-            throw new IOException("serves bundles that the Inbox refuses: " + refusal.get());
-          }
-        });
+    return fetch(at, /* isSimulated= */ true);
   }
 
   /** Throws if a node's delivery is of no use. */
-  @FunctionalInterface
-  private interface Check {
-    void require(Delivery delivery) throws IOException;
+  private void simulate(Delivery delivery, Position at) throws IOException {
+    if (delivery.epoch().number() != at.epoch()) {
+      throw new IOException(
+          "has a certificate of epoch "
+              + delivery.epoch().number()
+              + ", and the Inbox trusts the validator set of epoch "
+              + at.epoch()
+              + "; after a replacement of the set, only the destination's nodes can have"
+              + " older messages signed again");
+    }
+    String call = InboxCalls.deliver(delivery);
+    Optional<String> refusal =
+        chain.refusal(destination.admin().address(), inbox.getContractAddress(), call);
+    if (refusal.isPresent()) {
+      throw new IOException("serves bundles that the Inbox refuses: " + refusal.get());
+    }
   }
 
-  private Delivery fetch(Position at, Check check) throws IOException {
+  private Delivery fetch(Position at, boolean isSimulated) throws IOException {
     long gasMax = chain.gasMax();
     StringBuilder reasons = new StringBuilder();
     for (int tried = 0; tried < nodes.size(); tried++) {
@@ -154,7 +147,9 @@ public final class SelfDelivery {
       try {
         Delivery delivery =
             new BundleFetch(node, target, at.count(), at.sequence(), gasMax).delivery();
-        check.require(delivery);
+        if (isSimulated) {
+          simulate(delivery, at);
+        }
         return delivery;
       } catch (IOException useless) {
         reasons.append("\n  ").append(node.url()).append(' ').append(useless.getMessage());

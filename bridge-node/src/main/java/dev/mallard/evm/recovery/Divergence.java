@@ -18,7 +18,7 @@ public record Divergence(
   public static Divergence read(DeployedChain source, DeployedChain destination)
       throws IOException {
     AcceptedHistory accepted = AcceptedHistory.read(source, destination);
-    return new Divergence(source, destination, accepted, SentHistory.read(source, destination));
+    return new Divergence(source, destination, accepted, new SentHistory(source, destination));
   }
 
   /** Whether the Inbox stands where no genuine bundle ends. */

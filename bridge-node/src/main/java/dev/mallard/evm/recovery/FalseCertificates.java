@@ -78,18 +78,12 @@ public final class FalseCertificates {
             BigInteger.valueOf(delivery.count()),
             delivery.acc().toBytes(),
             call.header());
-    Hash32 digest =
-        Hash32.of(
-            ask(
-                destination
-                    .inbox()
-                    .attestationDigest(
-                        source.number(),
-                        said.epoch,
-                        said.sequence,
-                        said.count,
-                        said.acc,
-                        said.header)));
+    var asked =
+        destination
+            .inbox()
+            .attestationDigest(
+                source.number(), said.epoch, said.sequence, said.count, said.acc, said.header);
+    Hash32 digest = Hash32.of(ask(asked));
     Map<BridgeAddress, Signature> signatures = new LinkedHashMap<>();
     for (Signature signature : call.signatures()) {
       Optional<BridgeAddress> signer = SignatureSchemes.fastest().recover(digest, signature);

@@ -38,21 +38,15 @@ public final class SentHistory {
   private long uncutBlock = -1;
   private long lastBlock;
 
-  private SentHistory(DeployedChain source, StreamId stream, BundleLimits limits) {
+  /** Reads the source. */
+  SentHistory(DeployedChain source, DeployedChain destination) throws IOException {
     this.source = source;
-    this.stream = stream;
-    this.limits = limits;
-  }
-
-  static SentHistory read(DeployedChain source, DeployedChain destination) throws IOException {
-    BundleLimits limits =
+    this.stream = new StreamId(source.id(), destination.id());
+    this.limits =
         ChainCapacity.hasVersion1Limits(source)
             ? BundleLimits.V1
             : ChainCapacity.recorded(source, destination.number());
-    SentHistory history =
-        new SentHistory(source, new StreamId(source.id(), destination.id()), limits);
-    history.replay();
-    return history;
+    replay();
   }
 
   /** Reads all logs, and checks them against the Outbox's accumulator. */

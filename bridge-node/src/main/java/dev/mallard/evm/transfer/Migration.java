@@ -9,7 +9,6 @@ import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.EventLogs;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.guide.Quote;
-import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -86,41 +85,22 @@ public final class Migration {
 
   /** What either leg would meet, but for the account's means: the plan shows those. */
   public List<Quote.Warning> warnings() throws IOException {
-    ChainFile holder = bridges.holder().file();
-    ChainFile origin = bridges.origin().file();
     List<Quote.Warning> warnings = new ArrayList<>();
-    try (QuoteService old = QuoteService.open(List.of(holder, origin));
-        QuoteService next = QuoteService.open(List.of(bridges.newHolder(), bridges.newOrigin()))) {
-      for (Quote.Warning warning :
-          old.quote(
-                  new QuoteRequest.OfTransfer(
-                      holder.id(),
-                      origin.id(),
-                      request.token(),
-                      request.amount(),
-                      CALL_GAS,
-                      request.data().size(),
-                      Optional.empty(),
-                      Optional.empty()))
-              .warnings()) {
-        if (!warning.code().equals(TrustWarnings.OLD_CONTRACTS)) {
-          warnings.add(from("Old bridge: ", warning));
-        }
-      }
-      next.quote(
-              new QuoteRequest.OfTransfer(
-                  origin.id(),
-                  holder.id(),
-                  original,
-                  request.amount(),
-                  0,
-                  0,
-                  Optional.empty(),
-                  Optional.of(recipient)))
-          .warnings()
-          .forEach(warning -> warnings.add(from("Successor: ", warning)));
-    }
+    quote(bridges.holder().file(), bridges.origin().file(), request, Optional.empty()).stream()
+        .filter(warning -> !warning.code().equals(TrustWarnings.OLD_CONTRACTS))
+        .forEach(warning -> warnings.add(from("Old bridge: ", warning)));
+    var secondLeg = new TransferRequest(original, request.amount(), recipient, 0, 0, Bytes.EMPTY);
+    quote(bridges.newOrigin(), bridges.newHolder(), secondLeg, Optional.of(recipient))
+        .forEach(warning -> warnings.add(from("Successor: ", warning)));
     return warnings;
+  }
+
+  private static List<Quote.Warning> quote(
+      ChainFile from, ChainFile to, TransferRequest leg, Optional<BridgeAddress> recipient)
+      throws IOException {
+    try (QuoteService service = QuoteService.open(List.of(from, to))) {
+      return service.quote(leg.asked(from.id(), to.id(), Optional.empty(), recipient)).warnings();
+    }
   }
 
   private static Quote.Warning from(String bridge, Quote.Warning warning) {

@@ -172,7 +172,6 @@ public final class QuoteService implements BridgeGuide {
   @Override
   public void close() {
     scans.forEach(TokenScan::close);
-    receipts.close();
     chains.forEach(DeployedChain::close);
   }
 }

@@ -41,7 +41,7 @@ final class TokenScan implements AutoCloseable {
   private long oldest;
 
   private long newest = -1;
-  private @Nullable Thread pass;
+  private volatile @Nullable Thread pass;
   private volatile boolean isComplete;
 
   TokenScan(ChainFile file) {
@@ -63,7 +63,7 @@ final class TokenScan implements AutoCloseable {
 
   /** Waits for the present pass, so long at most. */
   void await(Duration timeout) {
-    Thread running = running();
+    Thread running = pass;
     try {
       if (running != null) {
         boolean _ = running.join(timeout);
@@ -71,10 +71,6 @@ final class TokenScan implements AutoCloseable {
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private synchronized @Nullable Thread running() {
-    return pass;
   }
 
   /** Whether the last pass has ended, with all blocks read. */

@@ -31,7 +31,13 @@ public record TransferRequest(
 
   /** The same as a question for what it would cost and meet. */
   public QuoteRequest asked(BridgeAddress sender, RsmId from, RsmId to) {
+    return asked(from, to, Optional.of(sender), Optional.of(recipient));
+  }
+
+  /** The same without checks of the parties that are left out. */
+  QuoteRequest asked(
+      RsmId from, RsmId to, Optional<BridgeAddress> sender, Optional<BridgeAddress> checked) {
     return new QuoteRequest.OfTransfer(
-        from, to, token, amount, callGas, data.size(), Optional.of(sender), Optional.of(recipient));
+        from, to, token, amount, callGas, data.size(), sender, checked);
   }
 }

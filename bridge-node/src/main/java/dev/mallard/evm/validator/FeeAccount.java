@@ -42,20 +42,6 @@ public final class FeeAccount {
   /** Where the key was in the set that was read last; it seldom moves far. */
   private volatile int lastIndex;
 
-  private FeeAccount(ChainClient remote, Inbox inbox, Outbox outbox, RsmId home, BridgeAddress key)
-      throws IOException {
-    this.remote = remote;
-    this.inbox = inbox;
-    this.outbox = outbox;
-    this.home = BigInteger.valueOf(home.value());
-    this.key = key;
-    ContractsVersion version = ContractsVersion.read(remote.web3j(), outbox.getContractAddress());
-    if (version.problem().isPresent()) {
-      throw new IOException(version.problem().get());
-    }
-    this.paysDeliveries = version.has(DELIVERY_FEES);
-  }
-
   /**
    * Finds the Outbox that belongs to an Inbox.
    *
@@ -63,11 +49,18 @@ public final class FeeAccount {
    * @param inbox of that chain
    * @param home the chain that the key validates
    */
-  public static FeeAccount open(
-      ChainClient remote, BridgeAddress inbox, RsmId home, BridgeAddress key) throws IOException {
-    Inbox contract = inbox(remote, inbox);
-    Outbox outbox = remote.load(Outbox::load, ask(contract.outbox()));
-    return new FeeAccount(remote, contract, outbox, home, key);
+  public FeeAccount(ChainClient remote, BridgeAddress inbox, RsmId home, BridgeAddress key)
+      throws IOException {
+    this.remote = remote;
+    this.inbox = inbox(remote, inbox);
+    this.outbox = remote.load(Outbox::load, ask(this.inbox.outbox()));
+    this.home = BigInteger.valueOf(home.value());
+    this.key = key;
+    ContractsVersion version = ContractsVersion.read(remote.web3j(), outbox.getContractAddress());
+    if (version.problem().isPresent()) {
+      throw new IOException(version.problem().get());
+    }
+    this.paysDeliveries = version.has(DELIVERY_FEES);
   }
 
   /** The chains whose validators can earn fees on a chain. */
