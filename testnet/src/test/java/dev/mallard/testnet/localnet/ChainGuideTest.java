@@ -15,9 +15,11 @@ import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.evm.transfer.Transfer;
 import dev.mallard.evm.transfer.TransferRequest;
 import dev.mallard.guide.BridgeDirectory.Token;
+import dev.mallard.guide.MessageDetails;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -107,6 +109,7 @@ final class ChainGuideTest {
       try (QuoteService guide = QuoteService.open(files)) {
         checkTokens(guide);
         checkPrice(guide, files, here);
+        checkDetails(guide, files, here);
         checkRecipients(guide, files, contracts);
         checkPause(files, here);
       }
@@ -146,6 +149,22 @@ final class ChainGuideTest {
     assertEquals(
         List.of("balance"), codes(guide.quote(transfer(token, BigInteger.TEN.pow(25), NOBODY, 0))));
     assertEquals(List.of("unknown-token"), codes(guide.quote(transfer(NOBODY, UNITS, RICH, 0))));
+  }
+
+  /** They come from the logs of a receipt, which batched requests drop. */
+  private static void checkDetails(QuoteService guide, List<ChainFile> files, ChainClient here)
+      throws IOException {
+    Transfer transfer =
+        new Transfer(
+            new ChainEnd(files.getFirst(), here, Wallet.open(here, 1)),
+            files.getLast(),
+            new TransferRequest(BridgeAddress.ZERO, UNITS, NOBODY, 0, 0, Bytes.EMPTY));
+    transfer.work().carryOut(step -> {});
+    Hash32 sentIn = Hash32.fromHex(transfer.sent().transaction());
+    MessageDetails details = guide.details(transfer.id(), sentIn, Optional.empty()).orElseThrow();
+    assertEquals(transfer.id().index(), details.entry().index());
+    assertEquals(Optional.of(RICH), details.transferSender());
+    assertEquals(Optional.empty(), guide.details(transfer.id(), Hash32.ZERO, Optional.empty()));
   }
 
   private static void checkRecipients(
