@@ -37,7 +37,6 @@ public final class Simulation {
       long endMillis,
       Coverage coverage,
       List<Trace> traces) {
-
     /** What happened between the first two chains: all, where there are but two. */
     public Trace trace() {
       return traces.getFirst();

@@ -55,7 +55,6 @@ final class CollectorCheck extends PairCheck {
     super(pair);
     this.orders = orders(plan);
     this.isSteady = plan.isSteady();
-
     this.isConnected =
         plan.faults().isEmpty()
             && plan.byzantine().values().stream()

@@ -40,7 +40,6 @@ final class ControlTrafficCheck extends PairCheck {
   ControlTrafficCheck(Pair pair) {
     super(pair);
     this.nodes = plan.nodes();
-
     this.links = new Link[nodes * nodes];
     Arrays.setAll(links, _ -> new Link());
     this.ackBounds = new AckRateBound[nodes];

@@ -10,9 +10,7 @@ public final class Guarantees {
 
   /** Every guarantee. */
   public static List<Checker> of(Pair pair) {
-
     ReceiveCheck receivers = new ReceiveCheck(pair);
-
     return List.of(
         receivers,
         new SourceCheck(pair, receivers),

@@ -85,7 +85,6 @@ final class ChainMutants {
   static ContractLogic refundingAlways(ContractLogic sound) {
     return sound.with(
         new Transfers() {
-
           @Override
           public boolean onReceipt(OutboxEntry sent, Outcome outcome, Ledger ledger) {
             super.onReceipt(sent, Outcome.FAILED, ledger);

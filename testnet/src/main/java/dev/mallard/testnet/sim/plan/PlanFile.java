@@ -89,7 +89,6 @@ public final class PlanFile {
 
   /** Writes a plan; reading the text gives the same plan. */
   public static String write(SimPlan plan) {
-
     DefaultPrettyPrinter lines =
         new DefaultPrettyPrinter().withObjectIndenter(new Lines(1)).withArrayIndenter(new Lines(2));
     return JSON.writer().with(lines).writeValueAsString(plan) + "\n";

@@ -35,7 +35,6 @@ final class LivenessBound {
   private static long oneWay(Pair pair, int side) {
     SimPlan plan = pair.plan();
     ChainProfile from = plan.chain(side);
-
     return from.blockMillis() * (from.finalityBlocks() + 2)
         + 2 * RETELL_MILLIS
         + resends(plan.c3b(), plan.table(side), pair.schedule(side).pairs(1).size())

@@ -135,7 +135,6 @@ final class VirtualLoop implements StreamLoop {
 
   private void tick() {
     lastTickAt = time.now();
-
     if (driven != null) {
       Driven drives = driven;
       step(() -> drives.onTick(time.now()));
@@ -146,7 +145,6 @@ final class VirtualLoop implements StreamLoop {
 
   /** Work made a quiet loop busy: its next tick is due earlier. */
   private void hasten() {
-
     long due = Math.max(time.now(), lastTickAt + pace.tickMillis());
     if (driven != null && due < nextTickAt && !driven.isIdle()) {
       planTick(due);
@@ -170,7 +168,6 @@ final class VirtualLoop implements StreamLoop {
     if (!isEnded) {
       isEnded = true;
       onHalt.accept(cause);
-
       if (driven != null) {
         driven.onHalt(cause);
       }

@@ -70,7 +70,6 @@ final class CrossingLines {
     together.forEach((same, bundles) ->
         lines.add(new Line(same.at(), who(same.from(), same.to()), text(same, bundles))));
     for (Trace.Event event : ended) {
-
       String what = stream(event.node()) + event.sequence() + " " + event.fate().words();
       lines.add(new Line(event.at(), who(event.node(), event.to()), what));
     }

@@ -57,7 +57,6 @@ final class MessageCounts {
       String since = String.format(Locale.ROOT, "in %d s: ", spanMillis / 1_000);
       span.tampered.forEach((node, tampered) ->
           lines.add(new Line(end, names.of(node), since + "misbehaviour: " + tampered(tampered))));
-
       if (!span.counts.isEmpty()) {
         lines.add(new Line(end, "", since + counts(span.counts)));
       }

@@ -51,7 +51,6 @@ final class StageLines {
       group.add(new Reached(at.node(), at.at()));
     });
     open.forEach((same, group) -> lines.add(line(same, group)));
-
     return lines;
   }
 

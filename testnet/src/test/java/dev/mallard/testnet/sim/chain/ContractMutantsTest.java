@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Wrong contracts do harm, and the books show it. */
-final class PlantedFaultsTest {
+final class ContractMutantsTest {
   private static final ChainProfile CALM = ChainProfile.calm(TwoChains.BLOCK_MILLIS, 2);
 
   private static TwoChains world(ContractLogic ofLeft, ContractLogic ofRight) {
