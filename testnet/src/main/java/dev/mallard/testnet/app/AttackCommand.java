@@ -62,7 +62,6 @@ final class AttackCommand extends DevCommand {
 
   @Override
   public Integer call() throws IOException {
-
     List<Attack> attacks = chosen();
     if (list) {
       AttackText.list(attacks).forEach(out()::println);

@@ -18,7 +18,6 @@ final class ChurnCommand extends DevCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-
     try (Churn churn = new Churn(folder.network().requireContracts(), out()::println)) {
       churn.run();
     }

@@ -134,7 +134,6 @@ final class DemoCommand extends DevCommand {
     return (network, view) -> {
       long startMillis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
       try (TokenBridgeClient bridge = TokenBridgeClient.open(network.state())) {
-
         return new DemoScript(network, bridge, view, halt, startMillis).run(orders);
       }
     };

@@ -42,7 +42,6 @@ final class NetworkHook {
 
   private void end(LocalNetwork network) {
     err.println("stopping the network in " + network.folder().root());
-
     network.close();
     NetworkFolder folder = network.folder();
     // What was being written when the signal came may appear once more.

@@ -23,7 +23,6 @@ final class RealPath {
   static BenchReport.RealPath measure(PrintWriter out, PrintWriter err) throws IOException {
     out.println(
         "\nThe real path: two chains, eight nodes, " + TRANSFERS + " transfers each way at once");
-
     NetworkHook hook = new NetworkHook(err);
     LocalNetwork network =
         NetworkStarter.start(
@@ -42,7 +41,6 @@ final class RealPath {
               prompt.calm().max(),
               prompt.harmed().max());
       measured.lines().forEach(line -> out.println("  " + line));
-
       return measured;
     } finally {
       network.close();

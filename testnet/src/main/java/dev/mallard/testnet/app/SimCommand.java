@@ -217,7 +217,6 @@ final class SimCommand extends DevCommand {
               + " ms of virtual time, digest "
               + Long.toHexString(result.digest()));
     }
-
     if (options.svg != null) {
       Window window = new Window(options.fromMillis, options.toMillis);
       Files.writeString(options.svg, TracePicture.of(result, window));

@@ -103,7 +103,6 @@ public final class CometDemo {
     }
     user.chain().awaitReceipt(last);
     sent.addAll(texts);
-
     network.await(
         "all receipts",
         () -> link("reported") == link("messages") && user.hasAllReceipts(comet.chainId()));

@@ -31,7 +31,6 @@ public final class HonestTraffic implements AutoCloseable {
   private record Sent(Route route, long index, long atMillis) {}
 
   private HonestTraffic(NetworkState state) throws IOException {
-
     this.bridge = TokenBridgeClient.open(state);
     int chains = state.sides().size();
     this.routes = Route.all(chains).subList(0, chains);

@@ -58,7 +58,6 @@ public final class ContractDemo {
   public static Report play(LocalNetwork network, ProgressView view) throws IOException {
     List<NetworkState.Side> sides = network.state().sides();
     int side = sides.indexOf(network.state().ledgers().getFirst());
-
     try (EtcdCluster cluster = new EtcdCluster(network, side);
         ChainUser user = new ChainUser(sides.get(1 - side))) {
       return new ContractDemo(network, view, cluster, user).run();
