@@ -81,7 +81,7 @@ public final class RecoverCommand extends CommandGroup {
     }
   }
 
-  record Report(boolean ok, List<Object> streams) {}
+  record Report(boolean ok, List<RecoveryStatus.Report> streams) {}
 
   @Command(
       name = "status",
@@ -91,12 +91,12 @@ public final class RecoverCommand extends CommandGroup {
       },
       mixinStandardHelpOptions = true)
   int status(@Mixin Streams streams, @Mixin JsonOption json) throws IOException {
-    List<Object> rows = new ArrayList<>();
+    List<RecoveryStatus.Report> rows = new ArrayList<>();
     int code =
         streams.visit((source, destination) -> {
           RecoveryStatus status = new RecoveryStatus(Divergence.read(source, destination));
           if (json.isChosen()) {
-            rows.add(status.toJson());
+            rows.add(status.report());
           } else {
             status.lines().forEach(json::printText);
           }

@@ -19,15 +19,13 @@ import dev.mallard.evm.recovery.ProvokedRefunds;
 import dev.mallard.evm.recovery.Rewind;
 import dev.mallard.evm.transfer.DelayedPayouts.Payout;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** How far a stream is through the runbook of docs/SECURITY.md, and its next step. */
 public final class RecoveryStatus {
@@ -72,50 +70,65 @@ public final class RecoveryStatus {
     return divergence.hasDiverged() || hasForgedSet;
   }
 
-  /** For programs. Lists are whole. */
-  public JsonNode toJson() throws IOException {
-    AcceptedHistory.State state = divergence.accepted().state();
-    ObjectNode json =
-        JsonMapper.shared()
-            .createObjectNode()
-            .put("source", source.id().value())
-            .put("destination", destination.id().value())
-            .put("ok", isSound())
-            .put("hasDiverged", needsAnchor())
-            .put("hasForgedSet", hasForgedSet)
-            .put("sent", divergence.sent().count())
-            .put("accepted", state.count())
-            .put("sequence", state.sequence())
-            .put("refundsInFlight", refunds.inFlight());
-    if (divergence.hasDiverged()) {
-      Divergence.Anchor anchor = divergence.anchor();
-      json.putObject("anchor").put("count", anchor.count()).put("sequence", anchor.sequence());
+  /** The status for programs. Lists are whole. */
+  public record Report(
+      RsmId source,
+      RsmId destination,
+      boolean ok,
+      boolean hasDiverged,
+      boolean hasForgedSet,
+      long sent,
+      long accepted,
+      long sequence,
+      long refundsInFlight,
+      Optional<Position> anchor,
+      List<ForgedEntry> forgedEntries,
+      List<ForgedPayout> forgedPayouts,
+      List<ForgedPayout> forgedRefunds,
+      List<BridgeAddress> slashable,
+      Optional<String> next) {}
+
+  record Position(long count, long sequence) {}
+
+  record ForgedEntry(long index, String transaction) {}
+
+  record ForgedPayout(
+      BigInteger number,
+      String token,
+      BigInteger amount,
+      String recipient,
+      Optional<String> readyAt) {
+    static ForgedPayout of(Payout payout) {
+      var readyAt =
+          Optional.of(payout.readyAt()).filter(at -> at.signum() != 0).map(at -> time(at));
+      return new ForgedPayout(
+          payout.number(), payout.token(), payout.amount(), payout.recipient(), readyAt);
     }
-    ArrayNode entries = json.putArray("forgedEntries");
-    forged.forEach(held ->
-        entries
-            .addObject()
-            .put("index", held.entry().index())
-            .put("transaction", held.delivery().transaction()));
-    addAll(json.putArray("forgedPayouts"), payouts);
-    addAll(json.putArray("forgedRefunds"), refunds.waiting());
-    ArrayNode signers = json.putArray("slashable");
-    slashable.forEach(key -> signers.add(key.toHex()));
-    return isSound() ? json : json.put("next", next());
   }
 
-  private static void addAll(ArrayNode rows, List<Payout> payouts) {
-    for (Payout payout : payouts) {
-      ObjectNode row =
-          rows.addObject()
-              .put("number", payout.number().toString())
-              .put("token", payout.token())
-              .put("amount", payout.amount().toString())
-              .put("recipient", payout.recipient());
-      if (payout.readyAt().signum() != 0) {
-        row.put("readyAt", time(payout.readyAt()));
-      }
-    }
+  /** For programs. */
+  public Report report() throws IOException {
+    AcceptedHistory.State state = divergence.accepted().state();
+    return new Report(
+        source.id(),
+        destination.id(),
+        isSound(),
+        needsAnchor(),
+        hasForgedSet,
+        divergence.sent().count(),
+        state.count(),
+        state.sequence(),
+        refunds.inFlight(),
+        divergence.hasDiverged()
+            ? Optional.of(new Position(divergence.anchor().count(), divergence.anchor().sequence()))
+            : Optional.empty(),
+        forged.stream()
+            .map(held -> new ForgedEntry(held.entry().index(), held.delivery().transaction()))
+            .toList(),
+        payouts.stream().map(ForgedPayout::of).toList(),
+        refunds.waiting().stream().map(ForgedPayout::of).toList(),
+        slashable,
+        isSound() ? Optional.empty() : Optional.of(next()));
   }
 
   /** For people. */

@@ -1,76 +1,113 @@
 package dev.mallard.testnet.app;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.mallard.client.NodeFigures;
 import dev.mallard.testnet.demo.NodeWatch;
 import dev.mallard.testnet.demo.ProcessUsage;
 import dev.mallard.testnet.localnet.ChainNodeStatus;
 import dev.mallard.testnet.localnet.NetworkState;
+import java.util.List;
 import java.util.Locale;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A network at a glance, for programs. */
-final class NetworkJson {
-  private NetworkJson() {}
+record NetworkJson(
+    boolean ok, String folder, List<Chain> chains, List<ChainNode> chainNodes, List<Node> nodes) {
 
-  static JsonNode of(NetworkStatus status) {
-    ObjectNode json =
-        JsonMapper.shared()
-            .createObjectNode()
-            .put("ok", status.isHealthy())
-            .put("folder", status.network().folder().root().toString());
-    ArrayNode chains = json.putArray("chains");
-    for (NetworkState.Side side : status.network().state().sides()) {
-      ObjectNode chain = chains.addObject().put("chain", side.chainId()).put("rpc", side.rpcUrl());
-      side.contracts()
-          .ifPresent(contracts ->
-              chain
-                  .put("outbox", contracts.outbox())
-                  .put("inbox", contracts.inbox())
-                  .put("bridge", contracts.bridge())
-                  .put("token", contracts.token()));
-    }
-    ArrayNode chainNodes = json.putArray("chainNodes");
-    for (ChainNodeStatus node : status.chainNodes()) {
-      ObjectNode row =
-          process(chainNodes, node.node().process())
-              .put("state", node.condition().toLowerCase(Locale.ROOT))
-              .put("rpc", node.node().rpcUrl());
-      node.block().ifPresent(block -> row.put("block", block));
-    }
-    ArrayNode nodes = json.putArray("nodes");
+  record Chain(
+      long chain,
+      String rpc,
+      Optional<String> outbox,
+      Optional<String> inbox,
+      Optional<String> bridge,
+      Optional<String> token) {}
 
-    for (NodeWatch.Watched watched : status.nodes()) {
-      ObjectNode row =
-          process(nodes, watched.node().process())
-              .put("chain", watched.chainId())
-              .put("url", watched.node().restUrl())
-              .put("reachable", watched.answers())
-              .put("ready", watched.figures().map(NodeFigures::ready).orElse(false));
-      status.cpuOf(watched.node()).ifPresent(percent -> row.put("cpuPercent", percent));
-      watched.figures().ifPresent(figures -> add(row, figures));
-    }
-    return json;
+  record ChainNode(
+      String name,
+      long pid,
+      Optional<Long> memoryMiB,
+      String state,
+      String rpc,
+      OptionalLong block) {}
+
+  record Node(
+      String name,
+      long pid,
+      Optional<Long> memoryMiB,
+      long chain,
+      String url,
+      boolean reachable,
+      boolean ready,
+      Optional<Double> cpuPercent,
+      @JsonUnwrapped Optional<Progress> progress) {}
+
+  record Progress(
+      String stake,
+      long finalizedBlock,
+      long built,
+      long quacked,
+      long held,
+      long executed,
+      List<String> problems) {}
+
+  static NetworkJson of(NetworkStatus status) {
+    return new NetworkJson(
+        status.isHealthy(),
+        status.network().folder().root().toString(),
+        status.network().state().sides().stream().map(NetworkJson::chain).toList(),
+        status.chainNodes().stream().map(NetworkJson::chainNode).toList(),
+        status.nodes().stream().map(node -> node(node, status.cpuOf(node.node()))).toList());
   }
 
-  private static ObjectNode process(ArrayNode rows, NetworkState.Running process) {
-    ObjectNode row = rows.addObject().put("name", process.name()).put("pid", process.pid());
-    long rss = ProcessUsage.treeRssMiB(process.pid());
-    return rss < 0 ? row : row.put("memoryMiB", rss);
+  private static Chain chain(NetworkState.Side side) {
+    Optional<NetworkState.Contracts> contracts = side.contracts();
+    return new Chain(
+        side.chainId(),
+        side.rpcUrl(),
+        contracts.map(NetworkState.Contracts::outbox),
+        contracts.map(NetworkState.Contracts::inbox),
+        contracts.map(NetworkState.Contracts::bridge),
+        contracts.map(NetworkState.Contracts::token));
   }
 
-  private static void add(ObjectNode row, NodeFigures figures) {
-    row.put("stake", figures.stake())
-        .put("finalizedBlock", figures.finalizedBlock())
-        .put("built", figures.sources().stream().mapToLong(NodeFigures.Source::built).sum())
-        .put("quacked", figures.sources().stream().mapToLong(NodeFigures.Source::quacked).sum())
-        .put("held", figures.destinations().stream().mapToLong(NodeFigures.Destination::held).sum())
-        .put(
-            "executed",
-            figures.destinations().stream().mapToLong(NodeFigures.Destination::executed).sum());
-    ArrayNode problems = row.putArray("problems");
-    figures.complaints().forEach(problems::add);
+  private static ChainNode chainNode(ChainNodeStatus status) {
+    NetworkState.Running process = status.node().process();
+    return new ChainNode(
+        process.name(),
+        process.pid(),
+        memoryMiB(process),
+        status.condition().toLowerCase(Locale.ROOT),
+        status.node().rpcUrl(),
+        status.block());
+  }
+
+  private static Node node(NodeWatch.Watched watched, Optional<Double> cpuPercent) {
+    NetworkState.Running process = watched.node().process();
+    return new Node(
+        process.name(),
+        process.pid(),
+        memoryMiB(process),
+        watched.chainId(),
+        watched.node().restUrl(),
+        watched.answers(),
+        watched.figures().map(NodeFigures::ready).orElse(false),
+        cpuPercent,
+        watched.figures().map(NetworkJson::progress));
+  }
+
+  private static Optional<Long> memoryMiB(NetworkState.Running process) {
+    return Optional.of(ProcessUsage.treeRssMiB(process.pid())).filter(rss -> rss >= 0);
+  }
+
+  private static Progress progress(NodeFigures figures) {
+    return new Progress(
+        figures.stake(),
+        figures.finalizedBlock(),
+        figures.sources().stream().mapToLong(NodeFigures.Source::built).sum(),
+        figures.sources().stream().mapToLong(NodeFigures.Source::quacked).sum(),
+        figures.destinations().stream().mapToLong(NodeFigures.Destination::held).sum(),
+        figures.destinations().stream().mapToLong(NodeFigures.Destination::executed).sum(),
+        figures.complaints());
   }
 }

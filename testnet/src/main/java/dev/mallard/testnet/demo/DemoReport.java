@@ -1,5 +1,6 @@
 package dev.mallard.testnet.demo;
 
+import dev.mallard.api.json.Json;
 import dev.mallard.testnet.demo.DemoTransfer.Phase;
 import dev.mallard.testnet.demo.Settled.Stage;
 import java.util.Collections;
@@ -43,7 +44,7 @@ public record DemoReport(
 
   @Override
   public String toJson() {
-    return ReportJson.of(this);
+    return Json.writePretty(ReportJson.of(this)) + "\n";
   }
 
   @Override

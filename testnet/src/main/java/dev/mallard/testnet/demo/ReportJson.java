@@ -1,94 +1,102 @@
 package dev.mallard.testnet.demo;
 
-import java.util.Locale;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
+import dev.mallard.testnet.epochs.EpochChange;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The report as programs read it; its field names are a promise. */
-public final class ReportJson {
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+record ReportJson(
+    Transfers transfers,
+    Bundles bundles,
+    Deliveries deliveries,
+    boolean supplyConserved,
+    List<String> killed,
+    List<String> caughtUp,
+    Latency latencyMs,
+    List<EpochChange> epochs,
+    List<Node> nodes,
+    List<Check> checks,
+    Map<String, Long> phasesMs,
+    List<Row> table) {
 
-  private ReportJson() {}
+  record Transfers(long sent, long executed, long refunded, long lost, long duplicated) {}
 
-  /** The JSON text. */
-  public static String of(DemoReport report) {
+  record Bundles(long count, long crossings, long resends) {}
+
+  record Deliveries(long transactions, long failed) {}
+
+  record Percentiles(long p50, long p99) {}
+
+  record Latency(
+      Percentiles finalizedToExecuted,
+      Percentiles sentToExecuted,
+      long slowestJustStarted,
+      long slowestNodesDown,
+      long slowestChainHalted,
+      long slowestValidatorsChanging) {}
+
+  record Node(String name, String rest, boolean ready, long rssMiB, double cpuSeconds) {}
+
+  record Row(
+      String id,
+      long from,
+      long to,
+      String what,
+      String amount,
+      TransferState state,
+      Map<Settled.Stage, Long> stages) {}
+
+  static ReportJson of(DemoReport report) {
     Evidence evidence = report.evidence();
-    ObjectNode root = JSON.createObjectNode();
-    root.putObject("transfers")
-        .put("sent", evidence.transfers().size())
-        .put("executed", report.count(TransferState.EXECUTED))
-        .put("refunded", report.count(TransferState.REFUNDED))
-        .put("lost", Checks.lost(evidence).size())
-        .put("duplicated", Checks.duplicated(evidence).size());
-    root.putObject("bundles")
-        .put("count", evidence.all().count())
-        .put("crossings", evidence.all().crossings())
-        .put("resends", evidence.all().resends());
-    root.putObject("deliveries")
-        .put("transactions", report.deliveries(true) + report.deliveries(false))
-        .put("failed", report.deliveries(false));
-    root.put(
-        "supplyConserved",
+    return new ReportJson(
+        new Transfers(
+            evidence.transfers().size(),
+            report.count(TransferState.EXECUTED),
+            report.count(TransferState.REFUNDED),
+            Checks.lost(evidence).size(),
+            Checks.duplicated(evidence).size()),
+        new Bundles(evidence.all().count(), evidence.all().crossings(), evidence.all().resends()),
+        new Deliveries(
+            report.deliveries(true) + report.deliveries(false), report.deliveries(false)),
         !evidence.supplies().isEmpty()
-            && evidence.supplies().stream().allMatch(SupplyEvidence::isConserved));
-    root.putPOJO("killed", report.killed());
-    ArrayNode caughtUp = root.putArray("caughtUp");
-    evidence.nodes().stream()
-        .filter(node -> node.killed() && node.caughtUp())
-        .forEach(node -> caughtUp.add(node.name()));
-    ObjectNode latency = root.putObject("latencyMs");
-    put(latency.putObject("finalizedToExecuted"), report.finalizedToExecuted());
-    put(latency.putObject("sentToExecuted"), report.sentToExecuted());
-    latency
-        .put("slowestJustStarted", report.slowestCold())
-        .put("slowestNodesDown", report.slowest(DemoTransfer.Phase.NODES_DOWN))
-        .put("slowestChainHalted", report.slowest(DemoTransfer.Phase.CHAIN_HALTED))
-        .put("slowestValidatorsChanging", report.slowest(DemoTransfer.Phase.VALIDATORS_CHANGE));
-    root.putPOJO("epochs", evidence.change().epochs());
-    putNodes(root.putArray("nodes"), evidence);
-    root.putPOJO("checks", report.checks()).putPOJO("phasesMs", report.phaseMillis());
-    putTransfers(root.putArray("table"), evidence);
-    return JSON.writeValueAsString(root) + "\n";
+            && evidence.supplies().stream().allMatch(SupplyEvidence::isConserved),
+        report.killed(),
+        evidence.nodes().stream()
+            .filter(node -> node.killed() && node.caughtUp())
+            .map(NodeEvidence::name)
+            .toList(),
+        new Latency(
+            percentiles(report.finalizedToExecuted()),
+            percentiles(report.sentToExecuted()),
+            report.slowestCold(),
+            report.slowest(DemoTransfer.Phase.NODES_DOWN),
+            report.slowest(DemoTransfer.Phase.CHAIN_HALTED),
+            report.slowest(DemoTransfer.Phase.VALIDATORS_CHANGE)),
+        evidence.change().epochs(),
+        evidence.nodes().stream().map(ReportJson::node).toList(),
+        report.checks(),
+        report.phaseMillis(),
+        evidence.transfers().stream().map(ReportJson::row).toList());
   }
 
-  private static void put(ObjectNode node, Latencies latencies) {
-    node.put("p50", latencies.p50()).put("p99", latencies.p99());
+  private static Percentiles percentiles(Latencies latencies) {
+    return new Percentiles(latencies.p50(), latencies.p99());
   }
 
-  private static void putNodes(ArrayNode nodes, Evidence evidence) {
-    for (NodeEvidence node : evidence.nodes()) {
-      nodes
-          .addObject()
-          .put("name", node.name())
-          .put("rest", node.restUrl())
-          .put("ready", node.ready())
-          .put("rssMiB", node.rssMiB())
-          .put("cpuSeconds", node.cpuSeconds());
-    }
+  private static Node node(NodeEvidence node) {
+    return new Node(node.name(), node.restUrl(), node.ready(), node.rssMiB(), node.cpuSeconds());
   }
 
-  private static void putTransfers(ArrayNode table, Evidence evidence) {
-    for (Settled settled : evidence.transfers()) {
-      DemoTransfer transfer = settled.transfer();
-      ObjectNode row =
-          table
-              .addObject()
-              .put("id", transfer.id())
-              .put("from", transfer.stream().source().value())
-              .put("to", transfer.stream().destination().value())
-              .put("what", transfer.asset().label())
-              .put("amount", transfer.amount().toString())
-              .put("state", settled.state().name().toLowerCase(Locale.ROOT));
-      ObjectNode stages = row.putObject("stages");
-      for (Settled.Stage stage : Settled.Stage.values()) {
-        Long reached = settled.stages().get(stage);
-        if (reached != null) {
-          stages.put(stage.name().toLowerCase(Locale.ROOT), reached.longValue());
-        }
-      }
-    }
+  private static Row row(Settled settled) {
+    DemoTransfer transfer = settled.transfer();
+    return new Row(
+        transfer.id(),
+        transfer.stream().source().value(),
+        transfer.stream().destination().value(),
+        transfer.asset().label(),
+        transfer.amount().toString(),
+        settled.state(),
+        new TreeMap<>(settled.stages()));
   }
 }

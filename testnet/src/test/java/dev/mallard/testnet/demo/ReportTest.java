@@ -16,7 +16,7 @@ final class ReportTest {
 
   @Test
   void jsonHasThePromisedFields() {
-    JsonNode json = JsonMapper.shared().readTree(ReportJson.of(GOOD));
+    JsonNode json = JsonMapper.shared().readTree(GOOD.toJson());
     assertEquals(3, json.at("/transfers/sent").asInt());
     assertEquals(2, json.at("/transfers/executed").asInt());
     assertEquals(1, json.at("/transfers/refunded").asInt());

@@ -1,52 +1,59 @@
 package dev.mallard.testnet.sim.run;
 
+import dev.mallard.api.json.Json;
 import dev.mallard.testnet.sim.spec.Clause;
+import java.util.LinkedHashMap;
 import java.util.List;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.Map;
+import java.util.Optional;
 
 /** Reports as JSON. */
 public final class RunJson {
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
-
   private RunJson() {}
+
+  record Seeds(
+      long from,
+      long seeds,
+      int failed,
+      long events,
+      long bundles,
+      long cpuMillis,
+      long wallMillis,
+      List<SeedRuns.Failure> failures,
+      Map<String, Long> clauses) {}
+
+  record Mutants(int mutants, long caught, long medianSeeds, List<Row> rows) {}
+
+  record Row(String name, String what, boolean caught, long seeds, Optional<String> clause) {}
 
   /** A range of seeds. */
   public static String of(SeedRuns.Report report) {
-    ObjectNode root = JSON.createObjectNode();
-    root.put("from", report.from());
-    root.put("seeds", report.count());
-    root.put("failed", report.failures().size());
-    root.put("events", report.events());
-    root.put("bundles", report.bundles());
-    root.put("cpuMillis", report.cpuMillis());
-    root.put("wallMillis", report.wallMillis());
-    root.putPOJO("failures", report.failures());
-    ObjectNode clauses = root.putObject("clauses");
+    Map<String, Long> clauses = new LinkedHashMap<>();
     for (Clause clause : Clause.values()) {
       clauses.put(clause.tag(), report.coverage().of(clause));
     }
-    return JSON.writeValueAsString(root);
+    return Json.writePretty(
+        new Seeds(
+            report.from(),
+            report.count(),
+            report.failures().size(),
+            report.events(),
+            report.bundles(),
+            report.cpuMillis(),
+            report.wallMillis(),
+            report.failures(),
+            clauses));
   }
 
   /** Mutants. */
-  public static String of(List<MutantRuns.Caught> caught) {
-    ObjectNode root = JSON.createObjectNode();
-    root.put("mutants", caught.size());
-    root.put("caught", caught.stream().filter(c -> c.violation().isPresent()).count());
-    root.put("medianSeeds", MutantRuns.median(caught));
-    ArrayNode rows = root.putArray("rows");
-    for (MutantRuns.Caught row : caught) {
-      ObjectNode node = rows.addObject();
-      node.put("name", row.named().name());
-      node.put("what", row.named().what());
-      node.put("caught", row.violation().isPresent());
-      node.put("seeds", row.seeds());
-      row.violation().ifPresent(found -> node.put("clause", found.clause()));
-    }
-    return JSON.writeValueAsString(root);
+  public static String of(List<MutantRuns.Caught> runs) {
+    List<Row> rows = runs.stream().map(RunJson::row).toList();
+    long caught = rows.stream().filter(Row::caught).count();
+    return Json.writePretty(new Mutants(rows.size(), caught, MutantRuns.median(runs), rows));
+  }
+
+  private static Row row(MutantRuns.Caught run) {
+    Optional<String> clause = run.violation().map(found -> found.clause());
+    return new Row(run.named().name(), run.named().what(), clause.isPresent(), run.seeds(), clause);
   }
 }
