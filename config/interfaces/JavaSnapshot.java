@@ -94,12 +94,23 @@ final class JavaSnapshot {
 
   private static List<String> exitCodes() throws ReflectiveOperationException {
     List<String> facts = new ArrayList<>();
-    for (Class<?> codes : List.of(type("app.cli.ExitCode"), type("testnet.app.Exit"))) {
-      for (Field code : codes.getDeclaredFields()) {
-        facts.add(codes.getSimpleName() + "." + code.getName() + " " + open(code).get(null));
-      }
+    Class<?> node = type("app.cli.ExitCode");
+    Class<?> testnet;
+    try {
+      testnet = type("testnet.app.Exit"); // a released build
+    } catch (ClassNotFoundException shared) {
+      testnet = node;
     }
+    addCodes(facts, "ExitCode", node);
+    addCodes(facts, "Exit", testnet);
     return facts;
+  }
+
+  private static void addCodes(List<String> facts, String name, Class<?> codes)
+      throws IllegalAccessException {
+    for (Field code : codes.getDeclaredFields()) {
+      facts.add(name + "." + code.getName() + " " + open(code).get(null));
+    }
   }
 
   private static List<String> configurationKeys() throws ReflectiveOperationException {

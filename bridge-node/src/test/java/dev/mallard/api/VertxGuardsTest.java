@@ -76,8 +76,9 @@ final class VertxGuardsTest {
       for (String version : List.of("1.0", "1.1")) {
         String response =
             rest.raw(
-                    "GET /health/live HTTP/%s\r\nHost: localhost\r\nConnection: keep-alive\r\n\r\n"
-                        .formatted(version))
+                    "GET /health/live HTTP/"
+                        + version
+                        + "\r\nHost: localhost\r\nConnection: keep-alive\r\n\r\n")
                 .toLowerCase(Locale.ROOT);
         assertTrue(response.endsWith("{\"live\":true}"), response);
         assertFalse(response.contains("keep-alive"), response);
@@ -160,7 +161,8 @@ final class VertxGuardsTest {
     for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
       for (String line : Files.exists(table) ? Files.readAllLines(table) : List.<String>of()) {
         String[] fields = line.strip().split(" +", -1);
-        if (fields[1].endsWith(":%04X".formatted(port)) && fields[3].equals("0A")) {
+        if (fields[1].endsWith(String.format(Locale.ROOT, ":%04X", port))
+            && fields[3].equals("0A")) {
           return Integer.parseInt(fields[4].substring(fields[4].indexOf(':') + 1), 16);
         }
       }
