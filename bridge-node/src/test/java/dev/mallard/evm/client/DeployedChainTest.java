@@ -1,0 +1,67 @@
+package dev.mallard.evm.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** An administrator is a council if its {@code registry()} names the chain's StakeRegistry. */
+final class DeployedChainTest {
+  private static final BridgeAddress REGISTRY = BridgeAddress.fromHex("0x" + "11".repeat(20));
+
+  /** On an RPC that responds to every call with this result or error. */
+  private static boolean isCouncil(String field, Object value) throws IOException {
+    HttpServer node =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext(
+        "/",
+        exchange -> {
+          String text =
+              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+          JsonObject response =
+              JsonObject.of(
+                  "jsonrpc", "2.0", "id", new JsonObject(text).getValue("id"), field, value);
+          byte[] bytes = response.encode().getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(200, bytes.length);
+          exchange.getResponseBody().write(bytes);
+          exchange.close();
+        });
+    node.start();
+    URI rpc = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+    ChainFile file =
+        new ChainFile(new RsmId(5), rpc, REGISTRY, REGISTRY, REGISTRY, REGISTRY, 1, List.of());
+    try (DeployedChain chain = new DeployedChain(file, ChainClient.open(5, rpc.toString()))) {
+      return chain.council("0x" + "22".repeat(20)).isPresent();
+    } finally {
+      node.stop(0);
+    }
+  }
+
+  @Test
+  void onlyThisChainsCouncilIsOne() throws IOException {
+    String padding = "0x" + "00".repeat(12);
+    assertEquals(
+        List.of(true, false, false, false),
+        List.of(
+            isCouncil("result", padding + "11".repeat(20)),
+            isCouncil("result", padding + "33".repeat(20)),
+            isCouncil("result", "0x"),
+            isCouncil("error", JsonObject.of("code", 3, "message", "execution reverted"))));
+  }
+
+  @Test
+  void aFailingRpcIsNotTakenForASingleAdministrator() {
+    JsonObject error = JsonObject.of("code", -32603, "message", "database is closed");
+    assertThrows(IOException.class, () -> isCouncil("error", error));
+  }
+}
