@@ -149,7 +149,7 @@ class BridgeStoreTest {
     await(store.commit(StoreFixtures.built(2)));
     reopen();
     Attestation signed = StoreFixtures.attestation(OUT, 2);
-    List<Attestation> liars =
+    List<Attestation> conflicts =
         List.of(
             new Attestation(OUT, Epoch.FIRST, 2, 6, StoreFixtures.hash(99), signed.header()),
             new Attestation(OUT, Epoch.FIRST, 2, 6, signed.acc(), StoreFixtures.hash(99)),
@@ -158,17 +158,17 @@ class BridgeStoreTest {
             new Attestation(OUT, Epoch.FIRST.next(), 2, 6, signed.acc(), signed.header()),
             new Attestation(OUT, Epoch.FIRST, 1, 3, StoreFixtures.hash(99), signed.header()),
             new Attestation(OUT, Epoch.FIRST, 1, 2, signed.acc(), signed.header()));
-    for (Attestation liar : liars) {
+    for (Attestation conflicting : conflicts) {
       List<StoreWrite> commit =
           List.of(
               new StoreWrite.Cursor(OUT, StoreFixtures.cursor(9), 9),
-              new StoreWrite.HighWater(liar));
+              new StoreWrite.HighWater(conflicting));
       assertInstanceOf(
-          ConflictingWriteException.class, failureOf(store.commit(commit)), liar.toString());
+          ConflictingWriteException.class, failureOf(store.commit(commit)), conflicting.toString());
     }
     assertEquals(Optional.of(StoreFixtures.cursor(2)), store.loadSource(OUT).cursor());
     assertEquals(Optional.of(signed), store.loadSource(OUT).highWater());
-    assertEquals(liars.size(), store.metrics().get(StoreMetrics.Counter.CONTRADICTIONS));
+    assertEquals(conflicts.size(), store.metrics().get(StoreMetrics.Counter.CONTRADICTIONS));
     await(store.commit(StoreFixtures.built(3)));
     assertTrue(store.failure().isEmpty());
   }
@@ -195,9 +195,9 @@ class BridgeStoreTest {
     for (long sequence = 1; sequence <= 50; sequence++) {
       good.add(store.commit(StoreFixtures.built(sequence)));
     }
-    Attestation liar =
+    Attestation conflicting =
         new Attestation(OUT, Epoch.FIRST, 7, 21, StoreFixtures.hash(99), StoreFixtures.hash(98));
-    CompletableFuture<Void> bad = store.commit(List.of(new StoreWrite.HighWater(liar)));
+    CompletableFuture<Void> bad = store.commit(List.of(new StoreWrite.HighWater(conflicting)));
     assertInstanceOf(ConflictingWriteException.class, failureOf(bad));
     for (CompletableFuture<Void> future : good) {
       await(future);
@@ -410,11 +410,11 @@ class BridgeStoreTest {
     await(store.commit(List.of(new StoreWrite.QuackFrontier(OUT, 5, StoreFixtures.acks(5)))));
     reopen();
     await(store.commit(List.of(new StoreWrite.HighWater(StoreFixtures.attestation(OUT, 2)))));
-    Attestation liar =
+    Attestation conflicting =
         new Attestation(OUT, Epoch.FIRST, 2, 6, StoreFixtures.hash(99), StoreFixtures.hash(98));
     assertInstanceOf(
         ConflictingWriteException.class,
-        failureOf(store.commit(List.of(new StoreWrite.HighWater(liar)))));
+        failureOf(store.commit(List.of(new StoreWrite.HighWater(conflicting)))));
   }
 
   @Test

@@ -103,11 +103,11 @@ final class VirtualJournalTest {
   @Tag("CERT-1")
   void whatContradictsTheDurableIsRefusedAlone() throws Exception {
     commit("a", Records.built(1).toArray(StoreWrite[]::new));
-    Told liar = commit("liar", new StoreWrite.HighWater(lie(1)));
+    Told conflicting = commit("conflicting", new StoreWrite.HighWater(lie(1)));
     commit("b", Records.built(2).toArray(StoreWrite[]::new));
     runUntil(100);
-    assertEquals(List.of("a durable 5", "liar refused 5", "b durable 5"), story);
-    assertInstanceOf(ConflictingWriteException.class, liar.failure.orElseThrow());
+    assertEquals(List.of("a durable 5", "conflicting refused 5", "b durable 5"), story);
+    assertInstanceOf(ConflictingWriteException.class, conflicting.failure.orElseThrow());
     assertEquals(Optional.of(Records.attestation(OUT, 2)), journal.loadSource(OUT).highWater());
   }
 
@@ -149,11 +149,11 @@ final class VirtualJournalTest {
     runUntil(3);
     journal.crash(CrashFate.KEPT);
     journal = open();
-    Told liar = commit("liar", new StoreWrite.HighWater(lie(1)));
+    Told conflicting = commit("conflicting", new StoreWrite.HighWater(lie(1)));
     commit("again", Records.built(1).toArray(StoreWrite[]::new));
     runUntil(100);
-    assertInstanceOf(ConflictingWriteException.class, liar.failure.orElseThrow());
-    assertEquals(List.of("liar refused 8", "again durable 8"), story);
+    assertInstanceOf(ConflictingWriteException.class, conflicting.failure.orElseThrow());
+    assertEquals(List.of("conflicting refused 8", "again durable 8"), story);
   }
 
   @Test
