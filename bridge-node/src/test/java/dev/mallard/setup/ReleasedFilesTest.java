@@ -25,20 +25,44 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ReleasedFilesTest {
-  private static final Path RELEASE = Path.of("src/test/fixtures/1b2c32ae").toAbsolutePath();
+  private static final Path FIXTURES = Path.of("src/test/fixtures").toAbsolutePath();
+  private static final Path WITH_CHAIN_SETTINGS = FIXTURES.resolve("46f7d67f");
 
   @TempDir Path folder;
 
+  static List<Path> releases() {
+    return List.of(FIXTURES.resolve("1b2c32ae"), WITH_CHAIN_SETTINGS);
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void chainFilesOpenWholeAndAreWrittenWithTheReleasedKeys(Path release) throws IOException {
+    assertEquals(chain(1), ChainFile.read(release.resolve("chain-1.toml")));
+    assertEquals(Optional.of(ledger()), LedgerFile.read(release.resolve("ledger-3.toml")));
+    assertEquals(
+        settings(Files.readString(release.resolve("chain-1.toml"))), settings(chain(1).toToml()));
+    assertEquals(
+        settings(Files.readString(release.resolve("ledger-3.toml"))), settings(ledger().toToml()));
+  }
+
   @Test
-  void chainFilesOpenWholeAndAreWrittenWithTheReleasedKeys() throws IOException {
-    assertEquals(chain(1), ChainFile.read(RELEASE.resolve("chain-1.toml")));
-    assertEquals(Optional.of(ledger()), LedgerFile.read(RELEASE.resolve("ledger-3.toml")));
-    assertEquals(
-        settings(Files.readString(RELEASE.resolve("chain-1.toml"))), settings(chain(1).toToml()));
-    assertEquals(
-        settings(Files.readString(RELEASE.resolve("ledger-3.toml"))), settings(ledger().toToml()));
+  void aChainFileWithAllSettingsOpensWholeAndIsWrittenWithTheReleasedKeys() throws IOException {
+    Path file = WITH_CHAIN_SETTINGS.resolve("chain-5.toml");
+    assertEquals(ChainSettingsSample.chain(), ChainFile.read(file));
+    assertEquals(settings(Files.readString(file)), settings(ChainSettingsSample.chain().toToml()));
+  }
+
+  @Test
+  void theConfigurationWithAProfileOpensWhole() throws IOException {
+    NodeConfig config = config(WITH_CHAIN_SETTINGS, "profile-node.toml");
+    EvmChain read = EvmChain.of(config.chain()).orElseThrow();
+    assertEquals(ChainSettingsSample.chain().profile(), read.profile());
+    assertEquals(List.of(ChainSettingsSample.chain().rpc()), read.rpcUrls());
+    assertEquals(List.of(), ChainFiles.mistakes(config));
   }
 
   @Test
@@ -61,9 +85,10 @@ class ReleasedFilesTest {
     }
   }
 
-  @Test
-  void theConfigurationBesideContractsOpensWhole() throws IOException {
-    NodeConfig config = config("node.toml");
+  @ParameterizedTest
+  @MethodSource("releases")
+  void theConfigurationBesideContractsOpensWhole(Path release) throws IOException {
+    NodeConfig config = config(release, "node.toml");
     ChainFile own = chain(1);
     ChainFile other = chain(2);
     EvmChain read = EvmChain.of(config.chain()).orElseThrow();
@@ -93,14 +118,15 @@ class ReleasedFilesTest {
         config.net());
     assertEquals(8001, config.api().port());
     assertEquals(
-        List.of(RELEASE.resolve("chain-1.toml"), RELEASE.resolve("chain-2.toml")),
+        List.of(release.resolve("chain-1.toml"), release.resolve("chain-2.toml")),
         config.api().chainFiles());
     assertEquals(List.of(), ChainFiles.mistakes(config));
   }
 
-  @Test
-  void theConfigurationBesideALedgerOpensWhole() throws IOException {
-    NodeConfig config = config("ledger-node.toml");
+  @ParameterizedTest
+  @MethodSource("releases")
+  void theConfigurationBesideALedgerOpensWhole(Path release) throws IOException {
+    NodeConfig config = config(release, "ledger-node.toml");
     assertEquals(
         new LedgerChain(URI.create("file:/var/lib/mallard/ledger")), config.chain().place());
     assertEquals(
@@ -119,10 +145,10 @@ class ReleasedFilesTest {
     assertEquals(64, config.delivery().retentionBundles());
   }
 
-  private NodeConfig config(String name) throws IOException {
+  private NodeConfig config(Path release, String name) throws IOException {
     ConfigReading reading =
         ConfigFile.read(
-            RELEASE.resolve(name),
+            release.resolve(name),
             Map.of(),
             Map.of(
                 "identity.keystore",
@@ -132,7 +158,7 @@ class ReleasedFilesTest {
     ConfigReading.Sound sound =
         assertInstanceOf(ConfigReading.Sound.class, reading, reading::toString);
     assertEquals(List.of(), sound.warnings());
-    assertEquals(RELEASE.resolve("data"), sound.config().dataFolder());
+    assertEquals(release.resolve("data"), sound.config().dataFolder());
     return sound.config();
   }
 

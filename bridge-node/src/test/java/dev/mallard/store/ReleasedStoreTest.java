@@ -1,6 +1,8 @@
 package dev.mallard.store;
 
+import static dev.mallard.store.FinalizedStateSample.REMOTE;
 import static dev.mallard.store.ReleasedStores.JOURNAL_2;
+import static dev.mallard.store.ReleasedStores.WITH_FINALIZED_STATE;
 import static dev.mallard.store.ReleasedStores.assertWhole;
 import static dev.mallard.store.ReleasedStores.files;
 import static dev.mallard.store.ReleasedStores.open;
@@ -16,6 +18,7 @@ import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.Hash32;
 import dev.mallard.store.index.MessageRecord;
+import dev.mallard.store.journal.FinalizedState;
 import dev.mallard.store.journal.JournalColumns;
 import dev.mallard.store.kv.Family;
 import dev.mallard.store.kv.StoreDatabase;
@@ -31,13 +34,20 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ReleasedStoreTest {
   @TempDir Path folder;
 
-  @Test
-  void theReleasedStoreOpensWhole() throws Exception {
-    assertWhole(JOURNAL_2, unpack(JOURNAL_2, folder));
+  static List<Path> releases() {
+    return List.of(JOURNAL_2, WITH_FINALIZED_STATE);
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void theReleasedStoreOpensWhole(Path release) throws Exception {
+    assertWhole(release, unpack(release, folder));
     try (BridgeStore store = open(folder)) {
       MessageRecord transfer = store.messages().find(OUT, 1).orElseThrow();
       assertEquals(TokenTransfer.read(body(1, 100).encoded()), transfer.transfer());
@@ -51,10 +61,33 @@ class ReleasedStoreTest {
   }
 
   @Test
+  void theReleasedFinalizedStateOpensWhole() throws Exception {
+    try (BridgeStore store = open(unpack(WITH_FINALIZED_STATE, folder))) {
+      FinalizedState state = store.finalizedState();
+      assertEquals(Optional.of(FinalizedStateSample.registry()), state.registry());
+      assertEquals(Optional.of(FinalizedStateSample.origin()), state.origin(REMOTE));
+      assertEquals(Optional.of(FinalizedStateSample.trusted()), state.trusted(REMOTE));
+      assertEquals(FinalizedStateSample.replaced(), state.replaced(REMOTE));
+    }
+  }
+
+  @Test
   void everyRecordIsEncodedAsTheReleaseEncodedIt() throws Exception {
     Path fresh = folder.resolve("fresh");
     StoreSample.main(new String[] {fresh.toString(), folder.resolve("messages.txt").toString()});
-    try (StoreDatabase released = bare(unpack(JOURNAL_2, folder.resolve("released")));
+    assertSameRecords(JOURNAL_2, fresh);
+  }
+
+  @Test
+  void theFinalizedStateIsEncodedAsTheReleaseEncodedIt() throws Exception {
+    Path fresh = folder.resolve("fresh");
+    FinalizedStateSample.main(
+        new String[] {fresh.toString(), folder.resolve("messages.txt").toString()});
+    assertSameRecords(WITH_FINALIZED_STATE, fresh);
+  }
+
+  private void assertSameRecords(Path release, Path fresh) throws Exception {
+    try (StoreDatabase released = bare(unpack(release, folder.resolve("released")));
         StoreDatabase current = bare(fresh)) {
       for (Family family : BridgeStore.FAMILIES) {
         List<String> expected = records(released, family);

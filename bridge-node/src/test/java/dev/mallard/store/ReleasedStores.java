@@ -39,6 +39,7 @@ import java.util.zip.ZipInputStream;
 final class ReleasedStores {
   static final Path JOURNAL_1 = Path.of("src/test/fixtures/863a9a30");
   static final Path JOURNAL_2 = Path.of("src/test/fixtures/1b2c32ae");
+  static final Path WITH_FINALIZED_STATE = Path.of("src/test/fixtures/46f7d67f");
   static final Map<RsmId, BridgeAddress> INBOXES = Map.of(OUT.destination(), StoreSample.INBOX);
 
   private ReleasedStores() {}

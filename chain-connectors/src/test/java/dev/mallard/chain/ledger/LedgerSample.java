@@ -51,9 +51,14 @@ final class LedgerSample {
     LogLedger.create(file);
     write(new LogLedger(file));
     write(new EtcdLedger(URI.create(args[1])));
-    try (EtcdClient etcd = new EtcdClient(URI.create(args[1]))) {
+    export(URI.create(args[1]), Path.of(args[0]));
+  }
+
+  /** Writes all keys of an etcd cluster into the fixtures' folder. */
+  static void export(URI ledger, Path folder) throws IOException {
+    try (EtcdClient etcd = new EtcdClient(ledger)) {
       Files.write(
-          Path.of(args[0], "etcd-ledger.txt"),
+          folder.resolve("etcd-ledger.txt"),
           etcd.range(KeyRange.below(Key.EMPTY), 100, EtcdClient.NOW).found().values().stream()
               .map(row ->
                   row.key().chars() + " " + row.version() + " " + row.value().toBase64String())

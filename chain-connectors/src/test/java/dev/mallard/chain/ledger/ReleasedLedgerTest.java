@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.EtcdMember;
 import dev.mallard.chain.etcd.Key;
@@ -14,20 +15,25 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReleasedLedgerTest {
-  private static final Path RELEASE = Path.of("src/test/fixtures/1b2c32ae");
+  private static final Path VERSION_1 = Path.of("src/test/fixtures/1b2c32ae");
+  private static final Path VERSION_2 = Path.of("src/test/fixtures/46f7d67f");
 
   @TempDir Path folder;
 
   @Test
   void theReleasedFileLedgerOpensWhole() throws IOException {
-    assertWhole(fileLedger());
+    assertWhole(fileLedger(VERSION_1));
   }
 
   @Test
@@ -35,21 +41,29 @@ class ReleasedLedgerTest {
   void theReleasedEtcdLedgerOpensWhole() throws Exception {
     try (EtcdMember member = EtcdMember.start(folder);
         EtcdLedger ledger = new EtcdLedger(member.url())) {
-      for (String line : Files.readAllLines(RELEASE.resolve("etcd-ledger.txt"))) {
-        String[] row = line.split(" ", -1);
-        for (int version = 0; version < Integer.parseInt(row[1]); version++) {
-          ledger
-              .member()
-              .commit(new Transaction().put(Key.of(row[0]), Bytes.fromBase64String(row[2])));
-        }
-      }
+      load(VERSION_1, ledger);
       assertWhole(ledger);
     }
   }
 
   @Test
+  void theReleasedFileLedgerWithDigestsOpensWhole() throws IOException {
+    assertWholeWithDigests(fileLedger(VERSION_2));
+  }
+
+  @Test
+  @Tag("system")
+  void theReleasedEtcdLedgerWithDigestsOpensWhole() throws Exception {
+    try (EtcdMember member = EtcdMember.start(folder);
+        EtcdLedger ledger = new EtcdLedger(member.url())) {
+      load(VERSION_2, ledger);
+      assertWholeWithDigests(ledger);
+    }
+  }
+
+  @Test
   void aNewerBlockIsRefusedAsNewerAndNothingIsAppended() throws IOException {
-    Ledger ledger = fileLedger();
+    Ledger ledger = fileLedger(VERSION_1);
     assertTrue(ledger.append(5, "{\"version\":3}".getBytes(StandardCharsets.UTF_8)));
     LedgerDesk desk = new LedgerDesk(LedgerSample.OWN, ledger, LedgerSample.CLOCK);
     String message =
@@ -71,32 +85,93 @@ class ReleasedLedgerTest {
     }
   }
 
-  private Ledger fileLedger() throws IOException {
+  private Ledger fileLedger(Path release) throws IOException {
     return new LogLedger(
-        Files.copy(RELEASE.resolve("file-ledger.txt"), folder.resolve("released")));
+        Files.copy(release.resolve("file-ledger.txt"), folder.resolve("released")));
+  }
+
+  private static void load(Path release, EtcdLedger ledger) throws IOException {
+    for (String line : Files.readAllLines(release.resolve("etcd-ledger.txt"))) {
+      String[] row = line.split(" ", -1);
+      for (int version = 0; version < Integer.parseInt(row[1]); version++) {
+        ledger
+            .member()
+            .commit(new Transaction().put(Key.of(row[0]), Bytes.fromBase64String(row[2])));
+      }
+    }
   }
 
   private void assertWhole(Ledger released) throws IOException {
     LogLedger.create(folder.resolve("fresh"));
     LedgerSample.write(new LogLedger(folder.resolve("fresh")));
-    Ledger fresh = new LogLedger(folder.resolve("fresh"));
-    BlockCodec codec = new BlockCodec();
     assertEquals(4, released.newest());
-    Hash32 parent = Hash32.ZERO;
-    for (long number = 1; number <= 4; number++) {
-      byte[] stored = released.read(number, 1).get(number);
-      LedgerBlock block = codec.decode(number, stored);
-      String expected = "{\"version\":1," + text(stored).substring(1);
-      assertEquals(expected, text(codec.encode(block)));
-      assertEquals(withoutRandom(expected), withoutRandom(text(fresh.read(number, 1).get(number))));
-      assertEquals(parent, block.head().parentHash());
-      parent = block.ref().hash();
-    }
+    assertSameBlocks(
+        released,
+        new LogLedger(folder.resolve("fresh")),
+        stored -> "{\"version\":1," + stored.substring(1));
     LedgerDesk desk = LedgerDesk.of(released, LedgerSample.CLOCK);
     assertEquals(
         List.of(LedgerSample.delivered()), desk.blocks().newest().arrival().orElseThrow().kept());
     long sent = desk.link(LedgerSample.OTHER).sent().count();
     assertEquals(sent + 1, desk.send(LedgerSample.OTHER, List.of(LedgerSample.MESSAGE)));
+  }
+
+  private void assertWholeWithDigests(Ledger released) throws IOException {
+    Path fresh = folder.resolve("fresh");
+    LogLedger.create(fresh);
+    DigestLedgerSample.write(() -> new LogLedger(fresh), folder.resolve("fresh-payloads"));
+    assertEquals(DigestLedgerSample.BLOCKS, released.newest());
+    List<LedgerBlock> blocks =
+        assertSameBlocks(released, new LogLedger(fresh), UnaryOperator.identity());
+    List<OutboxEntry> references =
+        blocks.stream()
+            .filter(block -> block.number() > DigestLedgerSample.SWITCH_BLOCK)
+            .flatMap(block -> block.sentTo(LedgerSample.OTHER).entries().stream())
+            .toList();
+    try (LedgerDesk desk = DigestLedgerSample.desk(released, copyPayloads(), true)) {
+      assertEquals(
+          Optional.of(DigestLedgerSample.SWITCH_BLOCK), desk.digestsFrom(LedgerSample.OTHER));
+      assertEquals(
+          List.of(DigestLedgerSample.SIGNED.payload(), DigestLedgerSample.UNSIGNED.payload()),
+          new PayloadResolver(desk)
+              .resolve(LedgerSample.OTHER, references).stream().map(OutboxEntry::payload).toList());
+      assertTrue(
+          desk.sendDigest(LedgerSample.OTHER, Bytes.of(9), Bytes.of(10), LedgerSample.MESSAGE));
+      assertEquals(DigestLedgerSample.BLOCKS + 1, released.newest());
+    }
+  }
+
+  private Path copyPayloads() throws IOException {
+    Path copy = Files.createDirectory(folder.resolve("payloads"));
+    try (Stream<Path> files = Files.list(VERSION_2.resolve("payloads"))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, copy.resolve(file.getFileName()));
+      }
+    }
+    return copy;
+  }
+
+  /**
+   * Checks that the released blocks form a chain and equal the fresh ones, and returns them.
+   *
+   * @param toCurrent converts a released block's text to the current encoding
+   */
+  private static List<LedgerBlock> assertSameBlocks(
+      Ledger released, Ledger fresh, UnaryOperator<String> toCurrent) throws IOException {
+    BlockCodec codec = new BlockCodec();
+    List<LedgerBlock> blocks = new ArrayList<>();
+    Hash32 parent = Hash32.ZERO;
+    for (long number = 1; number <= released.newest(); number++) {
+      byte[] stored = released.read(number, 1).get(number);
+      LedgerBlock block = codec.decode(number, stored);
+      String expected = toCurrent.apply(text(stored));
+      assertEquals(expected, text(codec.encode(block)));
+      assertEquals(withoutRandom(expected), withoutRandom(text(fresh.read(number, 1).get(number))));
+      assertEquals(parent, block.head().parentHash());
+      parent = block.ref().hash();
+      blocks.add(block);
+    }
+    return blocks;
   }
 
   private static String text(byte[] block) {

@@ -1,0 +1,67 @@
+package dev.mallard.chain.ledger;
+
+import static dev.mallard.chain.ledger.LedgerSample.CLOCK;
+import static dev.mallard.chain.ledger.LedgerSample.MESSAGE;
+import static dev.mallard.chain.ledger.LedgerSample.NODE;
+import static dev.mallard.chain.ledger.LedgerSample.OTHER;
+import static dev.mallard.chain.ledger.LedgerSample.OWN;
+
+import dev.mallard.chain.etcd.EtcdLedger;
+import dev.mallard.chain.log.LogLedger;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Continues {@link LedgerSample} with blocks of version 2, which exists since 0.2.0. */
+final class DigestLedgerSample {
+  static final long SWITCH_BLOCK = 5;
+  static final long BLOCKS = 7;
+  static final LedgerMessage SIGNED = message("covered by SHA-256");
+  static final LedgerMessage UNSIGNED = message("covered by a checksum");
+
+  /** Opens the same ledger each time, because each desk closes the one that it was given. */
+  interface Opener {
+    Ledger open() throws IOException;
+  }
+
+  private DigestLedgerSample() {}
+
+  /** Writes both samples. Takes the arguments of {@link LedgerSample#main}. */
+  public static void main(String[] args) throws IOException {
+    Path file = Path.of(args[0], "file-ledger.txt");
+    Path payloads = Path.of(args[0], "payloads");
+    URI etcd = URI.create(args[1]);
+    LogLedger.create(file);
+    write(() -> new LogLedger(file), payloads);
+    write(() -> new EtcdLedger(etcd), payloads);
+    LedgerSample.export(etcd, Path.of(args[0]));
+  }
+
+  /** After the first sample's blocks: the switch to digests, and a digest of each kind. */
+  static void write(Opener ledger, Path payloads) throws IOException {
+    LedgerSample.write(ledger.open());
+    try (LedgerDesk desk = desk(ledger.open(), payloads, true)) {
+      desk.switchToDigests(OTHER);
+      desk.sendDigest(OTHER, Bytes.of(7), Bytes.of(8), SIGNED);
+    }
+    try (LedgerDesk desk = desk(ledger.open(), payloads, false)) {
+      desk.sendDigest(OTHER, Bytes.of(8), Bytes.of(9), UNSIGNED);
+    }
+  }
+
+  static LedgerDesk desk(Ledger ledger, Path payloads, boolean isSigned) {
+    return new LedgerDesk(
+        OWN, ledger, CLOCK, Optional.of(new PayloadStore(payloads, NODE, isSigned)));
+  }
+
+  private static LedgerMessage message(String payload) {
+    return new LedgerMessage(
+        MESSAGE.sender(),
+        MESSAGE.recipient(),
+        MESSAGE.gasLimit(),
+        Bytes.wrap(payload.getBytes(StandardCharsets.UTF_8)));
+  }
+}
