@@ -28,10 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * A mirror that the release has set up is upgraded node by node under writes. Then its primary
- * loses its leader, one node's payloads, and all payloads.
- */
+/** A mirror that a release has set up is upgraded node by node under writes. */
 @Tag("system")
 final class MirrorUpgradeTest {
   private static final String BLOCKS = "mallard/blocks/";
@@ -40,6 +37,7 @@ final class MirrorUpgradeTest {
   /** They span several of the leader's rounds, in which it could switch too early. */
   private static final int WRITES_PER_STATE = 30;
 
+  /** After the upgrade, the primary loses its leader, one node's payloads, and all payloads. */
   @Test
   void theFormatSwitchesAfterTheLastNodeAndLostPayloadsAreRecovered(@TempDir Path temp)
       throws Exception {
@@ -47,33 +45,58 @@ final class MirrorUpgradeTest {
     int port = FreePorts.range(4 * Site.HOST_PORTS);
     try (Site primary = new Site(folder, 1, 3, port);
         Site copy = new Site(folder, 2, 1, port + 3 * Site.HOST_PORTS)) {
-      startReleasedMirror(primary, copy);
+      startReleasedMirror(ReleasedProgram.V0_1_0, primary, copy);
       try (SteadyWriter writer = new SteadyWriter(primary.client())) {
         upgrade(primary, copy, writer);
         assertValuesLeaveTheLedger(primary);
         killLeader(primary, copy, writer);
         emptyOneDataFolder(primary, copy, writer);
       }
-      awaitEqualValues(primary, copy);
-      assertEquals(
-          listing(primary, KeyValue::version),
-          listing(copy, KeyValue::version),
-          "each write is applied exactly once");
+      assertEachWriteIsAppliedOnce(primary, copy);
       loseAllPayloads(primary, copy);
     }
   }
 
-  private static void startReleasedMirror(Site primary, Site copy) throws Exception {
+  /** The primary has two nodes, so each payload must reach the disks of both programs. */
+  @Test
+  void releasedAndCurrentNodesShareALedgerOfDigests(@TempDir Path temp) throws Exception {
+    ReleasedProgram release = ReleasedProgram.V0_2_0;
+    NetworkFolder folder = new NetworkFolder(temp);
+    int port = FreePorts.range(3 * Site.HOST_PORTS);
+    try (Site primary = new Site(folder, 1, 2, port);
+        Site copy = new Site(folder, 2, 1, port + 2 * Site.HOST_PORTS)) {
+      startReleasedMirror(release, primary, copy);
+      awaitSwitch(primary, copy);
+      try (SteadyWriter writer = new SteadyWriter(primary.client())) {
+        awaitFurtherWrites(copy, writer);
+        for (Site.Host host : hostsOf(primary, copy)) {
+          host.stopNode();
+          host.startNode();
+          host.awaitReady();
+          awaitFurtherWrites(copy, writer);
+        }
+        Site.Host rolledBack = awaitLeader(primary);
+        rolledBack.stopNode();
+        rolledBack.startReleasedNode(release);
+        hostsOf(primary, copy).forEach(Site.Host::awaitReady);
+        awaitFurtherWrites(copy, writer);
+      }
+      assertEachWriteIsAppliedOnce(primary, copy);
+    }
+  }
+
+  private static void startReleasedMirror(ReleasedProgram release, Site primary, Site copy)
+      throws Exception {
     for (Site site : List.of(primary, copy)) {
       site.startMembers();
       for (Site.Host host : site.hosts()) {
-        ReleasedProgram.run(host.initCommand(site.equals(primary) ? copy : primary));
-        host.startReleasedNode();
+        release.run(host.initCommand(site.equals(primary) ? copy : primary));
+        host.startReleasedNode(release);
       }
     }
     primary.awaitFirstEpoch();
     copy.awaitFirstEpoch();
-    ReleasedProgram.run(
+    release.run(
         "mirror", "start", "--primary", primary.ledger(), "--copy", copy.ledger(), "--unfenced");
     eventually(
         "the snapshot is complete",
@@ -81,8 +104,7 @@ final class MirrorUpgradeTest {
   }
 
   private static void upgrade(Site primary, Site copy, SteadyWriter writer) throws Exception {
-    List<Site.Host> hosts = new ArrayList<>(primary.hosts());
-    hosts.addAll(copy.hosts());
+    List<Site.Host> hosts = hostsOf(primary, copy);
     for (Site.Host host : hosts) {
       hosts.forEach(Site.Host::awaitReady);
       awaitFurtherWrites(copy, writer);
@@ -93,10 +115,22 @@ final class MirrorUpgradeTest {
       host.stopNode();
       host.startNode();
     }
+    awaitSwitch(primary, copy);
+    awaitFurtherWrites(copy, writer);
+  }
+
+  private static void awaitSwitch(Site primary, Site copy) {
     for (Site site : List.of(primary, copy)) {
       eventually("the ledger switches", () -> assertTrue(link(site).path(SWITCH).asLong(0) > 0));
     }
-    awaitFurtherWrites(copy, writer);
+  }
+
+  private static void assertEachWriteIsAppliedOnce(Site primary, Site copy) throws IOException {
+    awaitEqualValues(primary, copy);
+    assertEquals(
+        listing(primary, KeyValue::version),
+        listing(copy, KeyValue::version),
+        "each write is applied exactly once");
   }
 
   /** Reads pruned blocks too, from etcd's history. */
@@ -166,7 +200,11 @@ final class MirrorUpgradeTest {
     primary.client().commit(new Transaction().put(Key.of(SteadyWriter.PREFIX + "last"), "created"));
     awaitEqualValues(primary, copy);
     mallard("mirror", "verify", primary.ledger(), copy.ledger());
-    Stream.of(primary, copy).flatMap(site -> site.hosts().stream()).forEach(Site.Host::awaitReady);
+    hostsOf(primary, copy).forEach(Site.Host::awaitReady);
+  }
+
+  private static List<Site.Host> hostsOf(Site primary, Site copy) {
+    return Stream.concat(primary.hosts().stream(), copy.hosts().stream()).toList();
   }
 
   private static Site.Host awaitLeader(Site site) {
@@ -197,7 +235,7 @@ final class MirrorUpgradeTest {
     return blocks.stream().map(MirrorUpgradeTest::versionOf).distinct().toList();
   }
 
-  /** A block begins with a JSON head and a tab. The release writes no version. */
+  /** A block begins with a JSON head and a tab. Release 0.1.0 writes no version. */
   private static int versionOf(KeyValue block) {
     return JsonMapper.shared().readTree(block.text().split("\t", 2)[0]).path("version").asInt(1);
   }

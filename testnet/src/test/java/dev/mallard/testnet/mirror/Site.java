@@ -105,8 +105,8 @@ final class Site implements AutoCloseable {
       processes.put(node, NodeStart.process(node, config(), folder));
     }
 
-    void startReleasedNode() throws IOException {
-      List<String> command = ReleasedProgram.command("run", "--config", config().toString());
+    void startReleasedNode(ReleasedProgram release) throws IOException {
+      List<String> command = release.command("run", "--config", config().toString());
       processes.put(node, ChildProcess.start(node, command, folder.node(node), folder.log(node)));
     }
 

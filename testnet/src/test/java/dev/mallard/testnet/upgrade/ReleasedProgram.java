@@ -13,20 +13,51 @@ import java.util.List;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** The {@code mallard} command of release 1b2c32ae, from its committed jars. */
-public final class ReleasedProgram {
-  static final String VERSION = "0.1.0-SNAPSHOT";
+/** The {@code mallard} command of a release, from its committed jars. */
+public enum ReleasedProgram {
+  V0_1_0("1b2c32ae", "0.1.0-SNAPSHOT", 9, "1.0"),
+  V0_2_0("46f7d67f", "0.2.0", 12, "2.0");
 
-  private ReleasedProgram() {}
+  private final String commit;
+  private final String version;
+  private final int wireVersion;
+  private final String contractsVersion;
+
+  ReleasedProgram(String commit, String version, int wireVersion, String contractsVersion) {
+    this.commit = commit;
+    this.version = version;
+    this.wireVersion = wireVersion;
+    this.contractsVersion = contractsVersion;
+  }
+
+  /** The version that its nodes report in their status. */
+  String version() {
+    return version;
+  }
+
+  /** The version that its nodes announce to peers; empty for 0.1.0, which announces none. */
+  String announcedVersion() {
+    return this == V0_1_0 ? "" : version;
+  }
+
+  /** The highest wire version that it speaks. */
+  int wireVersion() {
+    return wireVersion;
+  }
+
+  /** The version of the contracts that it deploys. */
+  String contractsVersion() {
+    return contractsVersion;
+  }
 
   /** Runs a command, which must succeed. Nodes that it starts run the release too. */
-  public static void run(String... arguments) throws IOException {
+  public void run(String... arguments) throws IOException {
     CommandResult done = CommandResult.run(command(arguments));
     assertTrue(done.isDone(), done::output);
   }
 
   /** The command line that runs a command. */
-  public static List<String> command(String... arguments) throws IOException {
+  public List<String> command(String... arguments) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -42,9 +73,9 @@ public final class ReleasedProgram {
     return command;
   }
 
-  private static String classPath() throws IOException {
+  private String classPath() throws IOException {
     List<String> entries = new ArrayList<>();
-    Path release = Checkout.find("testnet/src/test/fixtures/1b2c32ae").orElseThrow();
+    Path release = Checkout.find("testnet/src/test/fixtures/" + commit).orElseThrow();
     try (Stream<Path> jars = Files.list(release)) {
       jars.forEach(jar -> entries.add(jar.toString()));
     }

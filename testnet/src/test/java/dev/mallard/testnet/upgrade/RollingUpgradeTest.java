@@ -1,10 +1,10 @@
 package dev.mallard.testnet.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Outcome;
-import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
@@ -30,13 +30,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A 4 + 4 network that the release has set up is upgraded node by node, under traffic. */
+/** A 4 + 4 network that a release has set up is upgraded node by node, under traffic. */
 @Tag("system")
 @Tag("WIRE-1")
 final class RollingUpgradeTest {
@@ -48,30 +50,34 @@ final class RollingUpgradeTest {
 
   private final Set<String> upgraded = new HashSet<>();
 
-  @Test
-  void nothingIsLostAndNoStreamPauses(@TempDir Path temp) throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void nothingIsLostAndNoStreamPauses(ReleasedProgram release, @TempDir Path temp)
+      throws Exception {
+    assertNotEquals(
+        release.version(), Release.version(), "raise the version in pom.xml after a release");
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     String dir = "--dir=" + folder.root();
-    ReleasedProgram.run("testnet", "up", "--stakes=1,1,1,1/1,1,1,1", dir);
+    release.run("testnet", "up", "--stakes=1,1,1,1/1,1,1,1", dir);
     try (LocalNetwork network = LocalNetwork.view(folder);
         TokenBridgeClient desk = TokenBridgeClient.open(network.state())) {
-      assertReleasedContracts(network.state());
+      assertReleasedContracts(release, network.state());
       try (HonestTraffic traffic = HonestTraffic.start(network.state())) {
-        awaitRecovery(network, traffic);
-        upgrade(network, traffic, 0, 0);
+        awaitRecovery(release, network, traffic);
+        upgrade(release, network, traffic, 0, 0);
 
         String first = nodes(network).getFirst().process().name();
         network.killNode(0, 0);
-        ReleasedProgram.run("testnet", "restart", first, dir);
+        release.run("testnet", "restart", first, dir);
         upgraded.remove(first);
-        awaitRecovery(network, traffic);
+        awaitRecovery(release, network, traffic);
         NetworkState.Running rolledBack =
             LocalNetwork.view(folder).state().sides().getFirst().nodes().getFirst().process();
         rolledBack.attach().orElseThrow().close();
 
         for (int index = 0; index < VALIDATORS; index++) {
-          upgrade(network, traffic, 0, index);
-          upgrade(network, traffic, 1, index);
+          upgrade(release, network, traffic, 0, index);
+          upgrade(release, network, traffic, 1, index);
         }
       }
       for (StreamId stream : desk.streams()) {
@@ -84,33 +90,39 @@ final class RollingUpgradeTest {
         assertEquals(supply.locked(), supply.wrapped(), supply.token());
       }
     } finally {
-      ReleasedProgram.run("testnet", "down", dir);
+      release.run("testnet", "down", dir);
     }
   }
 
-  private void upgrade(LocalNetwork network, HonestTraffic traffic, int side, int index)
+  private void upgrade(
+      ReleasedProgram release, LocalNetwork network, HonestTraffic traffic, int side, int index)
       throws Exception {
     network.restartNode(side, index);
     upgraded.add(network.state().sides().get(side).nodes().get(index).process().name());
-    awaitRecovery(network, traffic);
+    awaitRecovery(release, network, traffic);
   }
 
   /** All nodes are ready and connected with the right versions, and transfers cross both ways. */
-  private void awaitRecovery(LocalNetwork network, HonestTraffic traffic) throws Exception {
+  private void awaitRecovery(ReleasedProgram release, LocalNetwork network, HonestTraffic traffic)
+      throws Exception {
     for (Node node : nodes(network)) {
       boolean isUpgraded = upgraded.contains(node.process().name());
       await(node.process().name() + " is ready", () -> network.api(node).isReady());
       await("all peers connect", () -> countPeers(node, "connected", "true") == 2 * VALIDATORS - 1);
       assertEquals(
-          isUpgraded ? Release.version() : ReleasedProgram.VERSION,
+          isUpgraded ? Release.version() : release.version(),
           get(node, "/v1/status").path("version").asString());
       if (isUpgraded) {
-        String highest = String.valueOf(WireFormat.VERSION_MAX);
         await(
-            "versions agree",
-            () -> countPeers(node, "wireVersion", highest) == upgraded.size() - 1);
-        assertEquals(upgraded.size() - 1, countPeers(node, "version", Release.version()));
-        assertEquals(2 * VALIDATORS - upgraded.size(), countPeers(node, "wireVersion", "9"));
+            "versions agree with upgraded peers",
+            () ->
+                countPeersRunning(node, Release.version(), WireFormat.VERSION_MAX)
+                    == upgraded.size() - 1);
+        await(
+            "versions agree with released peers",
+            () ->
+                countPeersRunning(node, release.announcedVersion(), release.wireVersion())
+                    == 2 * VALIDATORS - upgraded.size());
       }
     }
     long now = System.currentTimeMillis();
@@ -120,12 +132,13 @@ final class RollingUpgradeTest {
     }
   }
 
-  private static void assertReleasedContracts(NetworkState state) throws IOException {
+  private static void assertReleasedContracts(ReleasedProgram release, NetworkState state)
+      throws IOException {
     for (NetworkState.Side side : state.sides()) {
       BridgeAddress outbox = BridgeAddress.fromHex(side.contracts().orElseThrow().outbox());
       assertEquals(
-          ContractsVersion.UNVERSIONED,
-          new EvmNode(URI.create(side.rpcUrl())).contractsVersion(outbox));
+          release.contractsVersion(),
+          new EvmNode(URI.create(side.rpcUrl())).contractsVersion(outbox).toString());
     }
   }
 
@@ -156,11 +169,19 @@ final class RollingUpgradeTest {
   }
 
   private static long countPeers(Node node, String field, String value) throws IOException {
-    return get(node, "/v1/peers")
-        .path("peers")
-        .valueStream()
-        .filter(peer -> peer.path(field).asString("").equals(value))
+    return peers(node).filter(peer -> peer.path(field).asString("").equals(value)).count();
+  }
+
+  private static long countPeersRunning(Node node, String version, int wireVersion)
+      throws IOException {
+    return peers(node)
+        .filter(peer -> peer.path("version").asString("").equals(version))
+        .filter(peer -> peer.path("wireVersion").asInt(0) == wireVersion)
         .count();
+  }
+
+  private static Stream<JsonNode> peers(Node node) throws IOException {
+    return get(node, "/v1/peers").path("peers").valueStream();
   }
 
   private static JsonNode get(Node node, String path) throws IOException {
