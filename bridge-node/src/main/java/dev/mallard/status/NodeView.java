@@ -1,6 +1,7 @@
 package dev.mallard.status;
 
 import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.net.PeerStatus;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
@@ -27,6 +28,16 @@ public interface NodeView {
 
   /** How long messages of each stream wait. */
   List<StreamWait> waits();
+
+  /** The streams in which a message is overdue. {@link #status} has a notice for each. */
+  default List<Overdue> overdue() {
+    return List.of();
+  }
+
+  /** The state of each RPC URL, in order of preference; empty if the connector keeps none. */
+  default List<EndpointStatus> endpoints() {
+    return List.of();
+  }
 
   /** Pending governance of each chain that the node can read, its own first. */
   List<GovernanceStatus> governance();

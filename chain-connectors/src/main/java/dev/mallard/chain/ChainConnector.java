@@ -213,6 +213,11 @@ public interface ChainConnector extends AutoCloseable {
     return false;
   }
 
+  /** The state of each RPC URL, in order of preference; empty if none is kept. Never blocks. */
+  default List<EndpointStatus> endpoints() {
+    return List.of();
+  }
+
   /** Endpoint states and counters. */
   ChainHealth health();
 

@@ -1,0 +1,55 @@
+package dev.mallard.status;
+
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+
+/**
+ * A stream whose oldest message has waited at least a minute longer than its messages usually do.
+ * This is a warning: it does not affect readiness.
+ *
+ * @param waitedMillis how long that message has waited, at least
+ * @param chain the chain that the message waits for
+ * @param detail what this node observes; may quote RPC URLs and errors, so it is for operators only
+ * @param remedy what an operator can do
+ */
+public record Overdue(
+    StreamId stream, long waitedMillis, Cause cause, RsmId chain, String detail, String remedy) {
+
+  /** What a node can observe of the reason for a delay. */
+  public enum Cause {
+    /** The stream is halted on this node. */
+    HALTED("the stream is halted on this node"),
+    /** This node cannot read its own chain. */
+    RPC("this node cannot read chain %s"),
+    /** This node has seen no new block of its own chain. */
+    NO_BLOCKS("this node sees no new block of chain %s"),
+    /** The message's block is not final. */
+    FINALITY("its block on chain %s is not final"),
+    /** This node's wall clock disagrees with its chain about the end of a trusting period. */
+    CLOCK("this node's clock disagrees with chain %s"),
+    /** This node's delivery is refused or not mined. */
+    TRANSACTIONS("this node's delivery is not included in a block of chain %s"),
+    /** Validators of the node's own chain have yet to certify or deliver the message. */
+    VALIDATORS("it waits for the validators of chain %s"),
+    /** The other chain has yet to send, acknowledge or execute the message, or to report that. */
+    REMOTE_CHAIN("it waits for chain %s");
+
+    private final String text;
+
+    Cause(String text) {
+      this.text = text;
+    }
+  }
+
+  /** Describes the cause without addresses or quoted errors, so that any client may read it. */
+  public String summary() {
+    return cause.text.replace("%s", chain.toString());
+  }
+
+  /** Returns the health check that shows this warning. It passes, and is marked as a notice. */
+  public NodeStatus.Health notice() {
+    String text = "a message has waited for " + waitedMillis / 1000 + " s: " + summary();
+    return new NodeStatus.Health(
+        "overdue " + stream, true, detail.isEmpty() ? text : text + ": " + detail, remedy, true);
+  }
+}
