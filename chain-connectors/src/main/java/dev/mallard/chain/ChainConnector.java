@@ -11,6 +11,7 @@ import dev.mallard.stake.StreamId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * One replicated state machine as its bridge nodes see it: the chain that this node runs beside.
@@ -27,6 +28,21 @@ public interface ChainConnector extends AutoCloseable {
    * one endpoint is passed over for a fresher one of another, or reported as unavailable.
    */
   ChainHeads heads() throws ChainUnavailableException;
+
+  /**
+   * Names a finalized block from the node's store, before anything is read. Endpoints whose chain
+   * lacks the block are passed over from now on. Never blocks.
+   */
+  default void expectFinalized(BlockRef stored) {}
+
+  /**
+   * After {@link OutboxRead.FinalityBroken}, whether the last {@link #heads} were on the chain that
+   * this node knows again. The stream resumes once {@link #readOutbox} confirms its cursor too.
+   * Never blocks.
+   */
+  default boolean isFinalityRestored() {
+    return false;
+  }
 
   /** Where a stream's reading starts: the Outbox's deployment block with nothing sent. */
   OutboxCursor start(StreamId stream) throws ChainUnavailableException;
@@ -57,6 +73,31 @@ public interface ChainConnector extends AutoCloseable {
 
   /** The Inbox's state of an incoming stream at a block, read by hash. */
   InboxState inbox(StreamId stream, BlockRef at) throws ChainUnavailableException;
+
+  /**
+   * Checks the Inbox's state at the finalized head before the node forgets the bundles that it
+   * calls executed ([GC-3]).
+   *
+   * @return that state, or the right one at the same block
+   * @throws ChainUnavailableException if the chain confirms none
+   */
+  default InboxState confirmInbox(StreamId incoming, InboxState finalized)
+      throws ChainUnavailableException {
+    return finalized;
+  }
+
+  /**
+   * The number of entries that a stream had at a block whose {@link #inbox} was just read, if that
+   * came along. Unverified: only for warnings. Never blocks.
+   */
+  default OptionalLong sentCount(StreamId outgoing, BlockRef at) {
+    return OptionalLong.empty();
+  }
+
+  /** The chain's validators, read through this connector's endpoints; empty if it cannot. */
+  default Optional<ValidatorList> validators() {
+    return Optional.empty();
+  }
 
   /**
    * What the Inbox reported for an incoming stream and its reverse in blocks {@code from..to}, both

@@ -33,6 +33,14 @@ public interface DeliverySubmitter {
    */
   default void onWaiting() {}
 
+  /**
+   * After submissions have failed, finds out at no cost whether the chain takes transactions again.
+   * False if only the next delivery can tell.
+   */
+  default boolean hasRecovered() throws ChainUnavailableException {
+    return false;
+  }
+
   /** Of the entries of a delivery, by {@link DeliveryCost#bytes}; a single bundle may have more. */
   default long entriesBytesMax() {
     return DeliveryCost.ENTRIES_BYTES_MAX;

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -13,6 +14,20 @@ import java.util.List;
  *     chains that do not show their pool
  */
 record AccountState(GasPrice price, long mined, long pending, BigInteger balance) {
+  /** Reads it from an endpoint that is not behind. */
+  static AccountState read(RpcPool pool, BridgeAddress account) throws ChainUnavailableException {
+    ChainTip tip = pool.tip();
+    RpcPool.Reading<AccountState> reading =
+        endpoint -> {
+          AccountState state = read(endpoint, account);
+          tip.require(state.block());
+          return state;
+        };
+    AccountState state = tip.fresh(() -> pool.read("the account " + account, reading));
+    tip.raise(state.block());
+    return state;
+  }
+
   static AccountState read(RpcEndpoint endpoint, BridgeAddress account)
       throws EndpointFaultException {
     List<RpcCall> calls = new ArrayList<>(GasPrice.calls());

@@ -30,7 +30,7 @@ public final class BundleLimitsReader {
   /** The limits at a finalized block; unavailable as long as they can still change. */
   static BundleLimits read(RpcPool pool, BridgeAddress outbox, StreamId stream, BlockRef finalized)
       throws ChainUnavailableException {
-    return pool.read(
+    return pool.confirmed(
             "the bundle limits of stream " + stream,
             endpoint -> read(endpoint, outbox, stream.destination(), finalized))
         .orElseThrow(() ->

@@ -38,7 +38,8 @@ final class ConnectionReader {
     BundleLimits _ = BundleLimitsReader.read(pool, outbox, outgoing, finalized); // or it throws
     RpcCall call = RpcCall.view(outbox, OUTBOX.outboxAt(id(outgoing.destination())), finalized);
     BridgeAddress remote =
-        pool.view("the signing domain of stream " + outgoing, call, words -> words.address(0));
+        pool.confirmedView(
+            "the signing domain of stream " + outgoing, call, words -> words.address(0));
     return remote.equals(BridgeAddress.ZERO)
         ? Optional.empty()
         : Optional.of(new NamedOutboxes(outbox, remote));
@@ -50,7 +51,7 @@ final class ConnectionReader {
       return InboxRecovery.NONE;
     }
     RpcCall call = RpcCall.view(inbox, INBOX.recoveryOf(id(incoming.source())), at);
-    return pool.view(
+    return pool.confirmedView(
         "the validator set replacements of stream " + incoming,
         call,
         fields -> {
@@ -63,7 +64,7 @@ final class ConnectionReader {
   private ContractsVersion version() throws ChainUnavailableException {
     ContractsVersion known = version;
     if (known == null) {
-      known = pool.read("the contracts' version", this::readVersion);
+      known = pool.confirmed("the contracts' version", this::readVersion);
       version = known;
     }
     return known;

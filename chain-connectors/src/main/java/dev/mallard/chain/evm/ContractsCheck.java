@@ -19,7 +19,7 @@ record ContractsCheck(RpcPool pool, EvmOptions options) {
 
   /** As ChainConnector.mistakes. */
   List<Mistake> mistakes(StreamId outgoing) throws ChainUnavailableException {
-    return pool.read("what the contracts say of each other", rpc -> mistakes(rpc, outgoing));
+    return pool.confirmed("what the contracts say of each other", rpc -> mistakes(rpc, outgoing));
   }
 
   private List<Mistake> mistakes(RpcEndpoint endpoint, StreamId outgoing)

@@ -18,7 +18,13 @@ import java.util.Set;
  * ([DLV-2]). The answer is sound: the Inbox reverts unless every recipient gets all that its sender
  * allowed, so the least gas with which it does not revert is enough for all recipients.
  */
-record DeliverySimulation(BridgeAddress from, BridgeAddress inbox) {
+record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip) {
+
+  /**
+   * A guess is used only if it is not enough without this part: some chains charge for unused gas.
+   */
+  private static final int GUESS_EXCESS_PART = 5;
+
   private static final long INVALID_PARAMS = -32602;
 
   /** Errors that only more gas fixes. */
@@ -67,7 +73,8 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox) {
     if (behind.isPresent()) {
       RsmId source = delivery.stream().source();
       List<RpcAnswer> answers =
-          endpoint.ask(List.of(RpcCall.nonce(from, "latest"), InboxSlots.call(inbox, source)));
+          askAtTip(
+              endpoint, List.of(RpcCall.nonce(from, "latest"), InboxSlots.call(inbox, source)));
       boolean isMined = answers.getFirst().object("the nonce").asNumber() > behind.getAsLong();
       InboxSlots now = InboxSlots.read(source, answers.getLast());
       if (now.count() >= delivery.lastIndex()) {
@@ -80,12 +87,28 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox) {
         ahead = now.asBefore(delivery);
       }
     }
-    if (guess > 0
-        && endpoint.ask(call("eth_call", data, guess, ahead)) instanceof RpcAnswer.Result) {
-      return new Verdict(Optional.empty(), guess);
+    if (guess > 0) {
+      RpcCall less = call("eth_call", data, guess - guess / GUESS_EXCESS_PART, ahead);
+      List<RpcAnswer> trials =
+          askAtTip(endpoint, List.of(less, call("eth_call", data, guess, ahead)));
+      if (trials.getFirst() instanceof RpcAnswer.Failure
+          && trials.getLast() instanceof RpcAnswer.Result) {
+        return new Verdict(Optional.empty(), guess);
+      }
     }
-    RpcAnswer said = endpoint.ask(call("eth_estimateGas", data, gasMax, ahead));
-    return verdict(said, gasMax, !ahead.isEmpty());
+    RpcAnswer estimate =
+        askAtTip(endpoint, List.of(call("eth_estimateGas", data, gasMax, ahead))).getFirst();
+    return verdict(estimate, gasMax, !ahead.isEmpty());
+  }
+
+  /** A stale state would refuse a good delivery, or pass a duplicate. */
+  private List<RpcAnswer> askAtTip(RpcEndpoint endpoint, List<RpcCall> calls)
+      throws EndpointFaultException {
+    List<RpcCall> all = new ArrayList<>(List.of(new RpcCall("eth_blockNumber", List.of())));
+    all.addAll(calls);
+    List<RpcAnswer> answers = endpoint.ask(all);
+    tip.require(answers.getFirst().object("the newest block").asNumber());
+    return answers.subList(1, answers.size());
   }
 
   private RpcCall call(String method, String data, long gas, Map<String, String> ahead) {

@@ -1,6 +1,7 @@
 package dev.mallard.chain.evm;
 
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.OutboxRead;
 import java.io.IOException;
 
@@ -15,6 +16,27 @@ sealed class EndpointFaultException extends IOException {
 
   EndpointFaultException(String message, Throwable cause) {
     super(message, cause);
+  }
+
+  /** Whether the same endpoint may well succeed in a moment. */
+  boolean mayPass() {
+    return this instanceof BlockUnknown || this instanceof Behind || this instanceof Suspect;
+  }
+
+  /** Whether this fault alone proves that the endpoint is faulty, whatever was requested. */
+  boolean isConclusive() {
+    return this instanceof Unreachable || this instanceof WrongChain || this instanceof Forked;
+  }
+
+  /** The state of an endpoint that keeps showing this fault. */
+  EndpointStatus.State state() {
+    return switch (this) {
+      case WrongChain _ -> EndpointStatus.State.WRONG_CHAIN;
+      case Forked _ -> EndpointStatus.State.FORKED;
+      case Suspect _ -> EndpointStatus.State.INCONSISTENT;
+      case Behind _ -> EndpointStatus.State.BEHIND;
+      default -> EndpointStatus.State.FAILING;
+    };
   }
 
   /** Well-formed answers that do not fit together: dropped logs, a stale or foreign head. */
@@ -45,10 +67,24 @@ sealed class EndpointFaultException extends IOException {
     }
   }
 
-  /** An old head on a chain without empty blocks: no failure, but others may have a newer one. */
-  static final class Idle extends EndpointFaultException {
-    Idle() {
-      super("it has no recent block");
+  /** The endpoint's newest or finalized block is older than one that this node has seen. */
+  static final class Behind extends EndpointFaultException {
+    Behind(String message) {
+      super(message);
+    }
+  }
+
+  /** No response arrived. */
+  static final class Unreachable extends EndpointFaultException {
+    Unreachable(String message, Throwable cause) {
+      super(message, cause);
+    }
+  }
+
+  /** The endpoint reports another chain id. */
+  static final class WrongChain extends EndpointFaultException {
+    WrongChain(String message) {
+      super(message);
     }
   }
 

@@ -13,6 +13,7 @@ import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.InboxEvent;
@@ -27,61 +28,40 @@ import dev.mallard.chain.SendingProblem;
 import dev.mallard.chain.SignedStatement;
 import dev.mallard.chain.UnfinalEntries;
 import dev.mallard.chain.ValidatorDuties;
-import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.ValidatorList;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
-import java.net.http.HttpClient;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
- * An EVM chain as its bridge nodes see it. Asks nothing by itself: it works when called, but for
- * the WebSocket of the head hints. Opening it never fails because a chain is unreachable.
+ * An EVM chain as its bridge nodes see it. It works only when called; any read may start checks of
+ * endpoints in the background. Opening it never fails because a chain is unreachable.
  */
 public final class EvmConnector implements ChainConnector {
-  /** Callers wait for their answers, which keeps the number of tasks far below this ([G-4]). */
-  private static final int THREADS_MAX = 64;
-
-  private static final long THREAD_IDLE_SECONDS = 60;
 
   private final EvmOptions options;
   private final long transactionBytesMax;
-  private final InstantSource clock;
-
-  /** Platform threads: the tasks are short, many, and mostly one after the other. */
-  private final ExecutorService executor =
-      new ThreadPoolExecutor(
-          0,
-          THREADS_MAX,
-          THREAD_IDLE_SECONDS,
-          TimeUnit.SECONDS,
-          new SynchronousQueue<>(),
-          Thread.ofPlatform().name("rpc-", 0).daemon().factory(),
-          new ThreadPoolExecutor.CallerRunsPolicy());
-
-  private final HttpClient http;
+  private final RpcEnvironment environment;
   private final RpcPool pool;
   private final HeadStates states;
   private final HeadReader heads;
+
   private final OutboxReader outboxReader;
   private final InboxReader inboxReader;
   private final ConnectionReader connections;
-  private final UnfinalReader unfinalReader;
+  private final List<UnfinalReader> unfinalReaders;
   private final BridgeAddress payer;
   private final FlightQueue flights;
   private final List<Runnable> hints = new CopyOnWriteArrayList<>();
-  private final Optional<HeadHints> headHints;
 
   /**
    * A connector that has not asked anything yet.
@@ -111,33 +91,65 @@ public final class EvmConnector implements ChainConnector {
       Accumulator accumulator,
       TransactionSigner signer,
       InstantSource clock) {
+    this(
+        options,
+        profile,
+        finality,
+        accumulator,
+        signer,
+        1,
+        new HttpEnvironment(options.limits(), clock));
+  }
+
+  /**
+   * As above, with a quorum and an environment, which the connector closes.
+   *
+   * @param quorum how many endpoints must confirm what the node attests or forgets ([OUT-5])
+   */
+  public EvmConnector(
+      EvmOptions options,
+      ChainProfile profile,
+      FinalityProof finality,
+      Accumulator accumulator,
+      TransactionSigner signer,
+      int quorum,
+      RpcEnvironment environment) {
     this.options = options;
     this.transactionBytesMax = profile.transactionBytesMax();
-    this.clock = clock;
-    this.http = HttpEndpoint.client(options.limits().connectTimeout()).executor(executor).build();
+    this.environment = environment;
+    RsmId chain = options.chain();
+    RpcLimits limits = options.limits();
+    InstantSource clock = environment.steadyClock();
     List<RpcEndpoint> endpoints =
         options.rpcUrls().stream()
-            .map(url -> new RpcEndpoint(url, http, options.limits(), profile))
+            .map(url -> RpcEndpoint.ofNode(url, chain, environment, limits, profile))
             .toList();
-    this.pool = new RpcPool(options.chain(), endpoints, options.limits(), clock);
-    this.states = new HeadStates(options.outbox(), options.inbox());
-    this.heads = new HeadReader(pool, states, finality, options.headAgeMax(), profile, clock);
-    this.outboxReader = new OutboxReader(pool, options.outbox(), accumulator, states);
-    this.inboxReader = new InboxReader(pool, options.inbox(), options.tokenBridge(), states);
+    this.pool =
+        new RpcPool(
+            chain, endpoints, limits, clock, quorum, environment.timer(), environment::execute);
+    this.states = new HeadStates(options.outbox(), options.inbox(), clock);
+    HeadFailover failover = new HeadFailover(options.headAgeMax(), environment.wallClock(), clock);
+    this.heads = new HeadReader(pool, states, finality, failover, profile);
+    OutboxWitness outboxWitness = new OutboxWitness(options.outbox());
+    this.outboxReader =
+        new OutboxReader(pool, options.outbox(), accumulator, states, outboxWitness);
+    InboxWitness inboxWitness = new InboxWitness(options.inbox(), options.deploymentBlock());
+    this.inboxReader =
+        new InboxReader(pool, options.inbox(), options.tokenBridge(), states, inboxWitness);
+    EndpointCheck.Part inboxCheck =
+        (endpoint, latest) -> inboxReader.check(endpoint, chain, latest);
+    EndpointCheck checks = new EndpointCheck(pool, heads, List.of(outboxWitness, inboxCheck));
+    pool.beforeEachRead(checks::startDue);
     this.connections = new ConnectionReader(pool, options.outbox(), options.inbox());
-    this.unfinalReader =
-        new UnfinalReader(options.chain(), options.outbox(), options.rpcUrls().getFirst(), http);
+    this.unfinalReaders =
+        options.rpcUrls().stream()
+            .map(url -> new UnfinalReader(chain, options.outbox(), url, environment))
+            .toList();
     this.payer = signer.address();
     this.flights =
         new FlightQueue(
-            pool,
-            new SenderAccount(options.chain().value(), signer),
-            options.fees(),
-            profile,
-            clock);
-    this.headHints =
-        options.webSocketUrl().map(url -> new HeadHints(url, http, options.limits(), this::onHint));
-    headHints.ifPresent(HeadHints::start);
+            pool, new SenderAccount(chain.value(), signer), options.fees(), profile, clock);
+    options.webSocketUrl().ifPresent(url -> environment.watchHeads(url, this::onHint));
   }
 
   @Override
@@ -147,7 +159,18 @@ public final class EvmConnector implements ChainConnector {
 
   @Override
   public ChainHeads heads() throws ChainUnavailableException {
+
     return heads.read();
+  }
+
+  @Override
+  public void expectFinalized(BlockRef stored) {
+    heads.anchor().onStored(stored);
+  }
+
+  @Override
+  public boolean isFinalityRestored() {
+    return heads.anchor().isAttached();
   }
 
   @Override
@@ -169,10 +192,45 @@ public final class EvmConnector implements ChainConnector {
       StreamId stream, OutboxCursor cursor, BlockHead finalized, int blocksMax)
       throws ChainUnavailableException {
     requireSource(stream);
-    Optional<OutboxRead.FinalityBroken> broken = heads.broken();
-    return broken.isPresent()
-        ? broken.get()
-        : outboxReader.read(stream, cursor, finalized, blocksMax);
+    Optional<OutboxRead.FinalityBroken> fork = heads.anchor().fork();
+    if (fork.isPresent()) {
+      outboxReader.forgetCursors();
+      return fork.get();
+    }
+    OutboxRead read = outboxReader.read(stream, cursor, finalized, blocksMax);
+    // A cursor before the first entry may be one endpoint's invention, and nothing depends on it.
+    if (read instanceof OutboxRead.FinalityBroken replaced && cursor.count() > 0) {
+      heads.anchor().onCursorReplaced(replaced);
+    }
+    return read;
+  }
+
+  @Override
+  public InboxState confirmInbox(StreamId incoming, InboxState finalized)
+      throws ChainUnavailableException {
+    requireDestination(incoming);
+    if (!heads.anchor().isAttached()) {
+      throw new ChainUnavailableException(
+          "chain "
+              + rsm()
+              + ": no RPC has the finalized block "
+              + heads.anchor().block().orElseThrow().ref()
+              + ", which this node has read");
+    }
+    return inboxReader.confirm(incoming, finalized);
+  }
+
+  @Override
+  public OptionalLong sentCount(StreamId outgoing, BlockRef at) {
+    requireSource(outgoing);
+    return outboxReader.cached(outgoing, at).stream()
+        .mapToLong(OutboxLogs.Tally::count)
+        .findFirst();
+  }
+
+  @Override
+  public Optional<ValidatorList> validators() {
+    return Optional.of(new RegistryReader(pool, rsm(), options.registry()));
   }
 
   @Override
@@ -191,7 +249,7 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public List<UnfinalEntries> unfinal(long fromBlock, BlockHead latest)
       throws ChainUnavailableException {
-    return unfinalReader.read(fromBlock, latest);
+    return unfinalReaders.get(pool.indexInUse()).read(fromBlock, latest);
   }
 
   @Override
@@ -203,7 +261,7 @@ public final class EvmConnector implements ChainConnector {
   public Optional<Instant> believesUntil(RsmId source, BlockRef at)
       throws ChainUnavailableException {
     RpcCall call = RpcCall.view(options.inbox(), INBOX.tableEnd(id(source)), at);
-    return pool.view(
+    return pool.confirmedView(
         "the end of the Inbox's trusting period for the validators of chain " + source,
         call,
         words -> Optional.of(Instant.ofEpochSecond(words.number(0))));
@@ -214,7 +272,7 @@ public final class EvmConnector implements ChainConnector {
     requireSource(outgoing);
     RpcCall call =
         RpcCall.view(options.outbox(), OUTBOX.firstEpoch(id(outgoing.destination())), "finalized");
-    return pool.view(
+    return pool.confirmedView(
         "in which epoch stream " + outgoing + " began",
         call,
         words -> new Epoch(Math.max(1, words.number(0))));
@@ -240,7 +298,11 @@ public final class EvmConnector implements ChainConnector {
 
   @Override
   public ValidatorDuties duties() {
-    return new RegistryDuties(pool, calls(), new ChainClock(clock, this::hasEmptyBlocks));
+    return new RegistryDuties(pool, calls(), chainClock());
+  }
+
+  private ChainClock chainClock() {
+    return new ChainClock(environment.wallClock(), this::hasEmptyBlocks);
   }
 
   private RegistryCalls calls() {
@@ -255,8 +317,8 @@ public final class EvmConnector implements ChainConnector {
         heads,
         new AccumulatorHistory(pool, options.outbox(), stream),
         calls(),
-        clock,
-        new ChainClock(clock, this::hasEmptyBlocks),
+        environment.steadyClock(),
+        chainClock(),
         signer,
         signed);
   }
@@ -285,10 +347,7 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public boolean isAllReported(StreamId outgoing) throws ChainUnavailableException {
     requireSource(outgoing);
-    RpcCall call =
-        RpcCall.view(options.outbox(), OUTBOX.feesHeld(id(outgoing.destination())), "latest");
-    return pool.view(
-        "the fees of messages that wait", call, words -> words.unsigned(0, 256).signum() == 0);
+    return outboxReader.isAllReported(outgoing);
   }
 
   @Override
@@ -317,9 +376,12 @@ public final class EvmConnector implements ChainConnector {
 
   @Override
   public void close() {
-    headHints.ifPresent(HeadHints::close);
-    http.shutdownNow();
-    executor.shutdownNow();
+    environment.close();
+  }
+
+  @Override
+  public List<EndpointStatus> endpoints() {
+    return pool.statuses();
   }
 
   private void onHint(Optional<Hash32> block) {

@@ -52,7 +52,7 @@ final class EvmSubmitter implements DeliverySubmitter {
     this.queue = queue;
     this.hasEmptyBlocks = hasEmptyBlocks;
     this.gasChoice = new GasChoice(gasMax);
-    this.simulation = new DeliverySimulation(payer, inbox);
+    this.simulation = new DeliverySimulation(payer, inbox, pool.tip());
   }
 
   @Override
@@ -105,6 +105,11 @@ final class EvmSubmitter implements DeliverySubmitter {
   }
 
   @Override
+  public boolean hasRecovered() throws ChainUnavailableException {
+    return queue.hasRecovered();
+  }
+
+  @Override
   public long entriesBytesMax() {
     return DeliveryCost.ENTRIES_BYTES_MAX
         * transactionBytesMax
@@ -122,10 +127,10 @@ final class EvmSubmitter implements DeliverySubmitter {
     long guess = Math.min(gasChoice.guess(delivery, allowed), most);
     DeliverySimulation.Verdict verdict;
     try {
-      verdict =
-          pool.read(
-              "what the Inbox says to a delivery",
-              endpoint -> simulation.ask(endpoint, delivery, data, guess, most, behind));
+      RpcPool.Reading<DeliverySimulation.Verdict> reading =
+          endpoint -> simulation.ask(endpoint, delivery, data, guess, most, behind);
+      verdict = pool.tip().fresh(() -> pool.read("what the Inbox says to a delivery", reading));
+
     } catch (ChainUnavailableException unanswered) {
       if (allowed > most || unansweredFrom != delivery.firstIndex()) {
         unansweredFrom = delivery.firstIndex();

@@ -21,7 +21,7 @@ final class FinalityCheck {
   static EndpointFaultException contradiction(
       RpcEndpoint endpoint, BlockRef expected, BlockRef found) throws EndpointFaultException {
     List<RpcAnswer> answers =
-        endpoint.ask(
+        endpoint.askOnChain(
             List.of(
                 RpcCall.block("finalized"),
                 RpcCall.block(expected.number()),

@@ -19,7 +19,7 @@ final class Flight {
   private final Parcel parcel;
   private final Set<Hash32> hashes = new LinkedHashSet<>();
   private Submission.Sent current;
-  private Fees fees;
+  private SenderAccount.Signed signed;
   private long missedAtBlock = Long.MAX_VALUE;
   private Instant missedAt = Instant.MAX;
   private boolean isTooLarge;
@@ -28,7 +28,7 @@ final class Flight {
   Flight(Parcel parcel, SenderAccount.Signed signed) {
     this.parcel = parcel;
     this.current = new Submission.Sent(signed.hash(), signed.nonce());
-    this.fees = signed.fees();
+    this.signed = signed;
     hashes.add(signed.hash());
   }
 
@@ -48,7 +48,7 @@ final class Flight {
   /** A pool took it. */
   void onAccepted(SenderAccount.Signed signed) {
     current = new Submission.Sent(signed.hash(), signed.nonce());
-    fees = signed.fees();
+    this.signed = signed;
   }
 
   /** Its nonce is used, and no block is known to hold it: for how many blocks by now. */
@@ -89,7 +89,12 @@ final class Flight {
   }
 
   Fees fees() {
-    return fees;
+    return signed.fees();
+  }
+
+  /** The version that a pool took last. */
+  SenderAccount.Signed signed() {
+    return signed;
   }
 
   long nonce() {

@@ -64,6 +64,9 @@ final class FlightQueue {
   /** What pools may hold of ours. A nonce that no flight has is free: its delivery was given up. */
   private final NavigableMap<Long, Offer> offers = new TreeMap<>();
 
+  /** Whether transactions had to be sent again since the last one was mined. */
+  private boolean isStalled;
+
   private long mined;
   private long stillSinceBlock;
   private Instant stillSince;
@@ -119,6 +122,11 @@ final class FlightQueue {
 
   Optional<SendingProblem> problem() {
     return health.problem();
+  }
+
+  /** As DeliverySubmitter.hasRecovered. */
+  boolean hasRecovered() throws ChainUnavailableException {
+    return health.hasRecovered(() -> sender.isValidating(account));
   }
 
   /** The highest gas limit of a transaction; read again wherever the chain's blocks set it. */
@@ -182,14 +190,13 @@ final class FlightQueue {
   }
 
   private AccountState look() throws ChainUnavailableException {
-    AccountState state =
-        pool.read(
-            "the account " + account.address(),
-            endpoint -> AccountState.read(endpoint, account.address()));
+    AccountState state = AccountState.read(pool, account.address());
+
     onPrice(state.price());
     if (state.mined() != mined || state.block() < stillSinceBlock) {
       mined = state.mined();
       onMoved(state);
+      isStalled = false;
       health.onProgress();
     }
     Map<Long, Offer> done = offers.headMap(mined);
@@ -255,10 +262,11 @@ final class FlightQueue {
             fees,
             price,
             beforeSending.andThen(
-                signed -> offers.put(nonce, new Offer(parcel, signed.fees(), false))));
+                signed -> offers.put(nonce, new Offer(parcel, signed.fees(), false))),
+            isStalled);
     if (sent.verdict() == SendVerdict.OUTBID) {
       offers.put(nonce, new Offer(parcel, sent.signed().fees(), true));
-    } else if (sent.verdict().isRejection()) {
+    } else if (sent.verdict().isRejection() && !sent.isPooled()) {
       offers.compute(nonce, (same, rejected) -> last);
     }
     return sent;
@@ -406,6 +414,14 @@ final class FlightQueue {
     }
     stillSinceBlock = isPassedOver ? state.block() : stillSinceBlock;
     sentAt = now;
+    isStalled = true;
+    boolean hasNewChance = false;
+    for (Flight flight : waiting) {
+      hasNewChance |= sender.offerToRemaining(flight.signed());
+    }
+    if (hasNewChance) {
+      return; // fees rise only after every usable endpoint has had the transactions
+    }
     LOG.atLevel(mined == stillNonce ? Level.DEBUG : Level.INFO)
         .log(
             "account {}: nonce {} is still pending, so {} transactions are sent again with a fee bump",
@@ -441,8 +457,10 @@ final class FlightQueue {
     if (nonce == mined && pending.compareTo(STALLED_AFTER) >= 0) {
       health.onStalled(sent, pending, sender.raise(before, price).isEmpty());
     }
-    if (sent.verdict() == SendVerdict.ACCEPTED) {
+    if (sent.isPooled()) {
       flight.onAccepted(sent.signed());
+    }
+    if (sent.verdict() == SendVerdict.ACCEPTED) {
       return true;
     }
     LOG.debug(

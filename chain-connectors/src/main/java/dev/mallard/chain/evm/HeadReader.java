@@ -1,64 +1,72 @@
 package dev.mallard.chain.evm;
 
-import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FinalityProof;
-import dev.mallard.chain.OutboxRead;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The newest and the finalized block. The finalized head never goes back: an endpoint that is
- * behind what was seen, or on another fork, is passed over. If all of them left a finalized block
- * behind, that is remembered for ever: no stream is read any more. Thread-safe.
+ * Reads the newest and the finalized block. The finalized head never goes back: an endpoint that
+ * lacks the {@link FinalizedAnchor} is passed over. Thread-safe.
  */
 final class HeadReader {
+
   private final RpcPool pool;
   private final HeadStates states;
   private final FinalityProof finality;
-  private final Duration headAgeMax;
-  private final InstantSource clock;
+  private final HeadFailover failover;
   private final ChainProfile profile;
+  private final FinalizedAnchor anchor = new FinalizedAnchor();
   private volatile boolean isAvalanche;
-
-  private @Nullable BlockHead seen;
-  private OutboxRead.@Nullable FinalityBroken broken;
+  private volatile Optional<BlockRef> latest = Optional.empty();
 
   HeadReader(
       RpcPool pool,
       HeadStates states,
       FinalityProof finality,
-      Duration headAgeMax,
-      ChainProfile profile,
-      InstantSource clock) {
-    this.profile = profile;
+      HeadFailover failover,
+      ChainProfile profile) {
     this.pool = pool;
     this.states = states;
     this.finality = finality;
-    this.headAgeMax = headAgeMax;
-    this.clock = clock;
+    this.failover = failover;
+    this.profile = profile;
   }
 
-  /** The newest heads that any endpoint serves. */
+  /** While the node is detached, returns the endpoints' heads so that an operator can see them. */
   ChainHeads read() throws ChainUnavailableException {
-    List<ChainHeads> old = new ArrayList<>();
+    HeadView.Known known = known();
     try {
-      return remember(pool.read("the newest blocks", endpoint -> fresh(endpoint, old)));
+      HeadView view = pool.tip().fresh(() -> select(known));
+      anchor.onConfirmed(known.anchor(), view.anchor());
+      pool.tip().raise(view.latestNumber());
+      return view.heads();
     } catch (ChainUnavailableException e) {
       if (e.getCause() instanceof EndpointFaultException.Forked forked) {
-        onFork(forked.fork());
+        anchor.onFork(forked.fork());
+      } else if (!(e.getCause() instanceof EndpointFaultException.Behind
+          && anchor.onShorterChain())) {
+        throw e;
       }
-      Optional<ChainHeads> newest =
-          old.stream()
-              .max((a, b) -> Long.compare(a.latest().ref().number(), b.latest().ref().number()));
-      return remember(newest.orElseThrow(() -> e));
+      HeadView.Known nothing = new HeadView.Known(Optional.empty(), latest, false);
+      return pool.tip().fresh(() -> select(nothing)).heads();
     }
+  }
+
+  /** What endpoints are compared with at present. */
+  HeadView.Known known() {
+    return new HeadView.Known(anchor.block(), latest, anchor.fork().isPresent());
+  }
+
+  FinalizedAnchor anchor() {
+    return anchor;
+  }
+
+  /** The newest block of the last successful poll. */
+  Optional<BlockRef> latest() {
+    return latest;
   }
 
   /** As ChainConnector.hasEmptyBlocks. */
@@ -66,118 +74,41 @@ final class HeadReader {
     return profile.hasEmptyBlocks().orElse(!isAvalanche);
   }
 
-  /** Set once a reorg has replaced a finalized block. */
-  synchronized Optional<OutboxRead.FinalityBroken> broken() {
-    return Optional.ofNullable(broken);
+  private HeadView select(HeadView.Known known) throws ChainUnavailableException {
+    boolean isSingle = pool.quorum() == 1;
+    Optional<HeadStates.Question> expected = isSingle ? states.expected() : Optional.empty();
+    List<RpcCall> extras = expected.map(HeadStates.Question::calls).orElse(List.of());
+    HeadView view =
+        pool.collect(
+            "the newest blocks",
+            endpoint -> {
+              HeadView own = view(endpoint, known, extras);
+              if (isSingle) {
+                pool.tip().require(own.latestNumber());
+              }
+              return own;
+            },
+            isSingle ? failover.collector() : new HeadQuorum(pool.quorum()));
+    BlockRef newest = view.heads().latest().ref();
+    expected.ifPresent(question -> states.keep(question, newest, view.extras()));
+    isAvalanche = view.isAvalanche();
+    latest = Optional.of(newest);
+    return view;
   }
 
-  private ChainHeads fresh(RpcEndpoint endpoint, List<ChainHeads> old)
+  /** Reads and checks one endpoint's heads. */
+  HeadView view(RpcEndpoint endpoint, HeadView.Known known, List<RpcCall> extras)
       throws EndpointFaultException {
-    Optional<BlockRef> before = seen();
-    Optional<HeadStates.Question> expected = states.expected();
-    List<RpcCall> calls = new ArrayList<>();
-    calls.add(RpcCall.block("finalized"));
-    calls.add(RpcCall.block("latest"));
-    expected.ifPresent(question -> calls.addAll(question.calls()));
-    List<RpcAnswer> answers = endpoint.ask(calls);
-    ChainHeads heads =
-        new ChainHeads(
-            BlockReader.head(answers.get(1), "latest"),
-            BlockReader.head(answers.getFirst(), "finalized (does the chain finalize yet?)"));
-    isAvalanche = BlockReader.isAvalanche(answers.get(1).object("block latest"));
-    checkOrder(heads);
-    checkProven(heads.finalized());
-    if (before.isPresent()) {
-      checkNotBehind(endpoint, heads.finalized(), before.get());
-    }
-    checkAge(heads, old);
-    expected.ifPresent(question ->
-        states.keep(question, heads.latest().ref(), answers.subList(2, answers.size())));
-    return heads;
-  }
-
-  private static void checkOrder(ChainHeads heads) throws EndpointFaultException {
-    if (heads.finalized().ref().number() > heads.latest().ref().number()) {
-      throw new EndpointFaultException.Suspect(
-          "finalized block "
-              + heads.finalized().ref()
-              + " is beyond the newest "
-              + heads.latest().ref());
-    }
-  }
-
-  /** A proof may come a moment later than the block: then it is asked for again. */
-  private void checkProven(BlockHead finalized) throws EndpointFaultException {
+    HeadView view = HeadView.read(endpoint, known, extras);
     Optional<String> objection;
     try {
-      objection = finality.objection(finalized);
-    } catch (ChainUnavailableException e) {
+      objection = finality.objection(view.heads().finalized());
+    } catch (ChainUnavailableException e) { // a proof may come a moment later than its block
       throw new EndpointFaultException.BlockUnknown(String.valueOf(e.getMessage()));
     }
     if (objection.isPresent()) {
       throw new EndpointFaultException.Suspect(objection.get());
     }
-  }
-
-  /** A block that follows what was seen, or is it, needs no further look. */
-  private static void checkNotBehind(RpcEndpoint endpoint, BlockHead head, BlockRef before)
-      throws EndpointFaultException {
-    BlockRef finalized = head.ref();
-    if (finalized.number() < before.number()) {
-      throw new EndpointFaultException(
-          "stale: its finalized head "
-              + finalized
-              + " is behind "
-              + before
-              + ", which was seen already");
-    }
-    boolean isChild =
-        finalized.number() == before.number() + 1 && head.parentHash().equals(before.hash());
-    if (isChild || finalized.equals(before)) {
-      return;
-    }
-    RpcAnswer atThatHeight = endpoint.ask(RpcCall.block(before.number()));
-    BlockRef found = BlockReader.head(atThatHeight, before.number()).ref();
-    if (!found.equals(before)) {
-      throw FinalityCheck.contradiction(endpoint, before, found);
-    }
-  }
-
-  private void checkAge(ChainHeads heads, List<ChainHeads> old) throws EndpointFaultException {
-    if (!pool.hasAlternatives()) {
-      return;
-    }
-    long age = clock.instant().getEpochSecond() - heads.latest().timestampSeconds();
-    if (age > headAgeMax.toSeconds()) {
-      old.add(heads);
-      if (!hasEmptyBlocks()) {
-        throw new EndpointFaultException.Idle();
-      }
-      throw new EndpointFaultException(
-          "its newest block "
-              + heads.latest().ref()
-              + " is "
-              + age
-              + " s old: is the chain halted, or this node not in sync?");
-    }
-  }
-
-  private synchronized Optional<BlockRef> seen() {
-    return Optional.ofNullable(seen).map(BlockHead::ref);
-  }
-
-  private synchronized ChainHeads remember(ChainHeads heads) {
-    if (seen == null || seen.ref().number() < heads.finalized().ref().number()) {
-      seen = heads.finalized();
-    }
-    return heads;
-  }
-
-  /** From now on heads of the other fork are shown, so that an operator sees what goes on. */
-  private synchronized void onFork(OutboxRead.FinalityBroken fork) {
-    if (broken == null) {
-      broken = fork;
-    }
-    seen = null;
+    return view;
   }
 }

@@ -4,6 +4,9 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,11 +32,15 @@ final class HeadStates {
   /** Unknown blocks in a row after which hints are no longer used. */
   private static final int UNKNOWN_MAX = 3;
 
+  /** A response may be wrong, and an idle chain would never replace it. */
+  private static final Duration LIFETIME = Duration.ofSeconds(10);
+
+  private final InstantSource clock;
   private final BridgeAddress outbox;
   private final BridgeAddress inbox;
 
   /** Answers by block and other chain, not looked at yet: the Inbox's, then the Outbox's. */
-  private final SequencedMap<BlockRef, Map<RsmId, List<RpcAnswer>>> kept = new LinkedHashMap<>();
+  private final SequencedMap<BlockRef, Map<RsmId, Kept>> kept = new LinkedHashMap<>();
 
   private final Set<RsmId> watched = new TreeSet<>();
   private @Nullable Hash32 hinted;
@@ -42,7 +49,10 @@ final class HeadStates {
   /** Calls that may go along with others: two for each chain that is asked about. */
   record Question(List<RsmId> others, Hash32 block, List<RpcCall> calls) {}
 
-  HeadStates(BridgeAddress outbox, BridgeAddress inbox) {
+  private record Kept(List<RpcAnswer> answers, Instant until) {}
+
+  HeadStates(BridgeAddress outbox, BridgeAddress inbox, InstantSource clock) {
+    this.clock = clock;
     this.outbox = outbox;
     this.inbox = inbox;
   }
@@ -80,14 +90,25 @@ final class HeadStates {
     boolean known = answers.stream().allMatch(RpcAnswer.Result.class::isInstance);
     unknown = known ? 0 : unknown + 1;
     if (known && asked.block().equals(block.hash())) {
-      Map<RsmId, List<RpcAnswer>> byOther = kept.computeIfAbsent(block, _ -> new HashMap<>());
+      Instant until = clock.instant().plus(LIFETIME);
+      Map<RsmId, Kept> byOther = kept.computeIfAbsent(block, _ -> new HashMap<>());
       for (int i = 0; i < asked.others().size(); i++) {
-        byOther.put(asked.others().get(i), answers.subList(2 * i, 2 * i + 2));
+        byOther.put(asked.others().get(i), new Kept(answers.subList(2 * i, 2 * i + 2), until));
       }
       if (kept.size() > BLOCKS_MAX) {
         kept.pollFirstEntry();
       }
     }
+  }
+
+  /** The chains whose streams have been read. */
+  synchronized List<RsmId> watched() {
+    return List.copyOf(watched);
+  }
+
+  /** A response about this block has turned out to be doubtful. */
+  synchronized void forget(BlockRef block) {
+    kept.remove(block);
   }
 
   /** What the Inbox said of its streams with {@code other}. */
@@ -101,6 +122,8 @@ final class HeadStates {
   }
 
   private Optional<List<RpcAnswer>> answers(RsmId other, BlockRef at) {
-    return Optional.ofNullable(kept.getOrDefault(at, Map.of()).get(other));
+    return Optional.ofNullable(kept.getOrDefault(at, Map.of()).get(other))
+        .filter(known -> clock.instant().isBefore(known.until()))
+        .map(Kept::answers);
   }
 }

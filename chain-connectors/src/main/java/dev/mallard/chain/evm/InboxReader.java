@@ -36,6 +36,7 @@ final class InboxReader {
   private final RpcPool pool;
   private final BridgeAddress inbox;
   private final HeadStates states;
+  private final InboxWitness witness;
   private final Optional<PayoutEvents> payouts;
 
   /**
@@ -44,7 +45,12 @@ final class InboxReader {
    * @param bridge the chain's TokenBridge, if it is known
    */
   InboxReader(
-      RpcPool pool, BridgeAddress inbox, Optional<BridgeAddress> bridge, HeadStates states) {
+      RpcPool pool,
+      BridgeAddress inbox,
+      Optional<BridgeAddress> bridge,
+      HeadStates states,
+      InboxWitness witness) {
+    this.witness = witness;
     this.pool = pool;
     this.inbox = inbox;
     this.states = states;
@@ -62,14 +68,42 @@ final class InboxReader {
         LOG.debug("asking for the Inbox at block {} again: {}", at, unusable.getMessage());
       }
     }
-    return pool.read(
-        "the Inbox at block " + at,
-        endpoint -> {
-          List<RpcAnswer> answers = endpoint.ask(question.calls());
-          InboxState state = state(stream, at, answers.getFirst());
-          states.keep(question, at, answers);
-          return state;
-        });
+    Response response =
+        pool.confirmedExactly(
+            "the Inbox at block " + at,
+            endpoint -> {
+              List<RpcAnswer> answers = endpoint.ask(question.calls());
+              return new Response(state(stream, at, answers.getFirst()), answers);
+            },
+            (one, other) -> Optional.of(one).filter(it -> it.state().equals(other.state())));
+    states.keep(question, at, response.answers());
+    return response.state();
+  }
+
+  private record Response(InboxState state, List<RpcAnswer> answers) {}
+
+  /** As ChainConnector.confirmInbox. */
+  InboxState confirm(StreamId stream, InboxState claimed) throws ChainUnavailableException {
+    RpcCall call = RpcCall.view(inbox, BridgeAbi.stream(stream.source()), claimed.at());
+    // What a quorum has confirmed is not replaced on the word of one endpoint.
+    RpcPool.Reading<InboxState> own =
+        endpoint -> pool.quorum() > 1 ? claimed : state(stream, claimed.at(), endpoint.ask(call));
+    InboxState confirmed = witness.confirm(pool, stream.source(), claimed, own);
+    if (!confirmed.equals(claimed)) {
+      states.forget(claimed.at());
+      pool.endpoints().forEach(EndpointState::checkSoon);
+    }
+    return confirmed;
+  }
+
+  /** The Inbox's part of an {@link EndpointCheck}. */
+  void check(RpcEndpoint endpoint, RsmId chain, BlockRef latest) throws EndpointFaultException {
+    for (RsmId source : states.watched()) {
+      RpcAnswer answer = endpoint.ask(RpcCall.view(inbox, BridgeAbi.stream(source), latest));
+      if (words(answer).number(2) > 0) { // else the source is not connected yet
+        witness.checkNewest(endpoint, source, state(new StreamId(source, chain), latest, answer));
+      }
+    }
   }
 
   private InboxState state(StreamId stream, BlockRef at, RpcAnswer answer)
@@ -91,7 +125,7 @@ final class InboxReader {
   StakeTable stakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
     RpcCall call =
         RpcCall.view(inbox, INBOX.stakeTable(id(source), unsigned(epoch.number())), "finalized");
-    return pool.read(
+    return pool.confirmed(
         "the validator set of chain " + source + ", epoch " + epoch,
         endpoint -> stakeTable(source, epoch, endpoint.ask(call)));
   }
@@ -141,7 +175,10 @@ final class InboxReader {
         "events of the Inbox in blocks " + from + ".." + to,
         endpoint -> {
           LogReader.Query<LogRecord> query = (first, last) -> logs(endpoint, other, first, last);
-          return events(endpoint, endpoint.logs().all(from, to, query), from, to);
+          List<InboxEvent> events =
+              events(endpoint, endpoint.logs().all(from, to, query), from, to);
+          witness.requireLastDelivery(incoming.source(), events, from, to);
+          return events;
         });
   }
 

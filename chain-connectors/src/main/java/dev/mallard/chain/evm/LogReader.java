@@ -9,10 +9,22 @@ import java.util.List;
  * wide. Thread-safe.
  */
 final class LogReader {
+  /** How often a log that must exist is requested: some endpoints return none now and then. */
+  static final int EMPTY_ATTEMPTS = 3;
+
   private final AdaptiveLimit blocks;
 
-  LogReader(int rangeBlocksMax) {
+  private final boolean confirmsRefusals;
+
+  /**
+   * A reader that starts with the widest range.
+   *
+   * @param confirmsRefusals whether a range is requested again before it counts as too wide: an
+   *     outage may have ended between it and the single block
+   */
+  LogReader(int rangeBlocksMax, boolean confirmsRefusals) {
     this.blocks = new AdaptiveLimit(rangeBlocksMax);
+    this.confirmsRefusals = confirmsRefusals;
   }
 
   /** One request for the logs of blocks {@code from..to}, both included. */
@@ -53,8 +65,9 @@ final class LogReader {
   }
 
   private <T> Page<T> page(long wanted, Sized<T> request) throws EndpointFaultException {
-    long first = Math.min(wanted, blocks.value());
-    for (long size = first; ; size = (size + 1) / 2) {
+    long size = Math.min(wanted, blocks.value());
+    boolean isServing = false;
+    while (true) {
       try {
         Page<T> page = request.of(size);
         blocks.onServed(size);
@@ -63,12 +76,19 @@ final class LogReader {
         if (size == 1 || refusal instanceof EndpointFaultException.Suspect) {
           throw refusal;
         }
-        if (size == first) {
+        if (!isServing) {
           Page<T> _ = request.of(1);
+          isServing = true;
+          if (confirmsRefusals) {
+            continue;
+          }
         }
-        if (!(refusal instanceof EndpointFaultException.Pruned)) {
+        // Missing blocks say nothing about the width of ranges.
+
+        if (!(refusal instanceof EndpointFaultException.Pruned) && !refusal.mayPass()) {
           blocks.onRefused(size);
         }
+        size = (size + 1) / 2;
       }
     }
   }

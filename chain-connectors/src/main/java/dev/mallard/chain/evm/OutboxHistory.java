@@ -4,6 +4,7 @@ import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.OutboxCursor;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds entries on an endpoint that has pruned old blocks or logs ([CATCH-2]). Skipping a block
@@ -43,7 +44,27 @@ record OutboxHistory(OutboxLogs logs) {
               + " and "
               + position.acc());
     }
-    long number = blockOf(position.count() + 1, from, finalized.number());
+    return cursorAt(position, blockOf(position.count() + 1, from, finalized.number()));
+  }
+
+  /**
+   * Returns a cursor before the next entry, if its log is in the cursor's block or an earlier one.
+   */
+  Optional<OutboxCursor> cursorBehind(OutboxCursor cursor, int blocksMax)
+      throws EndpointFaultException {
+    long to = cursor.block().number();
+    long number;
+    try {
+      number = blockOf(cursor.count() + 1, Math.max(1, to - blocksMax), to);
+    } catch (EndpointFaultException notFound) {
+      return Optional.empty();
+    }
+    return Optional.of(cursorAt(new OutboxLogs.Tally(cursor.count(), cursor.acc()), number));
+  }
+
+  /** The cursor before a block. */
+  private OutboxCursor cursorAt(OutboxLogs.Tally position, long number)
+      throws EndpointFaultException {
     BlockHead head = BlockReader.head(logs.endpoint().ask(RpcCall.block(number)), number);
     return new OutboxCursor(
         new BlockRef(number - 1, head.parentHash()), position.count(), position.acc());
@@ -80,7 +101,7 @@ record OutboxHistory(OutboxLogs logs) {
   }
 
   /** Clients word pruning freely, and an unrecognised refusal of logs arrives as TooMuch. */
-  private static boolean isRefusal(EndpointFaultException fault) {
+  static boolean isRefusal(EndpointFaultException fault) {
     return fault instanceof EndpointFaultException.Pruned
         || fault instanceof EndpointFaultException.BlockUnknown
         || fault instanceof EndpointFaultException.Refused

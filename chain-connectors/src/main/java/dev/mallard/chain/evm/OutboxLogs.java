@@ -90,6 +90,14 @@ record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId stream) {
     return found.subList(0, Math.min(blocksMax, found.size()));
   }
 
+  /**
+   * Whether an entry's log is in the newest blocks up to {@code to}, as far as one query covers.
+   */
+  boolean isInNewest(long index, long to, int blocks) throws EndpointFaultException {
+    LogReader.Query<LogRecord> query = query(new Wanted(index, index));
+    return !endpoint.logs().newest(Math.max(0, to - blocks + 1), to, query).logs().isEmpty();
+  }
+
   private static boolean isComplete(List<Located> found, Wanted wanted) {
     return !found.isEmpty() && found.getLast().lastIndex() >= wanted.last();
   }

@@ -15,33 +15,41 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Reads streams of the Outbox ([OUT-2]). Whatever does not fit together is read again from another
- * endpoint; only when none gives a sound reading the caller hears of it. A stream that stands still
- * costs nothing while {@link HeadStates} has the contract's word for it. Thread-safe.
+ * Reads streams of the Outbox ([OUT-2]). A reading that is inconsistent is repeated at another
+ * endpoint, and the caller hears of it only if too few endpoints give a sound one. An idle stream
+ * costs no request while {@link HeadStates} has the contract's state. Thread-safe.
  */
 final class OutboxReader {
+
   /**
    * A cursor that lies further behind moves on even if nothing was sent, so that what is sent next
    * is found in one request.
    */
   private static final int STILL_BLOCKS_MAX = 8;
 
+  /** How far behind the cursor an entry is sought that a stale state has hidden. */
+  private static final int HIDDEN_BLOCKS_MAX = 16_384;
+
   private final RpcPool pool;
   private final BridgeAddress outbox;
   private final Accumulator accumulator;
   private final HeadStates states;
+  private final OutboxWitness witness;
 
   /** Where the last sound reading of each stream ended: at a finalized head of this chain. */
   private final Map<StreamId, OutboxCursor> readTo = new ConcurrentHashMap<>();
 
-  /** Where each stream is read from again if what lies before its cursor is in doubt. */
-  private final Map<StreamId, StillCursors> still = new ConcurrentHashMap<>();
-
-  OutboxReader(RpcPool pool, BridgeAddress outbox, Accumulator accumulator, HeadStates states) {
+  OutboxReader(
+      RpcPool pool,
+      BridgeAddress outbox,
+      Accumulator accumulator,
+      HeadStates states,
+      OutboxWitness witness) {
     this.pool = pool;
     this.outbox = outbox;
     this.accumulator = accumulator;
     this.states = states;
+    this.witness = witness;
   }
 
   /** As ChainConnector.readOutbox. */
@@ -51,70 +59,31 @@ final class OutboxReader {
       return new OutboxRead.Suspect(
           "the finalized head " + finalized.ref() + " is behind the cursor " + cursor.block());
     }
+    witness.onRead(stream, cursor, List.of());
     if (cursor.equals(readTo.remove(stream)) && isStill(stream, cursor, finalized.ref())) {
       readTo.put(stream, cursor);
       return new OutboxRead.Progress(List.of(), cursor);
     }
-    Optional<OutboxLogs.Tally> told =
-        isNext(cursor, finalized) ? told(stream, finalized.ref()) : Optional.empty();
-    OutboxRead read = scanned(stream, cursor, finalized, blocksMax, told);
-    if (told.isPresent() && !(read instanceof OutboxRead.Progress)) {
-      read = scanned(stream, cursor, finalized, blocksMax, Optional.empty());
-    }
-    OutboxCursor before = stoodStillFrom(stream, cursor);
-    return read instanceof OutboxRead.Suspect
-            && before.block().number() < cursor.block().number()
-            && scanned(stream, before, finalized, blocksMax, Optional.empty())
-                instanceof OutboxRead.Progress found
-        ? found
-        : read;
-  }
-
-  /** As ChainConnector.resume. */
-  OutboxCursor resume(StreamId stream, BlockRef block, long count, Hash32 acc, BlockHead finalized)
-      throws ChainUnavailableException {
-    return pool.read(
-        "stream " + stream + " after entry " + count,
-        endpoint -> {
-          RpcAnswer header = endpoint.ask(RpcCall.block(block.number()));
-          if (OutboxHistory.isRetained(header)
-              && !BlockReader.head(header, block.number()).ref().equals(block)) {
-            throw new EndpointFaultException.Suspect("block " + block + " is not on its chain");
-          }
-          return new OutboxHistory(new OutboxLogs(endpoint, outbox, stream))
-              .cursorAfter(new OutboxLogs.Tally(count, acc), block.number(), finalized.ref());
-        });
-  }
-
-  private OutboxCursor stoodStillFrom(StreamId stream, OutboxCursor cursor) {
-    return still
-        .merge(stream, StillCursors.at(cursor), (known, now) -> known.onCursor(now.newer()))
-        .older();
-  }
-
-  private static boolean isNext(OutboxCursor cursor, BlockHead finalized) {
-    return finalized.ref().number() == cursor.block().number() + 1
-        && finalized.parentHash().equals(cursor.block().hash());
-  }
-
-  private OutboxRead scanned(
-      StreamId stream,
-      OutboxCursor cursor,
-      BlockHead finalized,
-      int blocksMax,
-      Optional<OutboxLogs.Tally> told)
-      throws ChainUnavailableException {
+    Optional<OutboxLogs.Tally> cached =
+        pool.quorum() == 1 && isNext(cursor, finalized)
+            ? cached(stream, finalized.ref())
+            : Optional.empty();
     try {
       OutboxRead.Progress progress =
-          pool.read(
+          pool.confirmedExactly(
               "the Outbox of stream " + stream,
-              endpoint -> {
-                OutboxLogs logs = new OutboxLogs(endpoint, outbox, stream);
-                return new OutboxScan(logs, accumulator, cursor, finalized, blocksMax, told).run();
-              });
+              endpoint ->
+                  scan(
+                      new OutboxLogs(endpoint, outbox, stream),
+                      cursor,
+                      finalized,
+                      blocksMax,
+                      cached),
+              CommonProgress::of);
       if (progress.next().block().equals(finalized.ref())) {
         readTo.put(stream, progress.next());
       }
+      witness.onRead(stream, progress.next(), progress.blocks());
       return progress;
     } catch (ChainUnavailableException e) {
       if (e.getCause() instanceof EndpointFaultException.Forked forked) {
@@ -127,22 +96,88 @@ final class OutboxReader {
     }
   }
 
-  /**
-   * Whether the contract said, at this very block, that nothing was added. The cursor stays where
-   * it is: had an endpoint given a stale answer, the next one would still show what it hid. That
-   * the cursor's block is still on the chain needs no look, since it was a finalized head and each
-   * newer one was checked to come after the one before.
-   */
-  private boolean isStill(StreamId stream, OutboxCursor cursor, BlockRef finalized) {
-    if (finalized.number() - cursor.block().number() > STILL_BLOCKS_MAX) {
-      return false;
+  private OutboxRead.Progress scan(
+      OutboxLogs logs,
+      OutboxCursor cursor,
+      BlockHead finalized,
+      int blocksMax,
+      Optional<OutboxLogs.Tally> cached)
+      throws EndpointFaultException {
+    try {
+      return new OutboxScan(logs, accumulator, cursor, finalized, blocksMax, cached).run();
+    } catch (EndpointFaultException.Suspect suspect) {
+      if (cached.isPresent()) {
+        return scan(logs, cursor, finalized, blocksMax, Optional.empty());
+      }
+      // A stale state may have let the cursor pass the next entry's block, also in an earlier run.
+      OutboxCursor earlier =
+          new OutboxHistory(logs)
+              .cursorBehind(cursor, HIDDEN_BLOCKS_MAX)
+              .orElseThrow(() -> suspect);
+      return new OutboxScan(logs, accumulator, earlier, finalized, blocksMax, cached).run();
     }
-    return told(stream, finalized)
-        .equals(Optional.of(new OutboxLogs.Tally(cursor.count(), cursor.acc())));
   }
 
-  /** What the contract said at a block that was the newest one a little earlier. */
-  private Optional<OutboxLogs.Tally> told(StreamId stream, BlockRef at) {
+  /** As ChainConnector.resume. */
+  OutboxCursor resume(StreamId stream, BlockRef block, long count, Hash32 acc, BlockHead finalized)
+      throws ChainUnavailableException {
+    return pool.confirmed(
+        "stream " + stream + " after entry " + count,
+        endpoint -> {
+          RpcAnswer header = endpoint.ask(RpcCall.block(block.number()));
+          if (OutboxHistory.isRetained(header)
+              && !BlockReader.head(header, block.number()).ref().equals(block)) {
+            throw new EndpointFaultException.Suspect("block " + block + " is not on its chain");
+          }
+          return new OutboxHistory(new OutboxLogs(endpoint, outbox, stream))
+              .cursorAfter(new OutboxLogs.Tally(count, acc), block.number(), finalized.ref());
+        });
+  }
+
+  /**
+   * As ChainConnector.isAllReported. A state from before the last entry holds no fee for it either.
+   */
+  boolean isAllReported(StreamId stream) throws ChainUnavailableException {
+    long count = witness.count(stream);
+    List<RpcCall> calls =
+        List.of(
+            RpcCall.view(outbox, BridgeAbi.stream(stream.destination()), "latest"),
+            RpcCall.view(
+                outbox, BridgeAbi.OUTBOX.feesHeld(BridgeAbi.id(stream.destination())), "latest"));
+    return pool.read(
+        "the fees of messages that wait",
+        endpoint -> {
+          List<RpcAnswer> answers = endpoint.ask(calls);
+          if (OutboxLogs.tally(answers.getFirst(), outbox).count() < count) {
+            throw new EndpointFaultException.Behind("stale: its Outbox lacks entry " + count);
+          }
+          return answers.getLast().abi("the fees").unsigned(0, 256).signum() == 0;
+        });
+  }
+
+  /** The next reading of each stream must compare its cursor with the chain. */
+  void forgetCursors() {
+    readTo.clear();
+  }
+
+  private static boolean isNext(OutboxCursor cursor, BlockHead finalized) {
+    return finalized.ref().number() == cursor.block().number() + 1
+        && finalized.parentHash().equals(cursor.block().hash());
+  }
+
+  /**
+   * Whether the contract's state at this very block shows no new entry. The cursor then stays where
+   * it is, so a stale state hides nothing. Its block needs no check: it was a finalized head, and
+   * each newer head was checked to follow the one before.
+   */
+  private boolean isStill(StreamId stream, OutboxCursor cursor, BlockRef finalized) {
+    return finalized.number() - cursor.block().number() <= STILL_BLOCKS_MAX
+        && cached(stream, finalized)
+            .equals(Optional.of(new OutboxLogs.Tally(cursor.count(), cursor.acc())));
+  }
+
+  /** The contract's state at a block that was the newest one a little earlier. */
+  Optional<OutboxLogs.Tally> cached(StreamId stream, BlockRef at) {
     try {
       Optional<RpcAnswer> answer = states.outbox(stream.destination(), at);
       return answer.isEmpty()

@@ -10,6 +10,7 @@ import dev.mallard.stake.Hash32;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One reading of one stream from one endpoint ([OUT-2]), in four steps: the cursor's block and the
@@ -122,7 +123,10 @@ final class OutboxScan {
     if (!isCursorPruned) {
       requireOnChain(cursor.block(), answers.getFirst());
     }
-    requireOnChain(finalized.ref(), answers.get(1));
+    BlockRef head = BlockReader.head(answers.get(1), finalized.ref().number()).ref();
+    if (!head.equals(finalized.ref())) { // whether that is a fork is for the next poll to find out
+      throw new EndpointFaultException.Suspect("it has block " + head + ", not " + finalized.ref());
+    }
     return logs.tally(answers.get(2));
   }
 
@@ -141,6 +145,9 @@ final class OutboxScan {
   private Candidates candidates(OutboxLogs.Wanted wanted) throws EndpointFaultException {
     long from = cursor.block().number() + 1;
     long to = finalized.ref().number();
+    if (from > to) {
+      throw missing(cursor.count(), wanted.last());
+    }
     if (isCursorPruned || to - from >= LINKED_BLOCKS_MAX) {
       return located(from, to, wanted);
     }
@@ -161,17 +168,24 @@ final class OutboxScan {
     if (index.isEmpty()) {
       throw missing(cursor.count(), wanted.last());
     }
+    List<RpcAnswer> headers =
+        logs.endpoint()
+            .ask(
+                index.stream()
+                    .flatMap(
+                        it -> Stream.of(RpcCall.block(it.block() - 1), RpcCall.block(it.block())))
+                    .toList());
     List<BlockHead> heads = new ArrayList<>();
-    for (OutboxLogs.Located located : index) {
-      heads.add(linkedHead(located.block()));
+    for (int i = 0; i < index.size(); i++) {
+      heads.add(linkedHead(index.get(i).block(), headers.subList(2 * i, 2 * i + 2)));
     }
+
     return new Candidates(heads, index.getLast().lastIndex());
   }
 
   /** The oldest retained block has no parent to compare with, unless that is the cursor's. */
-  private BlockHead linkedHead(long number) throws EndpointFaultException {
-    List<RpcAnswer> answers =
-        logs.endpoint().ask(List.of(RpcCall.block(number - 1), RpcCall.block(number)));
+  private BlockHead linkedHead(long number, List<RpcAnswer> answers) throws EndpointFaultException {
+
     BlockHead head = BlockReader.head(answers.getLast(), number);
     if (number - 1 == cursor.block().number()) {
       BlockReader.checkLink(cursor.block(), head);
@@ -181,7 +195,10 @@ final class OutboxScan {
     return head;
   }
 
-  /** The entries of the candidates, which must extend the cursor without a gap. */
+  /**
+   * The entries of the candidates, as far as they extend the cursor without a gap. Entries before a
+   * gap are kept, so that one dropped log does not undo a whole reading.
+   */
   private List<BlockEntries> verified(Candidates candidates, OutboxLogs.Wanted wanted)
       throws EndpointFaultException {
     List<List<SentLog>> sent =
@@ -192,6 +209,9 @@ final class OutboxScan {
     for (int i = 0; i < sent.size(); i++) {
       List<SentLog> inBlock = sent.get(i);
       if (!inBlock.isEmpty()) {
+        if (!blocks.isEmpty() && inBlock.getFirst().entry().index() > count + 1) {
+          break;
+        }
         BlockHead head = candidates.heads().get(i);
         List<Hash32> accs = extended(acc, head, inBlock, count);
         acc = accs.getLast();
@@ -204,7 +224,7 @@ final class OutboxScan {
                 accs));
       }
     }
-    if (count != candidates.last()) {
+    if (blocks.isEmpty() || count > candidates.last()) {
       throw missing(count, candidates.last());
     }
     return blocks;

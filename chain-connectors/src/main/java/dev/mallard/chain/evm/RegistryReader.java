@@ -51,9 +51,19 @@ public final class RegistryReader implements ValidatorList {
   /** The same with a profile, which says which block is final. */
   public RegistryReader(
       RsmId chain, BridgeAddress contract, List<URI> rpcUrls, ChainProfile profile) {
+    this(chain, contract, rpcUrls, profile, 1);
+  }
+
+  /** The same with the number of endpoints that must confirm each result. */
+  public RegistryReader(
+      RsmId chain, BridgeAddress contract, List<URI> rpcUrls, ChainProfile profile, int quorum) {
+    this(RpcPool.of(chain, rpcUrls, profile, quorum), chain, contract);
+  }
+
+  RegistryReader(RpcPool pool, RsmId chain, BridgeAddress contract) {
     this.chain = chain;
     this.contract = contract;
-    this.pool = RpcPool.of(chain, rpcUrls, profile);
+    this.pool = pool;
   }
 
   /**
@@ -65,7 +75,7 @@ public final class RegistryReader implements ValidatorList {
   public Registry read() throws IOException {
     AtomicBoolean isEmpty = new AtomicBoolean();
     try {
-      return pool.read("the validators", endpoint -> read(endpoint, isEmpty));
+      return pool.confirmed("the validators", endpoint -> read(endpoint, isEmpty));
     } catch (ChainUnavailableException nowhere) {
       throw isEmpty.get() ? new NoEpochException(noEpoch()) : nowhere;
     }
@@ -74,7 +84,7 @@ public final class RegistryReader implements ValidatorList {
   /** Who validated in an epoch, as of the newest finalized block. */
   @Override
   public StakeTable table(Epoch epoch) throws IOException {
-    return pool.read(
+    return pool.confirmed(
         "the validators of epoch " + epoch,
         endpoint -> registry(endpoint, BlockReader.finalized(endpoint), epoch.number()).table());
   }
@@ -82,7 +92,7 @@ public final class RegistryReader implements ValidatorList {
   @Override
   public Optional<Instant> trustedUntil(Epoch epoch) throws IOException {
     var update = REGISTRY.tableUpdate(unsigned(epoch.number()));
-    return pool.read(
+    return pool.confirmed(
         "the trusting period of epoch " + epoch,
         endpoint -> {
           byte[] payload = call(endpoint, update, BlockReader.finalized(endpoint)).dynamicBytes(0);
@@ -102,7 +112,7 @@ public final class RegistryReader implements ValidatorList {
   @Override
   public boolean isBonded(BridgeAddress key) throws IOException {
     RpcCall call = RpcCall.view(contract, REGISTRY.links(key.toHex()), "latest");
-    return pool.read(
+    return pool.confirmed(
         "the bond of " + key,
         endpoint -> {
           AbiReader link = answer(endpoint, call, "the newest block");

@@ -104,7 +104,7 @@ final class RegistryReport implements LieReport {
       return Stage.OPEN;
     }
     ChainHeads now = heads.read();
-    if (heads.broken().isPresent()) {
+    if (!heads.anchor().isAttached()) {
       return Stage.OPEN; // honest validators may have signed what is no more there
     }
     BlockHead finalized = now.finalized();

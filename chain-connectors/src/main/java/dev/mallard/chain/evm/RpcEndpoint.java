@@ -1,75 +1,86 @@
 package dev.mallard.chain.evm;
 
 import dev.mallard.chain.http.HttpEndpoint;
-import dev.mallard.chain.http.HttpStatusException;
-import java.io.IOException;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * JSON-RPC with one URL. Several calls go in one request, and in smaller ones where the endpoint
- * refuses that. Rate limits are waited out. Thread-safe; it remembers the endpoint's limits, and no
- * response.
+ * refuses that. Thread-safe; it remembers the endpoint's limits, and no response.
  */
 final class RpcEndpoint {
+
   /** Most calls in one HTTP request; hosted nodes refuse more than 100. */
   static final int BATCH_CALLS_MAX = 64;
 
-  /** Statuses from here on come from a gateway, and say nothing about the call. */
-  private static final int BAD_GATEWAY = 502;
-
-  private final HttpEndpoint http;
-  private final JsonRpcWire wire;
-  private final Duration throttledMax;
+  private final String name;
+  private final Optional<RsmId> chain;
+  private final RpcExchange exchange;
   private final boolean isFinalityInstant;
-  private final RpcThrottle throttle;
   private final AdaptiveLimit batchCalls;
   private final LogReader logs;
 
   /**
-   * Sends nothing yet.
+   * An endpoint of a command, which repeats failed requests by itself.
    *
    * @param throttledMax how long one request waits for a rate limit to pass
    */
   RpcEndpoint(HttpEndpoint http, JsonRpcWire wire, Duration throttledMax, ChainProfile profile) {
-    this(http, wire, throttledMax, profile, RpcLimits.DEFAULT);
+    this(
+        http.name(),
+        Optional.empty(),
+        new RpcExchange(
+            http.name(),
+            HttpEnvironment.transport(http),
+            wire,
+            RpcEnvironment.Timer.SYSTEM,
+            throttledMax,
+            1),
+        profile,
+        RpcLimits.DEFAULT);
   }
 
-  private RpcEndpoint(
-      HttpEndpoint http,
-      JsonRpcWire wire,
-      Duration throttledMax,
+  RpcEndpoint(
+      String name,
+      Optional<RsmId> chain,
+      RpcExchange exchange,
       ChainProfile profile,
       RpcLimits limits) {
-    this.http = http;
-    this.wire = wire;
-    this.throttledMax = throttledMax;
+    this.chain = chain;
+    this.name = name;
+    this.exchange = exchange;
     this.isFinalityInstant = profile.isFinalityInstant();
-    this.throttle = new RpcThrottle(http.name());
     this.batchCalls =
         new AdaptiveLimit(
             profile.number(ProfileKey.BATCH_CALLS_MAX).map(Long::intValue).orElse(BATCH_CALLS_MAX));
-    this.logs = new LogReader(profile.logRangeBlocksMax(limits));
+    this.logs = new LogReader(profile.logRangeBlocksMax(limits), exchange.repeatsFailures());
   }
 
-  RpcEndpoint(URI url, HttpClient http, RpcLimits limits, ChainProfile profile) {
-    this(
-        new HttpEndpoint(url, http, limits.requestTimeout(), limits.responseBytesMax()),
-        new JsonRpcWire(),
-        limits.requestTimeout(),
-        profile,
-        limits);
+  /** Returns an endpoint of a node. */
+  static RpcEndpoint ofNode(
+      URI url, RsmId chain, RpcEnvironment environment, RpcLimits limits, ChainProfile profile) {
+    String name = HttpEndpoint.name(url);
+    RpcExchange exchange =
+        new RpcExchange(
+            name,
+            environment.connect(url, limits.requestTimeout(), limits.responseBytesMax()),
+            new JsonRpcWire(),
+            environment.timer(),
+            limits.requestTimeout(),
+            RpcExchange.NODE_ATTEMPTS);
+    return new RpcEndpoint(name, Optional.of(chain), exchange, profile, limits);
   }
 
   /** Without credentials. */
   String name() {
-    return http.name();
+    return name;
   }
 
   /** Splits log queries as this endpoint needs. */
@@ -82,12 +93,12 @@ final class RpcEndpoint {
     return batchCalls.value();
   }
 
-  /** Asks one thing. */
+  /** Sends one call. */
   RpcAnswer ask(RpcCall call) throws EndpointFaultException {
     return ask(List.of(call)).getFirst();
   }
 
-  /** Asks several things at once; one answer a call, in order. */
+  /** Sends several calls at once, and returns their responses in order. */
   List<RpcAnswer> ask(List<RpcCall> calls) throws EndpointFaultException {
     if (!isFinalityInstant) {
       return inBatches(calls);
@@ -97,6 +108,27 @@ final class RpcEndpoint {
     List<RpcCall> distinct = atLatest.stream().distinct().toList();
     List<RpcAnswer> answers = inBatches(distinct);
     return atLatest.stream().map(call -> answers.get(distinct.indexOf(call))).toList();
+  }
+
+  /**
+   * As {@link #ask(List)}, and checks the chain id in the same request. Behind a load balancer, a
+   * separate request could reach another backend.
+   */
+  List<RpcAnswer> askOnChain(List<RpcCall> calls) throws EndpointFaultException {
+    List<RpcAnswer> answers =
+        ask(Stream.concat(calls.stream(), Stream.of(RpcCall.chainId())).toList());
+    if (chain.isPresent()) {
+      requireChainId(answers.getLast(), chain.get());
+    }
+    return answers.subList(0, calls.size());
+  }
+
+  static void requireChainId(RpcAnswer response, RsmId expected) throws EndpointFaultException {
+    BigInteger served = response.object("the chain id").asQuantity();
+    if (!served.equals(BigInteger.valueOf(expected.value()))) {
+      throw new EndpointFaultException.WrongChain(
+          "serves chain " + served + ", not " + expected + ": correct this RPC URL");
+    }
   }
 
   private List<RpcAnswer> inBatches(List<RpcCall> calls) throws EndpointFaultException {
@@ -110,20 +142,35 @@ final class RpcEndpoint {
 
   /** Answers all calls, or the first few if the endpoint does not serve them together. */
   private List<RpcAnswer> askFirst(List<RpcCall> calls) throws EndpointFaultException {
+    Optional<List<RpcAnswer>> all = askTogether(calls);
+    if (all.isPresent()) {
+      return all.get();
+    }
+    List<RpcAnswer> first = askFirst(calls.subList(0, (calls.size() + 1) / 2));
+    // An outage may have ended between the two requests, which says nothing about batches.
+    if (exchange.repeatsFailures() && 2 * first.size() >= calls.size()) {
+      all = askTogether(calls);
+    }
+    if (all.isEmpty()) {
+      batchCalls.onRefused(calls.size());
+    }
+    return all.orElse(first);
+  }
+
+  /** Returns empty if the endpoint refuses a batch of several calls. */
+  private Optional<List<RpcAnswer>> askTogether(List<RpcCall> calls) throws EndpointFaultException {
     try {
-      List<RpcAnswer> answers = exchange(calls);
+      List<RpcAnswer> answers = exchange.send(calls);
       if (!isCutShort(calls, answers)) {
         batchCalls.onServed(calls.size());
-        return answers;
+        return Optional.of(answers);
       }
     } catch (EndpointFaultException.TooMuch | EndpointFaultException.Refused refusal) {
       if (calls.size() == 1) {
         throw refusal;
       }
     }
-    List<RpcAnswer> first = askFirst(calls.subList(0, (calls.size() + 1) / 2));
-    batchCalls.onRefused(calls.size()); // only now: an outage says nothing about batches
-    return first;
+    return Optional.empty();
   }
 
   /** Some endpoints fail the calls beyond their limit one by one. Alone, those fare differently. */
@@ -132,67 +179,6 @@ final class RpcEndpoint {
     return calls.size() > 1
         && answers.getLast() instanceof RpcAnswer.Failure failure
         && (failure.isUnexplained() || failure.message().toLowerCase(Locale.ROOT).contains("batch"))
-        && !exchange(List.of(calls.getLast())).getFirst().equals(failure);
-  }
-
-  private List<RpcAnswer> exchange(List<RpcCall> calls) throws EndpointFaultException {
-    long deadline = System.nanoTime() + throttledMax.toNanos();
-    byte[] request = wire.encode(calls);
-    for (int attempt = 1; ; attempt++) {
-      throttle.await(deadline);
-      Optional<List<RpcAnswer>> answers = post(request, calls.size()).filter(this::isServed);
-      if (answers.isPresent()) {
-        return answers.get();
-      }
-      if (attempt > 1 && calls.size() > 1) { // a limit may count calls, not requests
-        throttle.await(deadline);
-        throttle.resetBackoff();
-        throw new EndpointFaultException.Refused("the batch exceeds a rate limit");
-      }
-    }
-  }
-
-  private boolean isServed(List<RpcAnswer> answers) {
-    for (RpcAnswer answer : answers) {
-      if (answer instanceof RpcAnswer.Failure failure && failure.isRateLimit()) {
-        throttle.onLimited(Duration.ZERO, failure.toString());
-        return false;
-      }
-    }
-    throttle.resetBackoff();
-    return true;
-  }
-
-  /** Empty if the endpoint asks for a pause. */
-  private Optional<List<RpcAnswer>> post(byte[] request, int calls) throws EndpointFaultException {
-    try {
-      return Optional.of(wire.decode(http.post(request), calls));
-    } catch (HttpStatusException status) {
-      return onStatus(status, calls);
-    } catch (HttpEndpoint.TooLongException e) {
-      throw new EndpointFaultException.TooMuch(String.valueOf(e.getMessage()));
-    } catch (EndpointFaultException noAnswer) {
-      throw new EndpointFaultException.Refused(String.valueOf(noAnswer.getMessage()));
-    } catch (IOException e) {
-      throw new EndpointFaultException(String.valueOf(e.getMessage()), e);
-    }
-  }
-
-  private Optional<List<RpcAnswer>> onStatus(HttpStatusException status, int calls)
-      throws EndpointFaultException {
-    String body = http.redact(status.body());
-    Optional<RpcAnswer.Failure> error = wire.error(body);
-    String quoted =
-        error.map(RpcAnswer.Failure::toString).orElseGet(() -> JsonRpcWire.quotable(body));
-    String shown = status.getMessage() + (quoted.isEmpty() ? "" : ": " + quoted);
-    Optional<Duration> retryAfter = status.retryAfter(Instant.now());
-    if (status.status() == RpcThrottle.TOO_MANY_REQUESTS || retryAfter.isPresent()) {
-      throttle.onLimited(retryAfter.orElse(Duration.ZERO), shown);
-      return Optional.empty();
-    }
-    if (calls == 1 && error.isPresent() && status.status() < BAD_GATEWAY) {
-      return Optional.of(List.of(error.get()));
-    }
-    throw new EndpointFaultException.Refused(shown);
+        && !exchange.send(List.of(calls.getLast())).getFirst().equals(failure);
   }
 }

@@ -2,101 +2,98 @@ package dev.mallard.chain.evm;
 
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.stake.RsmId;
 import java.net.URI;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
- * The endpoints of one chain. A reading runs against one endpoint from beginning to end; a fault
- * hands it to the next. The one that answered last stays in use; one that failed rests for a while,
- * longer each time, unless it is the only one. Thread-safe.
+ * The endpoints of one chain. A reading runs against one endpoint from beginning to end, and a
+ * fault hands it to the next: first the sound endpoints in their configured order, then the faulty
+ * ones. Thread-safe.
  */
 final class RpcPool {
-  /** Times that a block which no endpoint knows yet is asked for. */
+
+  /** How often an endpoint is tried that lags or contradicts itself, which is often transient. */
   private static final int ROUNDS_MAX = 4;
 
-  private static final long ROUND_PAUSE_MILLIS = 150;
+  private static final Duration ROUND_PAUSE = Duration.ofMillis(150);
   private static final Logger LOG = LoggerFactory.getLogger(RpcPool.class);
 
   private final RsmId chain;
-  private final InstantSource clock;
+  private final int quorum;
+  private final RpcEnvironment.Timer timer;
+  private final Executor background;
   private final List<EndpointState> endpoints;
+  private final ChainTip tip = new ChainTip();
   private final AtomicLong suspectReads = new AtomicLong();
-  private volatile EndpointState active;
+  private volatile EndpointState inUse;
+  private volatile Runnable beforeRead = () -> {};
 
+  /** A pool of a command, with a quorum of one and no background work. */
   RpcPool(RsmId chain, List<RpcEndpoint> endpoints, RpcLimits limits, InstantSource clock) {
+    this(chain, endpoints, limits, clock, 1, RpcEnvironment.Timer.SYSTEM, Runnable::run);
+  }
+
+  RpcPool(
+      RsmId chain,
+      List<RpcEndpoint> endpoints,
+      RpcLimits limits,
+      InstantSource clock,
+      int quorum,
+      RpcEnvironment.Timer timer,
+      Executor background) {
+    if (quorum < 1 || quorum > endpoints.size()) {
+      throw new IllegalArgumentException(
+          "a quorum of " + quorum + " is not between 1 and the " + endpoints.size() + " RPC URLs");
+    }
     this.chain = chain;
-    this.clock = clock;
-    this.endpoints = endpoints.stream().map(e -> new EndpointState(e, chain, limits)).toList();
-    this.active = this.endpoints.getFirst();
+    this.quorum = quorum;
+    this.timer = timer;
+    this.background = background;
+    this.endpoints =
+        endpoints.stream().map(rpc -> new EndpointState(rpc, chain, limits, clock)).toList();
+    this.inUse = this.endpoints.getFirst();
   }
 
   /** For a reader without a connector. */
   static RpcPool of(RsmId chain, List<URI> rpcUrls, ChainProfile profile) {
+    return of(chain, rpcUrls, profile, 1);
+  }
+
+  static RpcPool of(RsmId chain, List<URI> rpcUrls, ChainProfile profile, int quorum) {
     RpcLimits limits = RpcLimits.DEFAULT;
     List<RpcEndpoint> endpoints =
         rpcUrls.stream()
             .map(url -> new HttpEndpoint(url, limits.requestTimeout(), limits.responseBytesMax()))
             .map(http -> new RpcEndpoint(http, new JsonRpcWire(), limits.requestTimeout(), profile))
             .toList();
-    return new RpcPool(chain, endpoints, limits, InstantSource.system());
+    return new RpcPool(
+        chain,
+        endpoints,
+        limits,
+        InstantSource.system(),
+        quorum,
+        RpcEnvironment.Timer.SYSTEM,
+        Runnable::run);
   }
 
-  /** Whether there is another endpoint to turn to. */
-  boolean hasAlternatives() {
-    return endpoints.size() > 1;
-  }
-
-  /** Something to find out from one endpoint, checked before it is returned. */
+  /** Reads and checks something at one endpoint. */
   @FunctionalInterface
   interface Reading<T> {
     T from(RpcEndpoint endpoint) throws EndpointFaultException;
-  }
-
-  /**
-   * Tries the endpoints until one satisfies the reading.
-   *
-   * @param what completes "could not read …"
-   * @throws ChainUnavailableException when none does; its cause is the gravest fault
-   */
-  <T> T read(String what, Reading<T> reading) throws ChainUnavailableException {
-    Map<EndpointState, EndpointFaultException> faults = new LinkedHashMap<>();
-    List<EndpointState> candidates = usable();
-    for (int round = 1; !candidates.isEmpty(); round++) {
-      List<EndpointState> behind = new ArrayList<>();
-      for (EndpointState endpoint : candidates) {
-        try {
-          T answer = endpoint.read(reading);
-          useFromNowOn(endpoint, faults);
-          return answer;
-        } catch (EndpointFaultException.BlockUnknown notYet) {
-          faults.put(endpoint, notYet);
-          behind.add(endpoint);
-        } catch (EndpointFaultException.Idle idle) {
-          faults.put(endpoint, idle);
-          endpoint.onSuccess();
-        } catch (EndpointFaultException fault) {
-          faults.put(endpoint, fault);
-          countFailure(endpoint, what, fault);
-        }
-      }
-      candidates = round < ROUNDS_MAX && pause() ? behind : List.of();
-      if (candidates.isEmpty()) {
-        behind.forEach(e -> e.onFailure(faults.getOrDefault(e, interrupted()), clock.instant()));
-      }
-    }
-    throw unavailable(what, faults);
   }
 
   /** Takes values out of a contract's response. */
@@ -105,81 +102,189 @@ final class RpcPool {
     T from(AbiReader words) throws EndpointFaultException;
   }
 
+  /** Derives one result from the responses of several endpoints. */
+  @FunctionalInterface
+  interface Collector<T, R> {
+
+    /** Returns the result if no further endpoint is needed. */
+    Optional<R> add(EndpointState endpoint, T response);
+
+    /** Called when each endpoint of a group has been tried; returns the result if there is one. */
+    default Optional<R> conclude() {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Returns the first endpoint's result that passes the reading's own checks. Nothing that the node
+   * signs or forgets may depend on it: see {@link #confirmed}.
+   *
+   * @param what completes "could not read …"
+   * @throws ChainUnavailableException if no endpoint has one; its cause is the gravest fault
+   */
+  <T> T read(String what, Reading<T> reading) throws ChainUnavailableException {
+    return collect(what, reading, (Collector<T, T>) (endpoint, response) -> Optional.of(response));
+  }
+
   /** As {@link #read}, of one view call. */
   <T> T view(String what, RpcCall call, Decoder<T> decoder) throws ChainUnavailableException {
     return read(what, endpoint -> decoder.from(endpoint.ask(call).abi("the contract's answer")));
   }
 
-  /** Endpoints to try, in order: the active one, the rested ones; never none. */
-  private List<EndpointState> usable() {
-    List<EndpointState> order = new ArrayList<>(endpoints.size());
-    EndpointState first = active;
-    order.add(first);
-    endpoints.stream().filter(e -> e != first).forEach(order::add);
-    List<EndpointState> rested = order.stream().filter(e -> e.isRested(clock.instant())).toList();
-    return rested.isEmpty() ? order : rested;
+  /** As {@link #read}, but a quorum of endpoints must give equal results ([OUT-5]). */
+  <T> T confirmed(String what, Reading<T> reading) throws ChainUnavailableException {
+    return collect(what, reading, new Agreement<T>(quorum, Agreement::ifEqual, endpoint -> {}));
   }
 
-  private void useFromNowOn(
-      EndpointState endpoint, Map<EndpointState, EndpointFaultException> faults) {
-    endpoint.onSuccess();
-    EndpointState before = active;
-    if (before != endpoint) {
-      active = endpoint;
-      @Nullable EndpointFaultException fault = faults.get(before);
-      LOG.atLevel(before.isNews(clock.instant()) ? Level.INFO : Level.DEBUG)
-          .log(
-              "chain {}: {} is asked from now on, for {} failed: {}",
-              chain,
-              endpoint.name(),
-              before.name(),
-              fault == null ? before.lastError() : fault.getMessage());
+  /** As {@link #confirmed}, of one view call. */
+  <T> T confirmedView(String what, RpcCall call, Decoder<T> decoder)
+      throws ChainUnavailableException {
+    return confirmed(
+        what, endpoint -> decoder.from(endpoint.ask(call).abi("the contract's answer")));
+  }
+
+  /** As {@link #confirmed}, of a reading by block hash: an endpoint that differs is at fault. */
+  <T> T confirmedExactly(String what, Reading<T> reading, Agreement.Merge<T> merge)
+      throws ChainUnavailableException {
+    return collect(
+        what, reading, new Agreement<T>(quorum, merge, endpoint -> endpoint.onOutvoted(what)));
+  }
+
+  /** Runs the reading at one endpoint after the other, until the collector has a result. */
+  <T, R> R collect(String what, Reading<T> reading, Collector<T, R> collector)
+      throws ChainUnavailableException {
+    beforeRead.run();
+    Responses responses = new Responses();
+    try {
+      for (List<EndpointState> group : groups()) {
+        List<EndpointState> open = group;
+        for (int round = 1; !open.isEmpty(); round++) {
+          Optional<R> result = round(open, reading, collector, responses);
+          if (result.isPresent()) {
+            inUse = responses.served.getFirst();
+            return result.get();
+          }
+          open = open.stream().filter(responses::mayPass).toList();
+          open = !open.isEmpty() && round < ROUNDS_MAX && pause(ROUND_PAUSE) ? open : List.of();
+        }
+      }
+      throw responses.unavailable(what);
+    } finally {
+      responses.faults.forEach((endpoint, fault) -> onFailure(endpoint, what, fault));
     }
   }
 
-  private void countFailure(EndpointState endpoint, String what, EndpointFaultException fault) {
-    if (isSuspect(fault)) {
+  private <T, R> Optional<R> round(
+      List<EndpointState> open,
+      Reading<T> reading,
+      Collector<T, R> collector,
+      Responses responses) {
+    for (EndpointState endpoint : open) {
+      try {
+        T response = endpoint.read(reading);
+        endpoint.onSuccess();
+        responses.faults.remove(endpoint);
+        responses.served.add(endpoint);
+        Optional<R> result = collector.add(endpoint, response);
+        if (result.isPresent()) {
+          return result;
+        }
+      } catch (EndpointFaultException fault) {
+        responses.faults.put(endpoint, fault);
+      }
+    }
+    return collector.conclude();
+  }
+
+  /** The sound endpoints, then the faulty ones; those of another chain only for lack of others. */
+  private List<List<EndpointState>> groups() {
+    List<EndpointState> sound = new ArrayList<>();
+    List<EndpointState> faulty = new ArrayList<>();
+    List<EndpointState> failedLast = new ArrayList<>();
+    List<EndpointState> foreign = new ArrayList<>();
+    for (EndpointState endpoint : endpoints) {
+      if (endpoint.servesReads()) {
+        sound.add(endpoint);
+      } else if (endpoint.isForeign()) {
+        foreign.add(endpoint);
+      } else {
+        (endpoint.hasFailedLast() ? failedLast : faulty).add(endpoint);
+      }
+    }
+    boolean isShort = endpoints.size() - foreign.size() < quorum;
+    return List.of(sound, faulty, failedLast, isShort ? foreign : List.of());
+  }
+
+  /** The endpoints in the order in which a read tries them. */
+  List<EndpointState> candidates() {
+    return groups().stream().flatMap(List::stream).toList();
+  }
+
+  private void onFailure(EndpointState endpoint, String what, EndpointFaultException fault) {
+    if (fault instanceof EndpointFaultException.Suspect
+        || fault instanceof EndpointFaultException.Forked) {
       suspectReads.incrementAndGet();
     }
-    endpoint.onFailure(fault, clock.instant());
+    endpoint.onFailure(fault);
     LOG.debug(
         "chain {}: {} failed to read {}: {}", chain, endpoint.name(), what, fault.getMessage());
   }
 
-  private static boolean isSuspect(EndpointFaultException fault) {
-    return fault instanceof EndpointFaultException.Suspect
-        || fault instanceof EndpointFaultException.Forked;
-  }
+  /** What the endpoints did during one read. */
+  private final class Responses {
+    final List<EndpointState> served = new ArrayList<>();
+    final Map<EndpointState, EndpointFaultException> faults = new LinkedHashMap<>();
 
-  private ChainUnavailableException unavailable(
-      String what, Map<EndpointState, EndpointFaultException> faults) {
-    StringBuilder message =
-        new StringBuilder("chain ").append(chain).append(": could not read ").append(what);
-    faults.forEach((endpoint, fault) ->
-        message.append("; ").append(endpoint.name()).append(": ").append(fault.getMessage()));
-    message.append(". Check the chain's node, or add another RPC URL");
-    return new ChainUnavailableException(message.toString(), gravest(faults));
-  }
-
-  /** Contradiction before a unanimous fork, that before silence. */
-  private static EndpointFaultException gravest(Map<EndpointState, EndpointFaultException> faults) {
-    EndpointFaultException gravest = interrupted();
-    for (EndpointFaultException fault : faults.values()) {
-      if (fault instanceof EndpointFaultException.Suspect) {
-        return fault;
-      }
-      gravest = gravest instanceof EndpointFaultException.Forked ? gravest : fault;
+    boolean mayPass(EndpointState endpoint) {
+      @Nullable EndpointFaultException fault = faults.get(endpoint);
+      return fault != null && fault.mayPass();
     }
-    return gravest;
+
+    ChainUnavailableException unavailable(String what) {
+      StringBuilder message = new StringBuilder("chain " + chain + ": could not read " + what);
+      if (!served.isEmpty()) {
+        message.append("; fewer than rpc-quorum = ").append(quorum).append(" endpoints confirm it");
+      }
+      for (EndpointState endpoint : endpoints) {
+        @Nullable EndpointFaultException fault = faults.get(endpoint);
+        String problem = fault == null ? endpoint.status(false).detail() : fault.getMessage();
+        if (!served.contains(endpoint)) {
+          message.append("; ").append(endpoint.name()).append(": ").append(problem);
+        } else if (served.size() > 1) {
+          message.append("; ").append(endpoint.name()).append(": differs from another endpoint");
+        }
+      }
+      message.append(". Check the chain's node, or add another RPC URL");
+      return new ChainUnavailableException(message.toString(), gravest());
+    }
+
+    /** A contradiction comes before a fork that a quorum reports, and that before silence. */
+    private EndpointFaultException gravest() {
+      List<EndpointFaultException> all = List.copyOf(faults.values());
+      List<EndpointFaultException> forks =
+          all.stream().filter(EndpointFaultException.Forked.class::isInstance).toList();
+      Optional<EndpointFaultException> suspect =
+          all.stream().filter(EndpointFaultException.Suspect.class::isInstance).findFirst();
+      if (suspect.isPresent()) {
+        return suspect.get();
+      }
+      if (forks.size() >= quorum) {
+        return forks.getFirst();
+      }
+      if (!forks.isEmpty() || all.isEmpty()) {
+        return new EndpointFaultException.Suspect("the endpoints disagree");
+      }
+      return all.stream()
+          .filter(EndpointFaultException.Behind.class::isInstance)
+          .findFirst()
+          .orElseGet(all::getLast);
+    }
   }
 
-  private static EndpointFaultException interrupted() {
-    return new EndpointFaultException("not tried");
-  }
-
-  private static boolean pause() {
+  /** Returns false if the thread was interrupted. */
+  boolean pause(Duration duration) {
     try {
-      TimeUnit.MILLISECONDS.sleep(ROUND_PAUSE_MILLIS);
+      timer.sleep(duration);
       return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -187,9 +292,41 @@ final class RpcPool {
     }
   }
 
+  /** Runs a task that must not block at the start of each read. */
+  void beforeEachRead(Runnable task) {
+    beforeRead = task;
+  }
+
+  void inBackground(Runnable task) {
+    background.execute(task);
+  }
+
+  int quorum() {
+    return quorum;
+  }
+
+  ChainTip tip() {
+    return tip;
+  }
+
+  /** All endpoints in their configured order. */
+  List<EndpointState> endpoints() {
+    return endpoints;
+  }
+
+  /** The position of the endpoint that served the last read. */
+  int indexInUse() {
+    return endpoints.indexOf(inUse);
+  }
+
   ChainHealth health() {
-    EndpointState inUse = active;
+    EndpointState used = inUse;
     return new ChainHealth(
-        endpoints.stream().map(e -> e.row(e == inUse)).toList(), suspectReads.get());
+        endpoints.stream().map(e -> e.row(e == used)).toList(), suspectReads.get());
+  }
+
+  List<EndpointStatus> statuses() {
+    EndpointState used = inUse;
+    return endpoints.stream().map(e -> e.status(e == used)).toList();
   }
 }

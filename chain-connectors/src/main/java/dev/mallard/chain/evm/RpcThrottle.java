@@ -24,25 +24,28 @@ final class RpcThrottle {
   private static final Logger LOG = LoggerFactory.getLogger(RpcThrottle.class);
 
   private final String name;
-  private long openAtNanos = System.nanoTime();
+  private final RpcEnvironment.Timer timer;
+  private long openAtNanos;
   private int limitedInARow;
   private String reason = "";
 
-  RpcThrottle(String name) {
+  RpcThrottle(String name, RpcEnvironment.Timer timer) {
     this.name = name;
+    this.timer = timer;
+    this.openAtNanos = timer.nanoTime();
   }
 
   /** Returns when a request may leave; throws at once if that is after the deadline. */
   void await(long deadlineNanos) throws EndpointFaultException {
     for (long left = left(deadlineNanos); left > 0; left = left(deadlineNanos)) {
-      pause(Duration.ofNanos(left));
+      pause(timer, Duration.ofNanos(left));
     }
   }
 
   private synchronized long left(long deadlineNanos) throws EndpointFaultException {
-    long left = openAtNanos - System.nanoTime();
+    long left = openAtNanos - timer.nanoTime();
     if (left > 0 && openAtNanos - deadlineNanos > 0) {
-      throw new EndpointFaultException(
+      throw new EndpointFaultException.Unreachable(
           "rate limited for another "
               + (TimeUnit.NANOSECONDS.toSeconds(left) + 1)
               + " s: "
@@ -54,7 +57,7 @@ final class RpcThrottle {
 
   /** Pauses for as long as the endpoint asks, and longer each time it refuses again. */
   synchronized void onLimited(Duration retryAfter, String why) {
-    long now = System.nanoTime();
+    long now = timer.nanoTime();
     boolean isNew = now - openAtNanos >= 0; // concurrent requests are refused together
     limitedInARow += isNew ? 1 : 0;
     long backoff = BACKOFF_MILLIS_MIN << Math.clamp(limitedInARow - 1L, 0, DOUBLINGS_MAX);
@@ -70,8 +73,12 @@ final class RpcThrottle {
   }
 
   static void pause(Duration time) throws EndpointFaultException {
+    pause(RpcEnvironment.Timer.SYSTEM, time);
+  }
+
+  static void pause(RpcEnvironment.Timer timer, Duration time) throws EndpointFaultException {
     try {
-      Thread.sleep(time);
+      timer.sleep(time);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new EndpointFaultException("interrupted", stopped);

@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SendingProblem;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +20,9 @@ final class SendingHealth {
   private Optional<SendingProblem> last = Optional.empty();
   private Instant lastUntil = Instant.MIN;
   private int refusals;
+
+  /** Whether the last refusal was about the transaction itself, such as its fee or size. */
+  private boolean isRejected;
 
   SendingHealth(InstantSource clock) {
     this.clock = clock;
@@ -43,6 +47,7 @@ final class SendingHealth {
       }
       case NONCE_USED, OUTBID, CANNOT_PAY -> {} // races, and the balance has its own check
       default -> {
+        isRejected = broadcast.verdict().isRejection();
         refusals = Math.min(REFUSALS_MIN, refusals + 1);
         if (refusals == REFUSALS_MIN) {
           onProblem(
@@ -73,8 +78,32 @@ final class SendingHealth {
     }
   }
 
+  /**
+   * Finds out, without a delivery, whether transactions are taken again.
+   *
+   * @param isValidating tests the endpoints; it cannot repeat a refusal of one transaction's fee or
+   *     size
+   */
+  boolean hasRecovered(ChainTip.Read<Boolean> isValidating) throws ChainUnavailableException {
+    synchronized (this) {
+      if (bound.isPresent() || (isRejected && problem().isPresent())) {
+        return false;
+      }
+    }
+    if (!isValidating.run()) {
+      return false;
+    }
+    synchronized (this) {
+      if (refusals > 0) {
+        onProgress();
+      }
+    }
+    return true;
+  }
+
   synchronized void onProgress() {
     refusals = 0;
+    isRejected = false;
     last = Optional.empty();
   }
 

@@ -3,7 +3,7 @@ package dev.mallard.chain.evm;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SendingProblem;
 import java.math.BigInteger;
-import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -20,18 +20,25 @@ final class TransactionSender {
   private static final int GAS_LIMIT_DRIFT_PART = 128;
 
   private final RpcPool pool;
+  private final Broadcaster broadcaster;
   private final FeePolicy policy;
   private final Optional<Boolean> isLegacyConfigured;
   private volatile boolean isTypedRefused;
 
   TransactionSender(RpcPool pool, FeeOptions options, ChainProfile profile) {
     this.pool = pool;
+    this.broadcaster = new Broadcaster(pool);
     this.policy = new FeePolicy(options);
     this.isLegacyConfigured = profile.isLegacy();
   }
 
-  /** The last transaction that was offered, and the endpoint's response. */
-  record Broadcast(SenderAccount.Signed signed, SendVerdict verdict, RpcAnswer response) {
+  /**
+   * The last transaction that was offered, and the response to act on.
+   *
+   * @param isPooled whether an endpoint accepted it, even if the verdict is another one's refusal
+   */
+  record Broadcast(
+      SenderAccount.Signed signed, SendVerdict verdict, RpcAnswer response, boolean isPooled) {
     /** Quotes the endpoint, with the remedy. */
     String refusal() {
       return "the chain node says " + response + "; " + remedy();
@@ -111,15 +118,28 @@ final class TransactionSender {
       GasPrice price,
       Consumer<SenderAccount.Signed> beforeSending)
       throws ChainUnavailableException {
+    return send(account, template, nonce, first, price, beforeSending, false);
+  }
+
+  /** As above; {@code isStrict} is as for {@link Broadcaster#offer}. */
+  Broadcast send(
+      SenderAccount account,
+      TransactionTemplate template,
+      long nonce,
+      Fees first,
+      GasPrice price,
+      Consumer<SenderAccount.Signed> beforeSending,
+      boolean isStrict)
+      throws ChainUnavailableException {
     Fees fees = first;
     for (int offers = 1; ; offers++) {
       boolean isLegacy = isLegacy(price);
       SenderAccount.Signed signed = account.sign(template, nonce, fees, isLegacy);
       beforeSending.accept(signed);
 
-      RpcAnswer response =
-          pool.read("the answer to a transaction", endpoint -> broadcast(endpoint, signed));
-      SendVerdict verdict = SendVerdict.of(response);
+      Broadcaster.Outcome outcome = broadcaster.offer(signed, isStrict);
+      SendVerdict verdict = SendVerdict.of(outcome.response());
+
       Optional<Fees> next =
           switch (verdict) {
             case UNDERPRICED -> policy.doubleTip(fees, suggest(price));
@@ -128,25 +148,29 @@ final class TransactionSender {
             default -> Optional.empty();
           };
       if (next.isEmpty() || offers == OFFERS_MAX) {
-        return new Broadcast(signed, verdict, response);
+        return new Broadcast(signed, verdict, outcome.response(), outcome.isPooled());
       }
       fees = next.get();
     }
   }
 
-  /** A gateway may pass a transaction on and still report an error: the hash tells. */
-  private static RpcAnswer broadcast(RpcEndpoint endpoint, SenderAccount.Signed signed)
-      throws EndpointFaultException {
-    try {
-      return endpoint.ask(new RpcCall("eth_sendRawTransaction", List.of(signed.raw())));
-    } catch (EndpointFaultException.Refused gateway) {
-      RpcAnswer known =
-          endpoint.ask(new RpcCall("eth_getTransactionByHash", List.of(signed.hash().toHex())));
-      if (known instanceof RpcAnswer.Result result && result.value().isObject()) {
-        return known;
-      }
-      throw gateway;
-    }
+  /** As {@link Broadcaster#offerToRemaining}. */
+  boolean offerToRemaining(SenderAccount.Signed signed) {
+    return broadcaster.offerToRemaining(signed);
+  }
+
+  /**
+   * Whether an endpoint validates transactions. The test offers one without gas, which no chain can
+   * include, and expects a complaint about its gas, fee or nonce.
+   */
+  boolean isValidating(SenderAccount account) throws ChainUnavailableException {
+    GasPrice price = price();
+    TransactionTemplate empty =
+        new TransactionTemplate(account.address().toHex(), BigInteger.ZERO, "0x", 0);
+    SenderAccount.Signed invalid = account.sign(empty, 0, suggest(price), isLegacy(price));
+    return broadcaster.offer(invalid, false).response() instanceof RpcAnswer.Failure failure
+        && (SendVerdict.of(failure) != SendVerdict.UNKNOWN
+            || failure.message().toLowerCase(Locale.ROOT).contains("gas"));
   }
 
   private Optional<Fees> leaner(Fees refused, GasPrice price) {

@@ -9,18 +9,18 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads what was sent in the newest blocks, for display. Asks the first endpoint only, with limits
- * of its own, and does not report its faults: what reads final blocks must not suffer.
+ * Reads what was sent in the newest blocks, for display. Asks one endpoint, with limits of its own,
+ * and does not report its faults: what reads final blocks must not suffer.
  */
 final class UnfinalReader {
   /** Some thousand usual messages. */
@@ -35,11 +35,15 @@ final class UnfinalReader {
   private final BridgeAddress outbox;
   private final RpcEndpoint endpoint;
 
-  UnfinalReader(RsmId chain, BridgeAddress outbox, URI url, HttpClient http) {
+  UnfinalReader(RsmId chain, BridgeAddress outbox, URI url, RpcEnvironment environment) {
     this.chain = chain;
     this.outbox = outbox;
-    HttpEndpoint first = new HttpEndpoint(url, http, TIMEOUT, RESPONSE_BYTES_MAX);
-    this.endpoint = new RpcEndpoint(first, new JsonRpcWire(), TIMEOUT, ChainProfile.NONE);
+    String name = HttpEndpoint.name(url);
+    RpcEnvironment.Transport transport = environment.connect(url, TIMEOUT, RESPONSE_BYTES_MAX);
+    RpcExchange exchange =
+        new RpcExchange(name, transport, new JsonRpcWire(), environment.timer(), TIMEOUT, 1);
+    this.endpoint =
+        new RpcEndpoint(name, Optional.of(chain), exchange, ChainProfile.NONE, RpcLimits.DEFAULT);
   }
 
   /** As ChainConnector.unfinal: one request, and another if several blocks are read or too many. */

@@ -16,10 +16,18 @@ public final class HttpStatusException extends IOException {
   private final String body;
 
   HttpStatusException(HttpResponse<byte[]> response) {
-    super("HTTP status " + response.statusCode());
-    this.status = response.statusCode();
-    this.retryAfter = response.headers().firstValue("retry-after").orElse("").strip();
-    this.body = new String(response.body(), StandardCharsets.UTF_8);
+    this(
+        response.statusCode(),
+        response.headers().firstValue("retry-after").orElse("").strip(),
+        new String(response.body(), StandardCharsets.UTF_8));
+  }
+
+  /** A response with this status, {@code Retry-After} header (empty for none) and body. */
+  public HttpStatusException(int status, String retryAfter, String body) {
+    super("HTTP status " + status);
+    this.status = status;
+    this.retryAfter = retryAfter;
+    this.body = body;
   }
 
   /** The status code. */

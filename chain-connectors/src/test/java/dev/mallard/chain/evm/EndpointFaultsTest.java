@@ -10,10 +10,12 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.kit.Eventually;
 import dev.mallard.chain.kit.Submissions;
 import java.net.URI;
 import java.nio.file.Path;
@@ -73,7 +75,8 @@ final class EndpointFaultsTest {
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   @Tag("G-2")
-  void anotherEndpointTakesOverAndStays(MisbehavingRpc.Fault fault) throws Exception {
+  void anotherEndpointTakesOverUntilThePreferredOneRecovers(MisbehavingRpc.Fault fault)
+      throws Exception {
     try (ChainConnector chain = bridge.connector(proxy.url(), anvil.url())) {
       chain.heads();
       assertEquals(proxy.url().toString(), active(chain));
@@ -81,9 +84,14 @@ final class EndpointFaultsTest {
       assertEquals(anvil.blockNumber(), chain.heads().latest().ref().number());
       assertEquals(anvil.url().toString(), active(chain));
       proxy.honest();
-      long before = proxy.requests();
-      chain.heads();
-      assertEquals(before, proxy.requests(), "the one that works stays in use");
+      Eventually.is(
+          "the return to the preferred endpoint",
+          Duration.ofSeconds(60),
+          () -> {
+            chain.heads();
+            return active(chain).equals(proxy.url().toString())
+                && chain.endpoints().getFirst().state() == EndpointStatus.State.HEALTHY;
+          });
     }
   }
 

@@ -9,10 +9,11 @@ import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.kit.Eventually;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -138,16 +139,16 @@ final class HeadStatesTest {
   @Test
   void aHintOfAnotherBlockIsNoState() throws Exception {
     settle();
-    HeadStates states = new HeadStates(bridge.outbox(), bridge.outbox());
+    HeadStates states = new HeadStates(bridge.outbox(), bridge.outbox(), InstantSource.system());
     ChainHeads heads = chain.heads();
     states.about(TestBridge.OTHER, heads.latest().ref());
     states.onHint(heads.finalized().ref().hash());
     HeadStates.Question asked = states.expected().orElseThrow();
     List<RpcAnswer> answers =
         new RpcEndpoint(
-                URI.create(proxy.url().toString()),
-                java.net.http.HttpClient.newHttpClient(),
-                TestBridge.LIMITS,
+                new HttpEndpoint(proxy.url(), Duration.ofSeconds(10), 1 << 20),
+                new JsonRpcWire(),
+                Duration.ZERO,
                 ChainProfile.NONE)
             .ask(asked.calls());
     states.keep(asked, heads.latest().ref(), answers);
@@ -161,7 +162,7 @@ final class HeadStatesTest {
 
   @Test
   void hintsOfBlocksThatNobodyKnowsAreSoonNotBelieved() throws Exception {
-    HeadStates states = new HeadStates(bridge.outbox(), bridge.outbox());
+    HeadStates states = new HeadStates(bridge.outbox(), bridge.outbox(), InstantSource.system());
     ChainHeads heads = chain.heads();
     states.about(TestBridge.OTHER, heads.latest().ref());
     RpcAnswer unknown = new RpcAnswer.Failure(-32000, "header not found for hash", "");

@@ -1,0 +1,55 @@
+package dev.mallard.chain.evm;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Collects responses until a quorum of endpoints agrees on one ([OUT-5]). Serves one read. */
+final class Agreement<T> implements RpcPool.Collector<T, T> {
+
+  /** Finds what two responses have in common. */
+  @FunctionalInterface
+  interface Merge<T> {
+
+    /** Returns empty if they contradict each other. */
+    Optional<T> of(T one, T other);
+  }
+
+  private final int quorum;
+  private final Merge<T> merge;
+  private final Consumer<EndpointState> onOutvoted;
+  private final Map<EndpointState, T> earlier = new LinkedHashMap<>();
+
+  Agreement(int quorum, Merge<T> merge, Consumer<EndpointState> onOutvoted) {
+    this.quorum = quorum;
+    this.merge = merge;
+    this.onOutvoted = onOutvoted;
+  }
+
+  static <T> Optional<T> ifEqual(T one, T other) {
+    return Optional.of(one).filter(other::equals);
+  }
+
+  @Override
+  public Optional<T> add(EndpointState endpoint, T response) {
+    T common = response;
+    List<EndpointState> dissenting = new ArrayList<>();
+    for (Map.Entry<EndpointState, T> other : earlier.entrySet()) {
+      Optional<T> merged = merge.of(common, other.getValue());
+      if (merged.isPresent()) {
+        common = merged.get();
+      } else {
+        dissenting.add(other.getKey());
+      }
+    }
+    earlier.put(endpoint, response);
+    if (earlier.size() - dissenting.size() < quorum) {
+      return Optional.empty();
+    }
+    dissenting.forEach(onOutvoted);
+    return Optional.of(common);
+  }
+}

@@ -1,0 +1,182 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.stake.Hash32;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Offers signed transactions to all endpoints, because an endpoint can accept a transaction and
+ * never relay it. The caller waits only for the first that accepts. Thread-safe.
+ */
+final class Broadcaster {
+
+  /** Transactions of which the responses are remembered: more than can be pending ([G-4]). */
+  private static final int REMEMBERED_MAX = 128;
+
+  /** Offers that may wait for one endpoint in the background; later ones are left out ([G-4]). */
+  private static final int BACKGROUND_MAX = 8;
+
+  private final RpcPool pool;
+  private final SequencedMap<Hash32, Set<EndpointState>> responded = new LinkedHashMap<>();
+  private final Map<EndpointState, Semaphore> background = new ConcurrentHashMap<>();
+
+  /**
+   * What the endpoints said.
+   *
+   * @param response the one to act on
+   * @param isPooled whether any endpoint accepted the transaction
+   */
+  record Outcome(RpcAnswer response, boolean isPooled) {}
+
+  Broadcaster(RpcPool pool) {
+    this.pool = pool;
+  }
+
+  /**
+   * Offers a transaction.
+   *
+   * @param isStrict whether to wait for all sound endpoints, and to report a refusal that another
+   *     fee or size would overcome although another endpoint accepted. This is for a queue that
+   *     stands still, where acceptance has proved to mean nothing
+   * @throws ChainUnavailableException if no endpoint responded
+   */
+  Outcome offer(SenderAccount.Signed signed, boolean isStrict) throws ChainUnavailableException {
+    Map<EndpointState, RpcAnswer> responses = new LinkedHashMap<>();
+    List<EndpointState> later = new ArrayList<>(pool.candidates());
+    RpcAnswer _ =
+        pool.collect(
+            "the answer to a transaction",
+            endpoint -> send(endpoint, signed),
+            new RpcPool.Collector<RpcAnswer, RpcAnswer>() {
+              @Override
+              public Optional<RpcAnswer> add(EndpointState endpoint, RpcAnswer response) {
+                onResponse(signed, endpoint);
+                responses.put(endpoint, response);
+                return Optional.of(response).filter(it -> !isStrict && isAccepted(it));
+              }
+
+              @Override
+              public Optional<RpcAnswer> conclude() {
+                return responses.values().stream().findFirst();
+              }
+            });
+    later.removeAll(responses.keySet());
+    later.forEach(endpoint -> offerInBackground(endpoint, signed));
+    return outcome(responses, isStrict);
+  }
+
+  /**
+   * Offers a pending transaction to the sound endpoints that have not responded to it. Returns
+   * whether one of them accepts it: then it deserves more time at its present fee.
+   */
+  boolean offerToRemaining(SenderAccount.Signed signed) {
+    boolean isAccepted = false;
+    for (EndpointState endpoint : pool.candidates()) {
+      if (endpoint.servesReads() && !hasResponded(signed, endpoint)) {
+        isAccepted |= offerTo(endpoint, signed);
+      }
+    }
+    return isAccepted;
+  }
+
+  private void offerInBackground(EndpointState endpoint, SenderAccount.Signed signed) {
+    Semaphore slots = background.computeIfAbsent(endpoint, _ -> new Semaphore(BACKGROUND_MAX));
+    if (slots.tryAcquire()) {
+      pool.inBackground(() -> {
+        try {
+          boolean _ = offerTo(endpoint, signed);
+        } finally {
+          slots.release();
+        }
+      });
+    }
+  }
+
+  private boolean offerTo(EndpointState endpoint, SenderAccount.Signed signed) {
+    try {
+      boolean isAccepted = isAccepted(endpoint.read(rpc -> send(rpc, signed)));
+      if (isAccepted) { // a refusal may only mean that it has yet to see the preceding nonce
+        onResponse(signed, endpoint);
+      }
+      return isAccepted;
+    } catch (EndpointFaultException fault) {
+      endpoint.checkSoon();
+      return false;
+    }
+  }
+
+  private static Outcome outcome(Map<EndpointState, RpcAnswer> responses, boolean isStrict) {
+    Optional<RpcAnswer> accepted =
+        responses.values().stream().filter(Broadcaster::isAccepted).findFirst();
+    if (accepted.isEmpty()) {
+      RpcAnswer clearest =
+          responses.values().stream()
+              .min(Comparator.comparing(response -> rank(SendVerdict.of(response))))
+              .orElseThrow();
+      return new Outcome(clearest, false);
+    }
+    responses.forEach((endpoint, response) -> {
+      SendVerdict verdict = SendVerdict.of(response);
+      if (verdict.isRejection() || verdict == SendVerdict.UNKNOWN) {
+        endpoint.onRefusal(response.toString());
+      }
+    });
+    Optional<RpcAnswer> objection =
+        responses.values().stream()
+            .filter(it -> isStrict && isCurable(SendVerdict.of(it)))
+            .findFirst();
+    return new Outcome(objection.orElseGet(accepted::get), true);
+  }
+
+  /** Refusals that the sender can act on come first, and those that say nothing last. */
+  private static int rank(SendVerdict verdict) {
+    if (verdict == SendVerdict.OUTBID || isCurable(verdict)) {
+      return 0;
+    }
+    return verdict == SendVerdict.UNKNOWN ? 2 : 1;
+  }
+
+  private static boolean isCurable(SendVerdict verdict) {
+    return verdict.isRejection() && verdict != SendVerdict.CANNOT_PAY;
+  }
+
+  private static boolean isAccepted(RpcAnswer response) {
+    return SendVerdict.of(response) == SendVerdict.ACCEPTED;
+  }
+
+  private synchronized void onResponse(SenderAccount.Signed signed, EndpointState endpoint) {
+    responded.computeIfAbsent(signed.hash(), _ -> new HashSet<>()).add(endpoint);
+    if (responded.size() > REMEMBERED_MAX) {
+      responded.pollFirstEntry();
+    }
+  }
+
+  private synchronized boolean hasResponded(SenderAccount.Signed signed, EndpointState endpoint) {
+    return responded.getOrDefault(signed.hash(), Set.of()).contains(endpoint);
+  }
+
+  /** A gateway may pass a transaction on and still report an error: the hash tells. */
+  private static RpcAnswer send(RpcEndpoint endpoint, SenderAccount.Signed signed)
+      throws EndpointFaultException {
+    try {
+      return endpoint.ask(new RpcCall("eth_sendRawTransaction", List.of(signed.raw())));
+    } catch (EndpointFaultException.Refused gateway) {
+      RpcAnswer known =
+          endpoint.ask(new RpcCall("eth_getTransactionByHash", List.of(signed.hash().toHex())));
+      if (known instanceof RpcAnswer.Result result && result.value().isObject()) {
+        return known;
+      }
+      throw gateway;
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainHeads;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Chooses heads where one endpoint's word suffices. Another endpoint's claim to be ahead is no
+ * reason to leave the preferred one, because it may be forged. The others are consulted only when
+ * the preferred endpoint looks stalled by its own responses. Thread-safe.
+ */
+final class HeadFailover {
+
+  private final Duration ageMax;
+  private final InstantSource wallClock;
+  private final InstantSource steadyClock;
+  private final Map<EndpointState, Pace> paces = new HashMap<>();
+
+  /**
+   * How an endpoint's heads have moved.
+   *
+   * @param movedAt when its newest block was first seen
+   * @param usualLagSeconds the least distance that was seen between its two heads
+   */
+  private record Pace(BlockRef latest, Instant movedAt, long usualLagSeconds) {}
+
+  /** A response, and which of its heads look stalled. */
+  private record Candidate(
+      EndpointState endpoint, HeadView view, boolean isHeadOld, boolean isFinalityOld) {
+
+    boolean isOvertakenBy(Candidate other) {
+      return (isHeadOld && other.view.latestNumber() > view.latestNumber())
+          || (isFinalityOld && other.view.finalizedNumber() > view.finalizedNumber());
+    }
+  }
+
+  HeadFailover(Duration ageMax, InstantSource wallClock, InstantSource steadyClock) {
+    this.ageMax = ageMax;
+    this.wallClock = wallClock;
+    this.steadyClock = steadyClock;
+  }
+
+  /** Returns a collector for one poll. */
+  RpcPool.Collector<HeadView, HeadView> collector() {
+    List<Candidate> candidates = new ArrayList<>();
+    return new RpcPool.Collector<>() {
+      @Override
+      public Optional<HeadView> add(EndpointState endpoint, HeadView view) {
+        Candidate candidate = assess(endpoint, view);
+        candidates.add(candidate);
+        return candidate.isHeadOld() || candidate.isFinalityOld() ? Optional.empty() : conclude();
+      }
+
+      @Override
+      public Optional<HeadView> conclude() {
+        return candidates.isEmpty() ? Optional.empty() : Optional.of(choose(candidates));
+      }
+    };
+  }
+
+  private synchronized Candidate assess(EndpointState endpoint, HeadView view) {
+    BlockHead latest = view.heads().latest();
+    long lag = lagSeconds(view);
+    Instant now = steadyClock.instant();
+    Pace before = paces.getOrDefault(endpoint, new Pace(latest.ref(), now, lag));
+    Instant movedAt = before.latest().equals(latest.ref()) ? before.movedAt() : now;
+    paces.put(endpoint, new Pace(latest.ref(), movedAt, Math.min(lag, before.usualLagSeconds())));
+    long age = wallClock.instant().getEpochSecond() - latest.timestampSeconds();
+    boolean isHeadOld = age > ageMax.toSeconds() || movedAt.plus(ageMax).isBefore(now);
+    // Where finality moves an epoch at a time, the lag varies by less than a factor of two.
+    boolean isFinalityOld = lag > 2 * before.usualLagSeconds() + ageMax.toSeconds();
+    return new Candidate(endpoint, view, isHeadOld, isFinalityOld);
+  }
+
+  private synchronized HeadView choose(List<Candidate> candidates) {
+    Candidate chosen = candidates.getFirst();
+    for (Candidate other : candidates) {
+      if (chosen.isOvertakenBy(other)) {
+        chosen.endpoint().checkSoon();
+        chosen = other;
+      }
+    }
+    return chosen.view();
+  }
+
+  private static long lagSeconds(HeadView view) {
+    ChainHeads heads = view.heads();
+    return Math.max(0, heads.latest().timestampSeconds() - heads.finalized().timestampSeconds());
+  }
+}

@@ -1,0 +1,76 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.ChainHeads;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/** Chooses the highest heads that a quorum of endpoints has on its chain ([OUT-5]). One poll. */
+final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
+
+  private final int quorum;
+  private final List<HeadView> views = new ArrayList<>();
+
+  HeadQuorum(int quorum) {
+    this.quorum = quorum;
+  }
+
+  @Override
+  public Optional<HeadView> add(EndpointState endpoint, HeadView view) {
+    views.add(view);
+    return Optional.empty(); // a later endpoint may be further ahead
+  }
+
+  @Override
+  public Optional<HeadView> conclude() {
+    return highest(ChainHeads::finalized, 0)
+        .map(view -> {
+          BlockHead finalized = view.heads().finalized();
+          BlockHead latest =
+              highest(ChainHeads::latest, finalized.ref().number() + 1)
+                  .map(newest -> newest.heads().latest())
+                  .orElse(finalized);
+          return new HeadView(
+              view.endpoint(),
+              new ChainHeads(latest, finalized),
+              new FinalizedAnchor.Block(finalized.ref(), FinalizedAnchor.Proof.SERVED),
+              view.isAvalanche(),
+              List.of());
+        });
+  }
+
+  /** Returns the view with the highest head of one kind that a quorum has reached and shares. */
+  private Optional<HeadView> highest(Function<ChainHeads, BlockHead> kind, long numberMin) {
+    ToLongFunction<HeadView> number = view -> kind.apply(view.heads()).ref().number();
+    List<HeadView> descending =
+        views.stream().sorted(Comparator.comparingLong(number).reversed()).toList();
+    for (HeadView candidate : descending) {
+      BlockHead head = kind.apply(candidate.heads());
+      List<HeadView> reached =
+          descending.stream().filter(v -> number.applyAsLong(v) >= head.ref().number()).toList();
+      if (head.ref().number() >= numberMin
+          && reached.size() >= quorum
+          && reached.stream().filter(v -> has(v, kind, head)).limit(quorum).count() == quorum) {
+        return Optional.of(candidate);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean has(HeadView view, Function<ChainHeads, BlockHead> kind, BlockHead head) {
+    BlockHead own = kind.apply(view.heads());
+    long number = head.ref().number();
+    if (own.ref().number() == number) {
+      return own.equals(head);
+    }
+    try {
+      return BlockReader.head(view.endpoint().ask(RpcCall.block(number)), number).equals(head);
+    } catch (EndpointFaultException unconfirmed) {
+      return false;
+    }
+  }
+}

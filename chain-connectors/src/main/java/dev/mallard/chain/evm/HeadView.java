@@ -1,0 +1,141 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.evm.FinalizedAnchor.Block;
+import dev.mallard.chain.evm.FinalizedAnchor.Proof;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The heads of one endpoint, checked against each other and against the anchor.
+ *
+ * @param anchor its finalized head, as the next anchor
+ * @param extras the responses to the calls that went along with the request
+ */
+record HeadView(
+    RpcEndpoint endpoint,
+    ChainHeads heads,
+    Block anchor,
+    boolean isAvalanche,
+    List<RpcAnswer> extras) {
+
+  /** An anchor this far behind the finalized head may have been pruned. */
+  private static final int PRUNABLE_DEPTH = 1_024;
+
+  /**
+   * What an endpoint's heads are compared with.
+   *
+   * @param latest the newest block of the previous poll
+   * @param isForkSuspected whether only the anchor's own header may confirm it
+   */
+  record Known(Optional<Block> anchor, Optional<BlockRef> latest, boolean isForkSuspected) {}
+
+  /** Takes one request if each head has moved by at most one block, and otherwise two. */
+  static HeadView read(RpcEndpoint endpoint, Known known, List<RpcCall> extras)
+      throws EndpointFaultException {
+    Optional<Block> named = known.anchor().filter(block -> block.proof() == Proof.NAMED);
+    List<RpcCall> calls = new ArrayList<>();
+    calls.add(RpcCall.block("finalized"));
+    calls.add(RpcCall.block("latest"));
+    named.ifPresent(block -> calls.add(RpcCall.block(block.ref().number())));
+    calls.addAll(extras);
+    List<RpcAnswer> answers = endpoint.ask(calls);
+    BlockHead latest = BlockReader.head(answers.get(1), "latest");
+    BlockHead finalized =
+        BlockReader.head(answers.getFirst(), "finalized (does the chain finalize yet?)");
+    requireOrder(finalized.ref(), latest.ref(), known.anchor());
+
+    Optional<BlockRef> before = known.anchor().map(Block::ref);
+    Block next = new Block(finalized.ref(), Proof.SERVED);
+    if (!isSameOrChild(finalized, before) || !isSameOrChild(latest, known.latest())) {
+      requireByNumber(endpoint, finalized, latest, known);
+    } else if (!before.equals(Optional.of(finalized.ref()))) {
+      next = new Block(finalized.ref(), Proof.NAMED, before);
+    } else if (named.isPresent()) {
+      requireSame(finalized, answers.get(2));
+    }
+    return new HeadView(
+        endpoint,
+        new ChainHeads(latest, finalized),
+        next,
+        BlockReader.isAvalanche(answers.get(1).object("block latest")),
+        answers.subList(calls.size() - extras.size(), calls.size()));
+  }
+
+  private static void requireOrder(BlockRef finalized, BlockRef latest, Optional<Block> anchor)
+      throws EndpointFaultException {
+    if (finalized.number() > latest.number()) {
+      throw new EndpointFaultException.Suspect(
+          "finalized block " + finalized + " is beyond the newest " + latest);
+    }
+    if (anchor.isPresent() && finalized.number() < anchor.get().ref().number()) {
+      throw new EndpointFaultException.Behind(
+          "stale: its finalized head "
+              + finalized
+              + " is behind "
+              + anchor.get().ref()
+              + ", which was seen already");
+    }
+  }
+
+  private static boolean isSameOrChild(BlockHead head, Optional<BlockRef> before) {
+    BlockRef parent = new BlockRef(Math.max(0, head.ref().number() - 1), head.parentHash());
+    return before.filter(ref -> ref.equals(head.ref()) || ref.equals(parent)).isPresent();
+  }
+
+  /** The endpoint must serve both heads by number too, and have the anchor at its height. */
+  private static void requireByNumber(
+      RpcEndpoint endpoint, BlockHead finalized, BlockHead latest, Known known)
+      throws EndpointFaultException {
+    Optional<Block> anchor = known.anchor();
+    List<Long> numbers =
+        Stream.concat(Stream.of(finalized.ref(), latest.ref()), anchor.map(Block::ref).stream())
+            .map(BlockRef::number)
+            .distinct()
+            .toList();
+    List<RpcAnswer> headers =
+        endpoint.askOnChain(numbers.stream().map(n -> RpcCall.block(n)).toList());
+
+    requireSame(finalized, headers.getFirst());
+    requireSame(latest, headers.get(numbers.indexOf(latest.ref().number())));
+    if (anchor.isEmpty()) {
+      return;
+    }
+    BlockRef expected = anchor.get().ref();
+    RpcAnswer header = headers.get(numbers.indexOf(expected.number()));
+    boolean mayBePruned =
+        anchor.get().proof() == Proof.STORED
+            || finalized.ref().number() - expected.number() > PRUNABLE_DEPTH;
+    if (!OutboxHistory.isRetained(header) && mayBePruned && !known.isForkSuspected()) {
+      return; // the accumulator still ties each cursor to this chain ([CATCH-2])
+    }
+    BlockHead found = BlockReader.head(header, expected.number());
+    BlockRef parent = new BlockRef(Math.max(0, expected.number() - 1), found.parentHash());
+    if (!found.ref().equals(expected) && !anchor.get().parent().equals(Optional.of(parent))) {
+      throw anchor.get().parent().isPresent()
+          ? FinalityCheck.contradiction(endpoint, anchor.get().parent().get(), parent)
+          : FinalityCheck.contradiction(endpoint, expected, found.ref());
+    }
+  }
+
+  private static void requireSame(BlockHead byTag, RpcAnswer byNumber)
+      throws EndpointFaultException {
+    BlockRef again = BlockReader.head(byNumber, byTag.ref().number()).ref();
+    if (!again.equals(byTag.ref())) {
+      throw new EndpointFaultException.Suspect(
+          "disagrees with itself about its head: " + byTag.ref() + ", then " + again);
+    }
+  }
+
+  long latestNumber() {
+    return heads.latest().ref().number();
+  }
+
+  long finalizedNumber() {
+    return heads.finalized().ref().number();
+  }
+}

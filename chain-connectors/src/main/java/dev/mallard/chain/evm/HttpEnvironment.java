@@ -1,0 +1,104 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The environment of a connector in production. */
+final class HttpEnvironment implements RpcEnvironment {
+
+  /** Callers wait for their responses, which keeps the number of tasks far below this ([G-4]). */
+  private static final int THREADS_MAX = 64;
+
+  private static final long THREAD_IDLE_SECONDS = 60;
+
+  private final RpcLimits limits;
+  private final InstantSource clock;
+
+  /** Platform threads: the tasks are short, many, and mostly one after the other. */
+  private final ExecutorService executor =
+      new ThreadPoolExecutor(
+          0,
+          THREADS_MAX,
+          THREAD_IDLE_SECONDS,
+          TimeUnit.SECONDS,
+          new SynchronousQueue<>(),
+          Thread.ofPlatform().name("rpc-", 0).daemon().factory(),
+          new ThreadPoolExecutor.CallerRunsPolicy());
+
+  private final HttpClient http;
+  private final List<HeadHints> subscriptions = new CopyOnWriteArrayList<>();
+
+  /** A clock other than the system's also measures ages, so that its owner can advance them. */
+  HttpEnvironment(RpcLimits limits, InstantSource clock) {
+    this.limits = limits;
+    this.clock = clock;
+    this.http = HttpEndpoint.client(limits.connectTimeout()).executor(executor).build();
+  }
+
+  static Transport transport(HttpEndpoint endpoint) {
+    return new Transport() {
+      @Override
+      public byte[] post(byte[] request) throws IOException {
+        return endpoint.post(request);
+      }
+
+      @Override
+      public String redact(String text) {
+        return endpoint.redact(text);
+      }
+    };
+  }
+
+  @Override
+  public Transport connect(URI url, Duration timeout, int responseBytesMax) {
+    return transport(new HttpEndpoint(url, http, timeout, responseBytesMax));
+  }
+
+  @Override
+  public Timer timer() {
+    return Timer.SYSTEM;
+  }
+
+  @Override
+  public InstantSource wallClock() {
+    return clock;
+  }
+
+  @Override
+  public InstantSource steadyClock() {
+    return clock.equals(InstantSource.system()) ? RpcEnvironment.super.steadyClock() : clock;
+  }
+
+  /** The HTTP client's pool is not used: tasks that wait for responses could exhaust it. */
+  @Override
+  public void execute(Runnable task) {
+    Thread.ofVirtual().name("rpc-background").start(task);
+  }
+
+  @Override
+  public void watchHeads(URI url, Consumer<Optional<Hash32>> listener) {
+    HeadHints hints = new HeadHints(url, http, limits, listener);
+    subscriptions.add(hints);
+    hints.start();
+  }
+
+  @Override
+  public void close() {
+    subscriptions.forEach(HeadHints::close);
+    http.shutdownNow();
+    executor.shutdownNow();
+  }
+}

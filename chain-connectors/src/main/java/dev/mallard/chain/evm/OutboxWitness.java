@@ -1,0 +1,86 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.OutboxCursor;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks an endpoint's Outbox state against its own logs, and both against what the node has read.
+ * Reads alone would take a state that has stopped moving for an idle stream. Thread-safe.
+ */
+final class OutboxWitness implements EndpointCheck.Part {
+
+  /** The newest blocks that are searched for an entry that the state omits. */
+  private static final int SEARCHED_BLOCKS = 256;
+
+  /** Every chain node keeps the logs of so many blocks. */
+  private static final int RETAINED_BLOCKS = 64;
+
+  private final BridgeAddress outbox;
+  private final Map<StreamId, OutboxCursor> cursors = new ConcurrentHashMap<>();
+  private final Map<StreamId, BlockEntries> lastBlocks = new ConcurrentHashMap<>();
+
+  OutboxWitness(BridgeAddress outbox) {
+    this.outbox = outbox;
+  }
+
+  /** The stream has been read up to this cursor, ending with these blocks. */
+  void onRead(StreamId stream, OutboxCursor cursor, List<BlockEntries> blocks) {
+    cursors.put(stream, cursor);
+    if (!blocks.isEmpty()) {
+      lastBlocks.put(stream, blocks.getLast());
+    }
+  }
+
+  /** The entries of a stream that have been read. */
+  long count(StreamId stream) {
+    return Optional.ofNullable(cursors.get(stream)).map(OutboxCursor::count).orElse(0L);
+  }
+
+  @Override
+  public void check(RpcEndpoint endpoint, BlockRef latest) throws EndpointFaultException {
+    for (Map.Entry<StreamId, OutboxCursor> read : cursors.entrySet()) {
+      OutboxLogs logs = new OutboxLogs(endpoint, outbox, read.getKey());
+      OutboxLogs.Tally state = logs.tally(endpoint.ask(logs.tallyCall(latest)));
+      OutboxCursor cursor = read.getValue();
+      boolean isWrong =
+          state.count() < cursor.count()
+              || (state.count() == cursor.count() && !state.acc().equals(cursor.acc()));
+      if (isWrong && cursor.block().number() < latest.number()) {
+        throw new EndpointFaultException.Suspect(
+            "its Outbox state contradicts the " + cursor.count() + " entries that were read");
+      }
+      if (logs.isInNewest(state.count() + 1, latest.number(), SEARCHED_BLOCKS)) {
+        throw new EndpointFaultException.Suspect(
+            "its Outbox state has " + state.count() + " entries, and its logs have more");
+      }
+      @Nullable BlockEntries block = lastBlocks.get(read.getKey());
+      long depth = block == null ? -1 : latest.number() - block.block().ref().number();
+      if (block != null && depth >= 0 && depth < RETAINED_BLOCKS) {
+        requireLog(logs, block);
+      }
+    }
+  }
+
+  private static void requireLog(OutboxLogs logs, BlockEntries block)
+      throws EndpointFaultException {
+    OutboxEntry last = block.entries().getLast();
+    OutboxLogs.Wanted wanted = new OutboxLogs.Wanted(last.index(), last.index());
+    List<SentLog> served = List.of();
+    for (int i = 0; i < LogReader.EMPTY_ATTEMPTS && served.isEmpty(); i++) {
+      served = logs.sentIn(List.of(block.block().ref()), wanted).getFirst();
+    }
+    if (!served.stream().map(SentLog::entry).toList().equals(List.of(last))) {
+      throw new EndpointFaultException.Suspect(
+          "its log of entry " + last.index() + " is missing or wrong");
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The network, clocks and threads that an {@link EvmConnector} uses. Fault campaigns replace them
+ * to run the connector in virtual time.
+ */
+public interface RpcEnvironment extends AutoCloseable {
+
+  /** Carries JSON-RPC requests to one URL. */
+  @FunctionalInterface
+  interface Transport {
+
+    /** Returns the response's body, or fails as {@link HttpEndpoint#post(byte[])} does. */
+    byte[] post(byte[] request) throws IOException;
+
+    /** Removes the URL's access keys from a text that the server sent. */
+    default String redact(String text) {
+      return text;
+    }
+  }
+
+  /** Measures and waits out durations. A change of the wall clock does not affect it. */
+  interface Timer {
+
+    /** The timer of this JVM. */
+    Timer SYSTEM =
+        new Timer() {
+          @Override
+          public long nanoTime() {
+            return System.nanoTime();
+          }
+
+          @Override
+          public void sleep(Duration duration) throws InterruptedException {
+            Thread.sleep(duration);
+          }
+        };
+
+    /** As {@link System#nanoTime}. */
+    long nanoTime();
+
+    /** As {@link Thread#sleep(Duration)}. */
+    void sleep(Duration duration) throws InterruptedException;
+  }
+
+  /** Returns an environment with HTTP, real time and a small thread pool. */
+  static RpcEnvironment system(RpcLimits limits) {
+    return new HttpEnvironment(limits, InstantSource.system());
+  }
+
+  /** Returns a transport for the URL; sends nothing yet. */
+  Transport connect(URI url, Duration timeout, int responseBytesMax);
+
+  /** Returns the timer for timeouts and pauses. */
+  Timer timer();
+
+  /** Returns the wall clock, which is only ever compared with the timestamps of blocks. */
+  InstantSource wallClock();
+
+  /** Returns the clock for ages and deadlines. Only differences of its instants have a meaning. */
+  default InstantSource steadyClock() {
+    Timer timer = timer();
+    return () -> Instant.EPOCH.plusNanos(timer.nanoTime());
+  }
+
+  /** Runs a blocking task in the background. The connector bounds the number of such tasks. */
+  void execute(Runnable task);
+
+  /** Reports new-head notifications from a WebSocket URL, with the block's hash if it is named. */
+  void watchHeads(URI url, Consumer<Optional<Hash32>> listener);
+
+  @Override
+  void close();
+}

@@ -1,0 +1,184 @@
+package dev.mallard.chain.evm;
+
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.http.HttpStatusException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends single HTTP requests to one endpoint, and waits out its rate limits. For a node it also
+ * repeats what fails quickly, so that only a repeatable failure counts against the endpoint or
+ * lowers a learned limit. Thread-safe.
+ */
+final class RpcExchange {
+
+  /** If 20 % of requests fail at random, all attempts fail for 0.03 % of them. */
+  static final int NODE_ATTEMPTS = 5;
+
+  /** A load balancer may have another backend that knows the block. */
+  private static final int UNKNOWN_BLOCK_ATTEMPTS = 3;
+
+  /**
+   * Small batches compare their responses with each other, so they are repeated whole at first:
+   * behind a load balancer, the parts could come from backends on different chains.
+   */
+  private static final int WHOLE_CALLS_MAX = 8;
+
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(10);
+
+  /** Statuses from here on come from a gateway, and say nothing about the call. */
+  private static final int BAD_GATEWAY = 502;
+
+  private final RpcEnvironment.Transport transport;
+  private final JsonRpcWire wire;
+  private final RpcEnvironment.Timer timer;
+  private final Duration throttledMax;
+  private final int attempts;
+  private final RpcThrottle throttle;
+
+  /**
+   * Sends nothing yet.
+   *
+   * @param throttledMax how long one request waits for a rate limit to pass; no attempt begins
+   *     after a quarter of it
+   */
+  RpcExchange(
+      String name,
+      RpcEnvironment.Transport transport,
+      JsonRpcWire wire,
+      RpcEnvironment.Timer timer,
+      Duration throttledMax,
+      int attempts) {
+    this.transport = transport;
+    this.wire = wire;
+    this.timer = timer;
+    this.throttledMax = throttledMax;
+    this.attempts = attempts;
+    this.throttle = new RpcThrottle(name, timer);
+  }
+
+  boolean repeatsFailures() {
+    return attempts > 1;
+  }
+
+  /** Returns one response for each call. Of a large batch, only the failed calls are repeated. */
+  List<RpcAnswer> send(List<RpcCall> calls) throws EndpointFaultException {
+    long lastAttemptAt = timer.nanoTime() + throttledMax.toNanos() / 4;
+    Map<Integer, RpcAnswer> responses = new TreeMap<>();
+    List<Integer> open = IntStream.range(0, calls.size()).boxed().toList();
+    for (int attempt = 1; ; attempt++) {
+      @Nullable EndpointFaultException failure = null;
+      try {
+        List<RpcAnswer> received = sendThrottled(open.stream().map(calls::get).toList());
+        List<Integer> failed = new ArrayList<>();
+        for (int i = 0; i < open.size(); i++) {
+          responses.put(open.get(i), received.get(i));
+          if (isWorthRepeating(calls.get(open.get(i)), received.get(i), attempt)) {
+            failed.add(open.get(i));
+          }
+        }
+        boolean isWhole =
+            !failed.isEmpty()
+                && calls.size() <= WHOLE_CALLS_MAX
+                && attempt < UNKNOWN_BLOCK_ATTEMPTS;
+        open = isWhole ? open : failed;
+      } catch (EndpointFaultException.Refused | EndpointFaultException.Unreachable fault) {
+        failure = fault;
+      }
+      if (open.isEmpty() || attempt == attempts || timer.nanoTime() - lastAttemptAt > 0) {
+        if (failure != null && responses.isEmpty()) {
+          throw failure;
+        }
+        return List.copyOf(responses.values());
+      }
+      RpcThrottle.pause(timer, RETRY_PAUSE.multipliedBy(1L << attempt));
+    }
+  }
+
+  private static boolean isWorthRepeating(RpcCall call, RpcAnswer response, int attempt) {
+    boolean isEarly = attempt < UNKNOWN_BLOCK_ATTEMPTS;
+    return switch (response) {
+      case RpcAnswer.Result result ->
+          isEarly && result.value().isNull() && call.method().startsWith("eth_getBlockBy");
+      case RpcAnswer.Failure failure -> {
+        String text = failure.message().toLowerCase(Locale.ROOT);
+        boolean isBlockUnknown = text.contains("not found") || text.contains("unknown block");
+        boolean isAboutTheCall =
+            text.contains("gas") || SendVerdict.of(failure) != SendVerdict.UNKNOWN;
+        yield failure.isUnexplained()
+            ? !isAboutTheCall
+            : isEarly && isBlockUnknown && failure.code() != RpcAnswer.NO_SUCH_METHOD;
+      }
+    };
+  }
+
+  private List<RpcAnswer> sendThrottled(List<RpcCall> calls) throws EndpointFaultException {
+    long deadline = timer.nanoTime() + throttledMax.toNanos();
+    byte[] request = wire.encode(calls);
+    for (int attempt = 1; ; attempt++) {
+      throttle.await(deadline);
+      Optional<List<RpcAnswer>> answers = post(request, calls.size()).filter(this::isServed);
+      if (answers.isPresent()) {
+        return answers.get();
+      }
+      if (attempt > 1 && calls.size() > 1) { // a limit may count calls, not requests
+        throttle.await(deadline);
+        throttle.resetBackoff();
+        throw new EndpointFaultException.Refused("the batch exceeds a rate limit");
+      }
+    }
+  }
+
+  private boolean isServed(List<RpcAnswer> answers) {
+    for (RpcAnswer answer : answers) {
+      if (answer instanceof RpcAnswer.Failure failure && failure.isRateLimit()) {
+        throttle.onLimited(Duration.ZERO, failure.toString());
+        return false;
+      }
+    }
+    throttle.resetBackoff();
+    return true;
+  }
+
+  /** Empty if the endpoint asks for a pause. */
+  private Optional<List<RpcAnswer>> post(byte[] request, int calls) throws EndpointFaultException {
+    try {
+      return Optional.of(wire.decode(transport.post(request), calls));
+    } catch (HttpStatusException status) {
+      return onStatus(status, calls);
+    } catch (HttpEndpoint.TooLongException e) {
+      throw new EndpointFaultException.TooMuch(String.valueOf(e.getMessage()));
+    } catch (EndpointFaultException noAnswer) {
+      throw new EndpointFaultException.Refused(String.valueOf(noAnswer.getMessage()));
+    } catch (IOException e) {
+      throw new EndpointFaultException.Unreachable(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private Optional<List<RpcAnswer>> onStatus(HttpStatusException status, int calls)
+      throws EndpointFaultException {
+    String body = transport.redact(status.body());
+    Optional<RpcAnswer.Failure> error = wire.error(body);
+    String quoted =
+        error.map(RpcAnswer.Failure::toString).orElseGet(() -> JsonRpcWire.quotable(body));
+    String shown = status.getMessage() + (quoted.isEmpty() ? "" : ": " + quoted);
+    Optional<Duration> retryAfter = status.retryAfter(Instant.now());
+    if (status.status() == RpcThrottle.TOO_MANY_REQUESTS || retryAfter.isPresent()) {
+      throttle.onLimited(retryAfter.orElse(Duration.ZERO), shown);
+      return Optional.empty();
+    }
+    if (calls == 1 && error.isPresent() && status.status() < BAD_GATEWAY) {
+      return Optional.of(List.of(error.get()));
+    }
+    throw new EndpointFaultException.Refused(shown);
+  }
+}
