@@ -23,6 +23,12 @@ public final class EpochTables implements StakeTables {
   /** When the local chain's word on who is believed ends; milliseconds since 1970. */
   private long believedUntil = Long.MAX_VALUE;
 
+  /** The last time that was reported. A clock can be wrong for a while, so it may go back. */
+  private long nowMillis = Long.MIN_VALUE;
+
+  /** The epoch that the local chain trusts, whether or not its trusting period has ended. */
+  private Epoch settled = Epoch.FIRST;
+
   /** Begins with the table that is trusted first (weak subjectivity). */
   public EpochTables(StakeTable first) {
     this.starts = List.of(new EpochStart(first, 1));
@@ -50,22 +56,21 @@ public final class EpochTables implements StakeTables {
    */
   public synchronized boolean settle(BelievedTable believed) {
     Epoch epoch = believed.start().table().epoch();
-    if (isBelieved(epoch)) {
-      believedFrom = epoch;
+    if (epoch.compareTo(settled) >= 0) {
+      settled = epoch;
       believedUntil = believed.untilMillis().orElse(Long.MAX_VALUE);
+      onTime(nowMillis);
     }
     return put(believed.start());
   }
 
   /**
-   * It is so late now: those whom the local chain believed may be believed no more. It knows no
-   * later ones then.
+   * Reports the time. After the end of its trusting period the local chain's validator set is not
+   * trusted, until a later call reports an earlier time.
    */
   public synchronized void onTime(long wallMillis) {
-    if (wallMillis > believedUntil) {
-      believedFrom = believedFrom.next();
-      believedUntil = Long.MAX_VALUE;
-    }
+    nowMillis = wallMillis;
+    believedFrom = wallMillis > believedUntil ? settled.next() : settled;
   }
 
   @Override

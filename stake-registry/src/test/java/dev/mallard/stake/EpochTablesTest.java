@@ -69,6 +69,18 @@ final class EpochTablesTest {
     assertTrue(tables.isBelieved(new Epoch(2)));
   }
 
+  @Test
+  @Tag("EPOCH-5")
+  void trustReturnsWhenAWrongClockIsCorrected() {
+    BelievedTable trusted = new BelievedTable(new EpochStart(FIRST, 5), Optional.of(9_000L));
+    tables.settle(trusted);
+    tables.onTime(50_000);
+    tables.settle(trusted);
+    assertFalse(tables.isBelieved(new Epoch(1)), "the chain's word does not extend the period");
+    tables.onTime(1_000);
+    assertTrue(tables.isBelieved(new Epoch(1)));
+  }
+
   /** The source's own registry is ahead of a stream that stands. */
   @Test
   @Tag("EPOCH-8")
