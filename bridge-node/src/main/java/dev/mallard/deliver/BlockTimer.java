@@ -1,15 +1,13 @@
 package dev.mallard.deliver;
 
-/** Counts the periods that elapse without a new block. Time enters with each tick. */
+/** Marks the periods that elapse since it was last reset. Time enters with each tick. */
 final class BlockTimer {
   private boolean isRunning;
   private long sinceMillis;
-  private long periods;
 
   /** Counting restarts with the next tick. */
   void reset() {
     isRunning = false;
-    periods = 0;
   }
 
   /**
@@ -24,12 +22,7 @@ final class BlockTimer {
       return false;
     }
     sinceMillis = nowMillis;
-    periods++;
-    return true;
-  }
 
-  /** Since the last reset. */
-  long periods() {
-    return periods;
+    return true;
   }
 }

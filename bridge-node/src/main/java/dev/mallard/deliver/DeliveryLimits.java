@@ -7,7 +7,7 @@ package dev.mallard.deliver;
  * @param turnBundles bundles after which the next replica's turn comes, the same at all replicas
  * @param takeoverBlocks T: local blocks after which the next replica steps in ([DLV-2])
  * @param slotMillis time without a block that counts as one, on a chain without empty blocks
- * @param stallMillis time without a block after which any other chain is stalled
+ * @param stallMillis time without a delivery, while one is due, after which a stream is stalled
  */
 public record DeliveryLimits(
     int entriesMax, int turnBundles, int takeoverBlocks, long slotMillis, long stallMillis) {

@@ -38,7 +38,14 @@ public final class DeliveryPlan {
   private final DeliveryLimits limits;
   private final DeliveryPace pace;
   private final ReplicaId self;
-  private final BlockTimer timer = new BlockTimer();
+
+  /** Runs while no block comes, on a chain without empty blocks. */
+  private final BlockTimer slots = new BlockTimer();
+
+  /** Runs while a delivery is due and the Inbox does not move, whether or not blocks come. */
+  private final BlockTimer stall = new BlockTimer();
+
+  private int stallsOfSubmitter;
   private Set<ReplicaId> down = Set.of();
 
   private long held;
@@ -134,49 +141,62 @@ public final class DeliveryPlan {
   /** The Inbox in the newest block; it may stand back after a reorganisation. */
   public void onInbox(long sequence, long blockNumber) {
     if (blockNumber + emptySlots != block) {
-      timer.reset();
+      slots.reset();
     }
     advance(sequence, blockNumber + emptySlots);
   }
 
   /**
-   * Lets deadlines expire while no block arrives.
+   * Lets deadlines expire by time, because blocks may be rare or absent.
    *
    * @param hasEmptyBlocks false if the chain is known to produce blocks only for transactions
    * @return whether {@link #next} may have a new answer
    */
   public boolean onTick(long nowMillis, boolean hasEmptyBlocks) {
-    if (!isInboxSeen() || (hasEmptyBlocks && accepted >= held)) {
-      timer.reset();
+    if (!isInboxSeen()) {
       return false;
     }
-    if (!timer.onTick(nowMillis, hasEmptyBlocks ? limits.stallMillis() : limits.slotMillis())) {
-      return false;
-    }
-    if (hasEmptyBlocks) {
-      onStalled();
-    } else {
+    boolean isSlotOver = !hasEmptyBlocks && slots.onTick(nowMillis, limits.slotMillis());
+    if (isSlotOver) {
       emptySlots++;
       advance(accepted, block + 1);
     }
-    return true;
+    if (accepted >= held) {
+      resetStall();
+    } else if (stall.onTick(nowMillis, limits.stallMillis())) {
+      onStalled(hasEmptyBlocks);
+      return true;
+    }
+    return isSlotOver;
   }
 
   /**
-   * The chain has halted, or lacks empty blocks without this node knowing it. The current submitter
-   * stops waiting. The turn passes only later, because on a halted chain each takeover costs a
-   * duplicate transaction.
+   * Nothing was delivered for a long time: the chain has halted, its blocks are rare, or replicas
+   * wait for each other. The submitter stops waiting. The turn passes only later, because on a
+   * halted chain each takeover costs a duplicate transaction.
+   *
+   * <p>Replicas may disagree about how often the turn has passed, but never about who had it first.
+   * That replica therefore takes it back, which ends any mutual wait.
    */
-  private void onStalled() {
+  private void onStalled(boolean hasEmptyBlocks) {
     notBeforeBlock = 0;
     state = state.resumed();
     if (underWay == 0 && !isPreparing) {
       sent = 0;
     }
-    if (timer.periods() >= limits.takeoverStalls() || down.contains(submitter(accepted + 1))) {
+    if (turns.submitter(accepted + 1, 0).equals(self)) {
+      takeovers = 0;
+      turnSinceBlock = block;
+    } else if (hasEmptyBlocks
+        && (++stallsOfSubmitter >= limits.takeoverStalls()
+            || down.contains(submitter(accepted + 1)))) {
       takeOver();
-      timer.reset();
     }
+  }
+
+  private void resetStall() {
+    stall.reset();
+    stallsOfSubmitter = 0;
   }
 
   private void advance(long sequence, long blockNumber) {
@@ -241,6 +261,7 @@ public final class DeliveryPlan {
     boolean isMine = sequence > accepted && submitter(accepted + 1).equals(self);
     failures = 0;
     notBeforeBlock = 0;
+    resetStall();
     if (sequence > accepted && behind < pace.patience()) {
       usuallyBehind = Math.min(LOOK_ON_BLOCKS, Math.max(behind, usuallyBehind - 1));
     }
@@ -280,6 +301,7 @@ public final class DeliveryPlan {
 
   private void takeOver() {
     takeovers++;
+    stallsOfSubmitter = 0;
     turnSinceBlock = block;
   }
 

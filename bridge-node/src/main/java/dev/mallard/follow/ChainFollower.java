@@ -49,6 +49,13 @@ public final class ChainFollower {
   }
 
   /**
+   * Makes the next poll read the contracts again even if no block has come. On the polling thread.
+   */
+  public void refresh() {
+    links.forEach(LinkFollower::refresh);
+  }
+
+  /**
    * Looks once.
    *
    * @param hinted whether a hint of the chain asked for it
@@ -73,6 +80,7 @@ public final class ChainFollower {
    * Whether there was a new block. No link waits for another one: what failed is told at the end.
    */
   private boolean read() throws ChainUnavailableException {
+
     ChainHeads now = chain.heads();
     ChainHeads before = heads;
     boolean latestMoved = before == null || !before.latest().ref().equals(now.latest().ref());

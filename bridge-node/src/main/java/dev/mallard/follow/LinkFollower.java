@@ -50,6 +50,12 @@ public final class LinkFollower {
   private final InboxEventCursor settled;
   private boolean finalityBroken;
 
+  /** Whether the cursor is the connector's starting point, on which nothing was built yet. */
+  private boolean isCursorInitial;
+
+  /** Whether the Outbox is to be read although the cursor is at the finalized head. */
+  private boolean isRereadDue;
+
   /**
    * One that has read nothing yet.
    *
@@ -71,6 +77,15 @@ public final class LinkFollower {
     this.newest = new InboxEventCursor(chain, outgoing.reverse(), eventsFrom);
     this.settled = new InboxEventCursor(chain, outgoing.reverse(), eventsFrom);
     this.listener = listener;
+  }
+
+  /**
+   * Makes the next {@link #read} repeat what it has read at these heads. Otherwise one wrong
+   * response would stand for as long as the chain is idle.
+   */
+  void refresh() {
+    told = null;
+    isRereadDue = true;
   }
 
   /**
@@ -127,40 +142,68 @@ public final class LinkFollower {
     if (from == null) {
       from = chain.start(outgoing);
       cursor = from;
+      isCursorInitial = true;
       recovery.onRead();
     }
     if (from.block().number() > finalized.ref().number()) {
       listener.onBehind(from.block());
     }
-    while (!finalityBroken
-        && from.block().number() < finalized.ref().number()
-        && listener.isReadWanted()) {
+    while (isReadPossible(from, finalized.ref())) {
       switch (chain.readOutbox(outgoing, from, finalized, READ_BLOCKS_MAX)) {
         case OutboxRead.Progress progress -> {
-          recovery.onRead();
+          onConsistent();
           if (progress.next().equals(from)) {
             return;
           }
           listener.onOutbox(progress);
           from = progress.next();
           cursor = from;
+          isCursorInitial = false;
         }
+
         case OutboxRead.Suspect suspect -> {
           listener.onSuspect(suspect.reason());
           recover(finalized, suspect.reason());
           return;
         }
-        case OutboxRead.FinalityBroken broken -> breakFinality(broken.expected(), broken.found());
+        case OutboxRead.FinalityBroken broken -> {
+          breakFinality(broken.expected(), broken.found());
+          return;
+        }
       }
     }
   }
 
+  private boolean isReadPossible(OutboxCursor from, BlockRef finalized) {
+    long ahead = finalized.number() - from.block().number();
+    boolean isDue = ahead > 0 || (ahead == 0 && (isRereadDue || finalityBroken));
+    return isDue && (!finalityBroken || chain.isFinalityRestored()) && listener.isReadWanted();
+  }
+
+  private void onConsistent() {
+    isRereadDue = false;
+    recovery.onRead();
+    listener.onOutboxConsistent();
+    if (finalityBroken) {
+      finalityBroken = false;
+      LOG.info(
+          "stream {}: the chain has this node's blocks again, so the stream resumes", outgoing);
+      listener.onFinalityRestored();
+    }
+  }
+
   private void breakFinality(BlockRef expected, BlockRef found) {
+    if (isCursorInitial) {
+      cursor = null;
+    }
+    if (finalityBroken) {
+      return;
+    }
     finalityBroken = true;
     LOG.error(
-        "stream {}: finalized block {} was replaced by {}. The streams of this chain halt: nothing is signed or skipped. If"
-            + " the RPC was wrong, give a right one in chain.rpc-urls and restart. Never empty the data folder: it"
-            + " keeps this replica from signing twice",
+        "stream {}: finalized block {} was replaced by {}. The stream halts: nothing is signed or skipped. If the"
+            + " RPC was wrong, the stream resumes once chain.rpc-urls leads to the right chain. Never empty the data"
+            + " folder: it keeps this replica from signing twice",
         outgoing,
         expected,
         found);
@@ -181,9 +224,13 @@ public final class LinkFollower {
    */
   private boolean readInbox(ChainHeads now) throws ChainUnavailableException {
     InboxState latest = chain.inbox(outgoing.reverse(), now.latest().ref());
+    chain.sentCount(outgoing, latest.at()).ifPresent(listener::onSent);
     InboxState finalized;
     try {
-      finalized = finalizedInbox(now.finalized().ref());
+      finalized =
+          latest.at().equals(now.finalized().ref())
+              ? latest
+              : finalizedInbox(now.finalized().ref());
       seen.put(latest.at(), latest);
       readEpoch(finalized);
     } catch (ChainUnavailableException e) {
@@ -200,12 +247,31 @@ public final class LinkFollower {
       newest.read(latest, head, listener.isAwaitingEvents(), listener::onInboxEvents);
       return false;
     }
+    finalized = confirm(latest, finalized);
+    latest = latest.at().equals(finalized.at()) ? finalized : latest;
     if (!latest.equals(lastLatest) || isFinalizedNew(now)) {
       listener.onInbox(latest, finalized);
     }
     lastLatest = latest;
     readEvents(latest, finalized); // last: deliveries do not wait for it
     return true;
+  }
+
+  /**
+   * Deliveries go on while the finalized state is in doubt, and no bundle is forgotten ([GC-3]).
+   */
+  private InboxState confirm(InboxState latest, InboxState finalized)
+      throws ChainUnavailableException {
+    try {
+      InboxState confirmed = chain.confirmInbox(outgoing.reverse(), finalized);
+      seen.put(confirmed.at(), confirmed);
+      return confirmed;
+    } catch (ChainUnavailableException e) {
+      seen.remove(finalized.at());
+      lastLatest = null;
+      listener.onUnconfirmedInbox(latest);
+      throw e;
+    }
   }
 
   /**

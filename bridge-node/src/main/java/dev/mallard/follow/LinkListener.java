@@ -18,8 +18,11 @@ public interface LinkListener {
   /** The Outbox was read on; only contiguous, proved entries arrive here ([OUT-2]). */
   void onOutbox(OutboxRead.Progress progress);
 
-  /** A finalized block left the chain: the streams must stop. */
+  /** A finalized block seems to have left the chain: the outgoing stream must stop. */
   void onFinalityBroken(BlockRef expected, BlockRef found);
+
+  /** The chain has confirmed the stream's cursor again, so the reorg was only an RPC's fault. */
+  default void onFinalityRestored() {}
 
   /** The Inbox at the newest and at the finalized block. */
   void onInbox(InboxState latest, InboxState finalized);
@@ -33,7 +36,16 @@ public interface LinkListener {
   /** The Inbox at the newest block, while its state at the finalized block cannot be read. */
   default void onLatestInbox(InboxState latest, String reason) {}
 
+  /** The Inbox at the newest block, while its state at the finalized block is not confirmed. */
+  default void onUnconfirmedInbox(InboxState latest) {}
+
   // --- for people ---
+
+  /** A reading of the Outbox was consistent, whether or not it moved the cursor. */
+  default void onOutboxConsistent() {}
+
+  /** The Outbox has so many entries in the newest block; unverified. */
+  default void onSent(long count) {}
 
   /** What the RPC said does not fit together; it is read again. */
   default void onSuspect(String reason) {}

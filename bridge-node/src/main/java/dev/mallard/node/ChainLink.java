@@ -13,16 +13,9 @@ import dev.mallard.stake.StreamId;
  * @param topology who validates here and there
  * @param inbox the other chain's, as the configuration says: certificates are bound to it
  * @param delivery brings what comes from there to the local chain
- * @param isBetweenLedgers whether both chains are crash-fault ledgers
  */
 record ChainLink(
-    Topology topology,
-    SigningDomain inbox,
-    BridgeReplica replica,
-    ThreadWorkers delivery,
-    LinkHealth health,
-    PruningHealth pruning,
-    boolean isBetweenLedgers)
+    Topology topology, SigningDomain inbox, BridgeReplica replica, ThreadWorkers delivery)
     implements AutoCloseable {
   RsmId other() {
     return validators().rsm();

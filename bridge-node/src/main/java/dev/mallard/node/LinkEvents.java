@@ -11,14 +11,13 @@ import dev.mallard.replica.DestinationStream;
 import dev.mallard.replica.SourceStream;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.StreamId;
-import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageStage;
-import dev.mallard.store.journal.FinalizedState;
 import dev.mallard.store.kv.StoreException;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +32,9 @@ final class LinkEvents implements LinkListener {
   private final StreamId incoming;
   private final MessageIndex index;
   private final ChainStatus chainStatus;
-  private final FinalizedState stored;
+  private final Consumer<BelievedTable> onTrusted;
+  private final NodeClock clock;
+  private final LinkMonitor monitor;
   private final PruningHealth pruning;
   private final SourceStream source;
   private final DestinationStream destination;
@@ -47,24 +48,27 @@ final class LinkEvents implements LinkListener {
    * @throws StoreException if it cannot be read
    */
   LinkEvents(
-      SourceStream source,
-      DestinationStream destination,
-      BridgeStore store,
+      LinkMonitor monitor,
+      MessageIndex index,
+      Consumer<BelievedTable> onTrusted,
       ChainStatus chainStatus,
-      PruningHealth pruning)
+      NodeClock clock)
       throws StoreException {
+    this.monitor = monitor;
+    this.source = monitor.replica().source();
+    this.destination = monitor.replica().destination();
     this.outgoing = source.stream();
     this.incoming = destination.stream();
-    this.source = source;
-    this.destination = destination;
-    this.index = store.messages();
-    this.stored = store.finalizedState();
-    this.pruning = pruning;
+    this.index = index;
+    this.onTrusted = onTrusted;
+    this.clock = clock;
+    this.pruning = monitor.pruning();
+
     this.chainStatus = chainStatus;
     List<StreamId> both = List.of(outgoing, incoming);
     this.delays = new DelayedTransfers(index, both, /* isFinal= */ false);
     this.finalDelays = new DelayedTransfers(index, both, /* isFinal= */ true);
-    this.kept = new RetryableMessages(index, incoming, System.currentTimeMillis());
+    this.kept = new RetryableMessages(index, incoming, clock.wallMillis());
   }
 
   @Override
@@ -75,12 +79,34 @@ final class LinkEvents implements LinkListener {
   @Override
   public void onOutbox(OutboxRead.Progress progress) {
     chainStatus.onProgress(outgoing);
+    monitor.onRead(progress.blocks());
     source.onOutbox(progress);
   }
 
   @Override
+  public void onOutboxConsistent() {
+    chainStatus.onProgress(outgoing);
+  }
+
+  @Override
+  public void onSent(long count) {
+    monitor.onSent(count);
+  }
+
+  @Override
+  public void onFinalityRestored() {
+    source.onFinalityRestored();
+  }
+
+  @Override
+  public void onUnconfirmedInbox(InboxState latest) {
+    pruning.onFinalizedState();
+    destination.onLatestInbox(latest);
+  }
+
+  @Override
   public void onSuspect(String reason) {
-    chainStatus.onSuspect(outgoing, reason);
+    chainStatus.onSuspect(outgoing, reason, clock.nowMillis());
     LOG.debug("stream {}: the Outbox is read again: {}", outgoing, reason); // health warns
   }
 
@@ -97,13 +123,13 @@ final class LinkEvents implements LinkListener {
 
   @Override
   public void onInbox(InboxState latest, InboxState finalized) {
-    pruning.onFinalizedState("");
+    pruning.onFinalizedState();
     destination.onInbox(latest, finalized);
   }
 
   @Override
   public void onLatestInbox(InboxState latest, String reason) {
-    pruning.onFinalizedState(reason);
+    pruning.onMissingState(reason, clock.nowMillis());
     destination.onLatestInbox(latest);
   }
 
@@ -113,27 +139,18 @@ final class LinkEvents implements LinkListener {
         .untilMillis()
         .ifPresent(end -> chainStatus.onBelieved(incoming.source(), Instant.ofEpochMilli(end)));
     destination.onInboxEpoch(believed);
-    try {
-      stored.saveTrusted(believed);
-    } catch (StoreException e) {
-      LOG.error(
-          "stream {}: the trusted validator set is not stored. Check the disk: {}",
-          incoming,
-          e.getMessage());
-    }
+    onTrusted.accept(believed);
   }
 
   /** Whoever releases tokens that wait, or runs a message again, does so in any block. */
   @Override
   public boolean isAwaitingEvents() {
-    return delays.isAnyOpen()
-        || finalDelays.isAnyOpen()
-        || kept.isAnyOpen(System.currentTimeMillis());
+    return delays.isAnyOpen() || finalDelays.isAnyOpen() || kept.isAnyOpen(clock.wallMillis());
   }
 
   @Override
   public void onInboxEvents(List<InboxEvent> events) {
-    long wall = System.currentTimeMillis();
+    long wall = clock.wallMillis();
     for (InboxEvent event : events) {
       switch (event) {
         case InboxEvent.Delivered done -> {
@@ -152,7 +169,7 @@ final class LinkEvents implements LinkListener {
         }
         case InboxEvent.Retried again -> onRetried(again, /* isFinal= */ false);
         case InboxEvent.ReceiptReceived receipt -> {
-          chainStatus.onReported(outgoing, receipt.firstIndex() + receipt.outcomes().size() - 1);
+          chainStatus.onReceipt(outgoing, receipt.firstIndex() + receipt.outcomes().size() - 1);
           index.onOutcomes(
               outgoing,
               receipt.firstIndex(),

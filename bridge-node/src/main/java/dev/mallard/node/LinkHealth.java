@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongPredicate;
 
 /**
  * The health checks of the streams with one other chain. A stream is healthy as long as none of its
@@ -89,19 +90,24 @@ final class LinkHealth {
    *
    * @param isCurrent whether this node has read its chain up to the head: one that is behind sees
    *     the same
+   * @param hasReadPast whether the chain was read beyond the moment so many milliseconds ago
    */
-  Optional<Health> forgedOutgoing(SourceStatus stream, boolean isCurrent, long nowMillis) {
+  Optional<Health> forgedOutgoing(
+      SourceStatus stream, boolean isCurrent, LongPredicate hasReadPast, long nowMillis) {
     long known = isCurrent ? stream.built() : Long.MAX_VALUE;
-    if (!unsent.isTooLong(unsent.waited(stream.quacked(), known, nowMillis))) {
+    long waited = unsent.waited(stream.quacked(), known, nowMillis);
+    if (!unsent.isTooLong(waited) || !hasReadPast.test(waited)) {
       return Optional.empty();
     }
+
     return Optional.of(
         Health.failing(
             "forgery " + stream.stream(),
             "the other chain's Inbox has accepted entries that this chain did not send: its nodes acknowledge bundle "
                 + stream.quacked()
                 + ", and the last one sent is "
-                + stream.built(),
+                + stream.built()
+                + " (unless this node's RPC has stalled)",
             FORGERY_REMEDY));
   }
 
@@ -149,9 +155,12 @@ final class LinkHealth {
   private static Health stream(String stream, String halted) {
     return halted.isEmpty()
         ? Health.passing("stream " + stream, "runs")
-        : Health.failing(
-            "stream " + stream,
-            "halted: " + halted,
-            "see the log for the cause and fix it, then restart; keep the data folder");
+        : Health.failing("stream " + stream, "halted: " + halted, haltRemedy(halted));
+  }
+
+  static String haltRemedy(String halted) {
+    return halted.startsWith(SourceStatus.REORG)
+        ? "compare that block with other validators' chain nodes. If the RPC is wrong, correct it, and the stream resumes; keep the data folder"
+        : "see the log for the cause and fix it, then restart; keep the data folder";
   }
 }

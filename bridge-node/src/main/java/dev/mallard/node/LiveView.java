@@ -2,6 +2,7 @@ package dev.mallard.node;
 
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.net.PeerStatus;
 import dev.mallard.stake.BridgeAddress;
@@ -14,6 +15,7 @@ import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.NodeView;
+import dev.mallard.status.Overdue;
 import dev.mallard.store.BridgeStore;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageOutcome;
@@ -173,15 +175,18 @@ final class LiveView implements NodeView {
   @Override
   public List<StreamWait> waits() {
     RunningNode node = running;
-    List<StreamWait> waits = new ArrayList<>();
-    if (node != null) {
-      long now = System.nanoTime() / 1_000_000L;
-      for (ChainLink link : node.links()) {
-        waits.add(link.health().wait(link.replica().source().status(), now));
-        waits.add(link.health().wait(link.replica().destination().status(), now));
-      }
-    }
-    return waits;
+    return node == null ? List.of() : node.monitor().waits();
+  }
+
+  @Override
+  public List<Overdue> overdue() {
+    RunningNode node = running;
+    return node == null ? List.of() : node.monitor().overdue();
+  }
+
+  @Override
+  public List<EndpointStatus> endpoints() {
+    return chain.endpoints();
   }
 
   @Override

@@ -104,9 +104,9 @@ public final class MallardNode implements AutoCloseable {
     this.loader = new ValidatorSetLoader(config, chain, key.address(), store);
     this.chainStatus =
         new ChainStatus(
-            config.chain().headAgeSecondsMax(),
-            config.delivery().waitSecondsMax(),
+            RunningNode.settings(config, key),
             chain::hasEmptyBlocks,
+            chain::endpoints,
             config.chain().place().isLedger()
                 ? new RestoreDiagnosis(Optional.of(config.chain().id()))
                 : RestoreDiagnosis.NONE);
@@ -124,7 +124,7 @@ public final class MallardNode implements AutoCloseable {
             key.address(),
             chain,
             chainStatus,
-            new NodeHealth(chainStatus, provided, chain::sendingProblem),
+            new NodeHealth(chainStatus, provided),
             governance,
             store,
             Release.version(),

@@ -12,22 +12,33 @@ final class PruningHealth {
 
   private final StreamId outgoing;
   private final Optional<CheckpointSync> checkpoints;
-  private volatile String missingState = "";
+  private final LastingFault missingState = new LastingFault();
 
   PruningHealth(StreamId outgoing, Optional<CheckpointSync> checkpoints) {
     this.outgoing = outgoing;
     this.checkpoints = checkpoints;
   }
 
-  /** Why the finalized Inbox cannot be read; empty once it can. */
-  void onFinalizedState(String problem) {
-    missingState = problem;
+  /** The finalized Inbox was read. */
+  void onFinalizedState() {
+    missingState.onSuccess();
   }
 
-  /** Empty while nothing is missing. */
-  Optional<Health> row() {
-    String state = missingState;
+  /** The finalized Inbox could not be read. */
+  void onMissingState(String problem, long nowMillis) {
+    missingState.onFailure(problem, nowMillis);
+  }
+
+  /** Whether the last attempts to read state and logs succeeded. */
+  boolean isReading() {
+    return missingState.last().isEmpty() && checkpoints.flatMap(CheckpointSync::problem).isEmpty();
+  }
+
+  /** Empty while nothing has been missing for long. */
+  Optional<Health> row(long nowMillis) {
+    String state = missingState.lasting(nowMillis).orElse("");
     if (!state.isEmpty()) {
+
       return Optional.of(
           bad(
               "the finalized block's state is unreadable, so this node delivers but signs no new bundle: "
@@ -35,6 +46,7 @@ final class PruningHealth {
               STATE_REMEDY));
     }
     return checkpoints
+        .filter(sync -> sync.stalledMillis() >= LastingFault.MILLIS_MIN)
         .flatMap(CheckpointSync::problem)
         .map(problem ->
             bad(

@@ -8,20 +8,14 @@ import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SigningDomain;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
-import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.deliver.DeliveryLimits;
-import dev.mallard.follow.ChainFollower;
-import dev.mallard.follow.ChainListener;
-import dev.mallard.follow.LinkFollower;
-import dev.mallard.follow.OutboxRecovery;
 import dev.mallard.follow.UnfinalFollower;
 import dev.mallard.net.PeerNetwork;
 import dev.mallard.net.PeerNetworkOptions;
 import dev.mallard.net.PeerTransport;
 import dev.mallard.replica.BridgeReplica;
-import dev.mallard.replica.CheckpointSync;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.replica.ReplicaPorts;
 import dev.mallard.replica.ReplicaValues;
@@ -46,13 +40,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The parts of a node that need to know who validates on its own chain, wired together: peers, the
  * follower of the chain, and the streams with each other chain that was {@link #connect}ed. The
  * constructor wires, {@link #start} sets going, {@link #close} stops in the opposite order.
  */
-final class RunningNode implements ChainListener, AutoCloseable {
+final class RunningNode implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
+
   private static final int ENTRIES_OF_A_DELIVERY_MAX = 128;
   private static final int OFFERED_MAX = 16_384;
   private static final int WORK_MAX = 8_192;
@@ -86,8 +84,7 @@ final class RunningNode implements ChainListener, AutoCloseable {
   private final PeerNetwork network;
   private final PeerTransport transport;
   private final PeerRouter router;
-  private final AccountWatch accounts;
-  private final ChainFollower follower;
+  private final ChainMonitor monitor;
   private final FollowerThread followerThread;
   private final List<ChainLink> links = new CopyOnWriteArrayList<>();
   private final List<LedgerLinkWatch> ledgerWatches = new CopyOnWriteArrayList<>();
@@ -138,11 +135,26 @@ final class RunningNode implements ChainListener, AutoCloseable {
     this.transport = environment.transport(network);
     router.bind(network);
     network.suggest(local);
-    this.accounts = new AccountWatch(chain, key.address(), chainStatus);
+
     store.messages().tellReadsTo(this::onRead);
     this.unfinal = new UnfinalFollower(chain, store.messages());
-    this.follower = new ChainFollower(chain, config.chain().pollMillis(), this);
-    this.followerThread = new FollowerThread(chain, follower, this);
+    this.monitor =
+        new ChainMonitor(
+            chain,
+            chainStatus,
+            settings(config, key),
+            store.messages(),
+            NodeClock.SYSTEM,
+            this::showUnfinal);
+    this.followerThread = new FollowerThread(chain, monitor.follower(), monitor);
+  }
+
+  static ChainMonitor.Settings settings(NodeConfig config, BridgeSigner key) {
+    return new ChainMonitor.Settings(
+        key.address(),
+        config.chain().pollMillis(),
+        config.chain().headAgeSecondsMax(),
+        config.delivery().waitSecondsMax());
   }
 
   private static Optional<Endpoint> endpoint(Registry local, BridgeAddress key) {
@@ -159,26 +171,19 @@ final class RunningNode implements ChainListener, AutoCloseable {
     }
   }
 
-  // --- on the follower's thread ---
-
-  @Override
-  public void onHeads(ChainHeads heads) {
-    chainStatus.onHeads(heads, System.currentTimeMillis());
+  private void showUnfinal(ChainHeads heads) {
     boolean _ = display.offer(() -> unfinal.read(heads));
   }
 
-  @Override
-  public void onAnswered() {
-    chainStatus.onAnswered();
-    ChainHeads heads = chainStatus.heads().orElseThrow();
-    accounts.onLook(heads.latest().ref().number(), System.nanoTime() / 1_000_000L);
-    links.forEach(link -> link.replica().facts().onLook());
-    ledgerWatches.forEach(watch -> watch.onLook(heads.finalized().ref()));
-  }
-
-  @Override
-  public void onUnavailable(String reason) {
-    chainStatus.onUnavailable(reason);
+  private void saveTrusted(BelievedTable trusted) {
+    try {
+      store.finalizedState().saveTrusted(trusted);
+    } catch (StoreException e) {
+      LOG.error(
+          "chain {}: its trusted validator set is not stored. Check the disk: {}",
+          trusted.start().table().rsm(),
+          e.getMessage());
+    }
   }
 
   // --- from start to end ---
@@ -242,63 +247,64 @@ final class RunningNode implements ChainListener, AutoCloseable {
             followerThread::wake,
             memory);
     BridgeReplica replica;
-    Optional<CheckpointSync> checkpoints;
-    PruningHealth pruning;
-    LinkEvents events;
     try {
       replica = new BridgeReplica(values, ports);
       if (wereAcksWithdrawn) {
         replica.source().onAcksWithdrawn();
       }
-      checkpoints =
-          config.chain().place().hasCheckpoints()
-              ? Optional.of(new CheckpointSync(replica, chain, registry))
-              : Optional.empty();
-      pruning = new PruningHealth(values.outgoing(), checkpoints);
-      events = new LinkEvents(replica.source(), replica.destination(), store, chainStatus, pruning);
+      values.topology().remotes().settle(present);
+      values.topology().remotes().onTime(System.currentTimeMillis());
+      boolean isBetweenLedgers = isBetweenLedgers(remote, present);
+      Optional<ValidatorList> checkpoints =
+          Optional.of(registry).filter(_ -> config.chain().place().hasCheckpoints());
+      monitor.add(
+          new ChainMonitor.Link(
+              replica, checkpoints, rewoundAt, isBetweenLedgers, this::saveTrusted));
+      watchLedger(remote, replica, isBetweenLedgers);
     } catch (StoreException | RuntimeException e) {
       delivery.close();
       throw e;
     }
-    values.topology().remotes().settle(present);
-    values.topology().remotes().onTime(System.currentTimeMillis());
-    boolean isBetweenLedgers = watchLedger(remote, replica, present);
     links.add(
         new ChainLink(
             values.topology(),
             config.net().protection().named(new SigningDomain(remote.id(), remote.inbox())),
             replica,
-            delivery,
-            new LinkHealth(chainStatus, config.delivery().waitSecondsMax()),
-            pruning,
-            isBetweenLedgers));
+            delivery));
     router.add(replica);
-    replica.start();
-    accounts.add(replica.source());
-    Optional<OutboxCursor> cursor = replica.recovered().cursor();
-    long eventsFrom = eventsFrom(cursor, rewoundAt);
-    OutboxRecovery recovery = checkpoints.isPresent() ? checkpoints.get() : OutboxRecovery.NONE;
-    follower.add(new LinkFollower(chain, values.outgoing(), cursor, eventsFrom, events, recovery));
+
     followerThread.wake();
     if (!remote.contacts().isEmpty()) {
       network.seek(remote.id(), remote.contacts());
     }
   }
 
-  /** Beside a ledger, watches a link; returns whether the other chain is a ledger too. */
-  private boolean watchLedger(
-      NodeConfig.Remote remote, BridgeReplica replica, BelievedTable present) {
+  private boolean isBetweenLedgers(NodeConfig.Remote remote, BelievedTable present) {
+    return config.chain().place().isLedger()
+        && !hasContracts(remote)
+        && present.start().table().faultModel().r().isZero();
+  }
+
+  private static boolean hasContracts(NodeConfig.Remote remote) {
+    return !remote.inbox().equals(remote.id().asAddress());
+  }
+
+  /** Beside a ledger, watches a link for signs of a restore. */
+  private void watchLedger(
+      NodeConfig.Remote remote, BridgeReplica replica, boolean isBetweenLedgers) {
     if (!config.chain().place().isLedger()) {
-      return false;
+      return;
     }
-    boolean hasContracts = !remote.inbox().equals(remote.id().asAddress());
+
     // A source with contracts may ask for the last bundle as a checkpoint ([CATCH-2]).
     store
         .eraser()
-        .ifPresent(eraser -> eraser.retain(replica.destination().stream(), hasContracts ? 1 : 0));
-    boolean isLedger = !hasContracts && present.start().table().faultModel().r().isZero();
-    ledgerWatches.add(new LedgerLinkWatch(chain, replica, store, chainStatus.restores(), isLedger));
-    return isLedger;
+        .ifPresent(
+            eraser -> eraser.retain(replica.destination().stream(), hasContracts(remote) ? 1 : 0));
+    LedgerLinkWatch watch =
+        new LedgerLinkWatch(chain, replica, store, chainStatus.restores(), isBetweenLedgers);
+    ledgerWatches.add(watch);
+    monitor.onEachPoll(watch::onLook);
   }
 
   /** Idle, there are heartbeats to send and nothing else. */
@@ -307,12 +313,8 @@ final class RunningNode implements ChainListener, AutoCloseable {
     return new LoopLimits(OFFERED_MAX, c3b.tickMillis(), Math.max(c3b.tickMillis(), idle));
   }
 
-  /**
-   * Blocks from the durable cursor on may hold events that this node did not see while it was
-   * offline; a new node needs none of the past, and no node those before a rewind.
-   */
-  private static long eventsFrom(Optional<OutboxCursor> cursor, long rewoundAt) {
-    return cursor.map(read -> Math.max(read.block().number(), rewoundAt)).orElse(0L);
+  ChainMonitor monitor() {
+    return monitor;
   }
 
   /** Who signs for this node. */

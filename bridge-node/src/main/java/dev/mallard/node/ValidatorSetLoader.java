@@ -38,6 +38,8 @@ final class ValidatorSetLoader {
   private final ChainConnector chain;
   private final BridgeAddress key;
   private final ValidatorList registry;
+  private final BridgeStore store;
+  private final List<StreamId> outgoing;
   private final StartupState state;
   private final Rewinds rewinds;
   private final ValidatorDuties duties;
@@ -51,19 +53,21 @@ final class ValidatorSetLoader {
     this.config = config;
     this.chain = chain;
     this.key = key;
+    Optional<ValidatorList> shared = chain.validators();
     // A second light client would be asked so seldom that its trust ran out.
-    this.registry = chain instanceof ValidatorList own ? own : Connectors.localValidators(config);
+    this.registry =
+        chain instanceof ValidatorList own
+            ? own
+            : shared.isPresent() ? shared.get() : Connectors.localValidators(config);
     this.state = new StartupState(chain, registry, store);
     this.rewinds = new Rewinds(chain, store);
     this.duties = chain.duties();
-    this.reports =
-        new MisbehaviourReporter(
-            chain,
-            config.remotes().stream()
-                .map(remote -> new StreamId(config.chain().id(), remote.id()))
-                .toList(),
-            store,
-            InstantSource.system());
+    this.store = store;
+    this.outgoing =
+        config.remotes().stream()
+            .map(remote -> new StreamId(config.chain().id(), remote.id()))
+            .toList();
+    this.reports = new MisbehaviourReporter(chain, outgoing, store, InstantSource.system());
   }
 
   /**
@@ -71,6 +75,7 @@ final class ValidatorSetLoader {
    * be, or was.
    */
   Registry local() throws IOException {
+    ChainMonitor.expectStored(chain, store, outgoing);
     Registry local = state.local();
     if (local.table().indexOf(key).isEmpty() && !registry.isBonded(key)) {
       throw new IOException(

@@ -37,6 +37,9 @@ final class WaitClock {
     while (!marks.isEmpty() && marks.getFirst().last() <= done) {
       marks.removeFirst();
     }
+    while (!marks.isEmpty() && marks.getLast().last() > known) { // a reorg took messages back
+      marks.removeLast();
+    }
     if (known > done && isMarkDue(known, nowMillis)) {
       marks.addLast(new Mark(known, nowMillis));
     }

@@ -10,6 +10,7 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.EvmConnector;
 import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.chain.spi.NodeContext;
@@ -31,6 +32,7 @@ import java.util.Optional;
  * @param deploymentBlock where reading the Outbox starts
  * @param proofs how final blocks are proven; empty if the chain's own node is trusted
  * @param profile overrides; always names the finality rule
+ * @param rpcQuorum how many of the RPC URLs must confirm what the node attests
  */
 public record EvmChain(
     List<URI> rpcUrls,
@@ -41,7 +43,8 @@ public record EvmChain(
     Optional<BridgeAddress> bridge,
     long deploymentBlock,
     Optional<LightClientOptions> proofs,
-    ChainProfile profile)
+    ChainProfile profile,
+    int rpcQuorum)
     implements ConfiguredChain {
   public EvmChain {
     rpcUrls = List.copyOf(rpcUrls);
@@ -90,11 +93,17 @@ public record EvmChain(
             .<FinalityProof>map(light -> new LightClient(light, trusted, clock))
             .orElse(FinalityProof.NODE_IS_TRUSTED);
     return new EvmConnector(
-        options, profile, finality, new KeccakAccumulator(), new NodeAccount(node), clock);
+        options,
+        profile,
+        finality,
+        new KeccakAccumulator(),
+        new NodeAccount(node),
+        rpcQuorum,
+        RpcEnvironment.system(options.limits()));
   }
 
   @Override
   public ValidatorList validators(NodeContext node) {
-    return new RegistryReader(node.chain(), registry, rpcUrls, profile);
+    return new RegistryReader(node.chain(), registry, rpcUrls, profile, rpcQuorum);
   }
 }

@@ -2,6 +2,7 @@ package dev.mallard.provider;
 
 import dev.mallard.chain.cometbft.LightClientOptions;
 import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.chain.spi.ChainSettings;
 import dev.mallard.chain.spi.ConfiguredChain;
@@ -11,12 +12,15 @@ import dev.mallard.stake.BridgeAddress;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** The family {@code evm}: chains with the bridge's contracts. */
 public final class EvmProvider implements ConnectorProvider {
+  private static final String RPC_QUORUM = "rpc-quorum";
+
   @Override
   public String family() {
     return "evm";
@@ -25,7 +29,7 @@ public final class EvmProvider implements ConnectorProvider {
   @Override
   public Set<String> keys() {
     Set<String> keys = new HashSet<>(secretKeys());
-    keys.addAll(List.of("outbox", "inbox", "registry", "bridge", "deployment-block"));
+    keys.addAll(List.of("outbox", "inbox", "registry", "bridge", "deployment-block", RPC_QUORUM));
     keys.addAll(List.of(ProofsReader.TRUSTED_BLOCK, ProofsReader.TRUSTING_DAYS));
     Stream.of(ProfileKey.values()).forEach(key -> keys.add(key.toString()));
     return keys;
@@ -51,6 +55,7 @@ public final class EvmProvider implements ConnectorProvider {
     noteRepeat(fields, "bridge", bridge, "outbox", outbox);
     noteRepeat(fields, "bridge", bridge, "inbox", inbox);
     Optional<Long> deploymentBlock = fields.number("deployment-block", 0, Long.MAX_VALUE);
+    int quorum = rpcQuorum(fields, rpcUrls);
     Optional<LightClientOptions> proofs = new ProofsReader(fields).read();
     ChainProfile profile =
         ChainProfile.read(
@@ -67,7 +72,34 @@ public final class EvmProvider implements ConnectorProvider {
                 bridge,
                 deploymentBlock.orElseThrow(),
                 proofs,
-                profile));
+                profile,
+                quorum));
+  }
+
+  /** A URL that is listed twice would confirm itself. */
+  private static int rpcQuorum(ChainSettings fields, Optional<List<URI>> rpcUrls) {
+    int quorum = fields.integer(RPC_QUORUM, 1, EvmOptions.RPC_URLS_MAX, 1);
+    List<URI> urls = rpcUrls.orElse(List.of());
+    if (quorum > 1 && rpcUrls.isPresent()) {
+      if (urls.stream().map(EvmProvider::target).distinct().count() < urls.size()) {
+        fields.note(
+            RPC_QUORUM,
+            "chain.rpc-urls names one endpoint twice, so it would confirm itself: remove the repetition");
+      } else if (quorum > urls.size()) {
+        fields.note(
+            RPC_QUORUM,
+            "write at most " + urls.size() + ", the number of chain.rpc-urls, or add URLs");
+      }
+    }
+    return quorum;
+  }
+
+  /** A URL without its credentials and a trailing slash. */
+  private static String target(URI url) {
+    String path = String.valueOf(url.getRawPath()).replaceAll("/+$", "");
+    int usualPort = "https".equals(url.getScheme()) ? 443 : 80;
+    int port = url.getPort() < 0 ? usualPort : url.getPort();
+    return url.getHost().toLowerCase(Locale.ROOT) + ":" + port + path + "?" + url.getRawQuery();
   }
 
   /** A node never detects finality. {@link ProofsReader} checks that key's other values. */

@@ -30,6 +30,7 @@ public final class CheckpointSync implements OutboxRecovery {
   private final CheckpointTrust trust;
   private @Nullable CheckpointReplay replay;
   private long failures;
+  private volatile long failingSinceMillis;
   private long attemptMillis;
   private long readDueMillis = Long.MIN_VALUE;
   private long requestDueMillis = Long.MIN_VALUE;
@@ -48,6 +49,11 @@ public final class CheckpointSync implements OutboxRecovery {
   /** Why the node attests no new bundle of this stream. Any thread. */
   public Optional<String> problem() {
     return Optional.of(problem).filter(text -> !text.isEmpty());
+  }
+
+  /** How long reading has failed, while there is a {@link #problem}. Any thread. */
+  public long stalledMillis() {
+    return loop.nowMillis() - failingSinceMillis;
   }
 
   @Override
@@ -70,7 +76,7 @@ public final class CheckpointSync implements OutboxRecovery {
 
   @Override
   public Optional<OutboxCursor> onFailure(long count, BlockHead finalized, String reason) {
-    failures++;
+    failingSinceMillis = failures++ == 0 ? loop.nowMillis() : failingSinceMillis;
     if (!isStalled()) {
       return Optional.empty();
     }

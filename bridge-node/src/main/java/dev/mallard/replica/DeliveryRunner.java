@@ -41,6 +41,9 @@ final class DeliveryRunner {
   /** A transaction is looked at with every block, and at least this often. */
   private static final long WATCH_MILLIS_MAX = 5_000;
 
+  /** How often a node that could not submit finds out whether it can again. */
+  private static final long RECHECK_MILLIS = 10_000;
+
   /** Bundles of a transaction, where the chain has shown no other limit. */
   private static final int BUNDLES_MAX = 64;
 
@@ -80,6 +83,7 @@ final class DeliveryRunner {
   private int unsent;
 
   private String unsentReason = "";
+  private long recheckAtMillis = Long.MIN_VALUE;
 
   /** A transaction under way, and the last bundle that it carries. */
   private record Flight(Submission.Sent sent, long to) {}
@@ -160,6 +164,29 @@ final class DeliveryRunner {
     }
     if (nowMillis - checkedAtMillis >= WATCH_MILLIS_MAX) {
       checkFirst();
+    }
+    if (!unable().isEmpty() && nowMillis >= recheckAtMillis) {
+      recheck();
+    }
+  }
+
+  /** This replica's next turn may be far off, and its health must not wait for that. */
+  private void recheck() {
+    int failures = unsent;
+    Consumer<Boolean> onResult =
+        hasRecovered -> {
+          recheckAtMillis = loop.nowMillis() + RECHECK_MILLIS;
+          unsent = hasRecovered && unsent == failures ? 0 : unsent;
+        };
+    recheckAtMillis = isTaken(this::hasRecovered, onResult) ? Long.MAX_VALUE : recheckAtMillis;
+  }
+
+  /** On a worker. */
+  private boolean hasRecovered() {
+    try {
+      return submitter.hasRecovered();
+    } catch (ChainUnavailableException e) {
+      return false;
     }
   }
 
@@ -398,6 +425,7 @@ final class DeliveryRunner {
 
   private void onBug() {
     isChecking = false;
+    recheckAtMillis = loop.nowMillis() + RECHECK_MILLIS;
     plan.onNotSent();
     fail("an internal error, see the log");
   }

@@ -75,6 +75,8 @@ public final class RemoteStatusQuery {
   /** Questions in this second: our own under our own name. */
   private final Map<ReplicaId, Integer> counts = new HashMap<>();
 
+  private volatile long executedTo;
+
   private long secondEndsAtMillis = Long.MIN_VALUE;
 
   /**
@@ -107,8 +109,20 @@ public final class RemoteStatusQuery {
   /** A client reads a message of these two chains; asks if there can be more to know. */
   public void onRead(MessageRecord message) {
     if (isMoreToKnow(message)) {
-      ask(onWanted(new MessageId(message.stream(), message.index())));
+      ask(new MessageId(message.stream(), message.index()));
     }
+  }
+
+  /** Asks the other chain's nodes about a message, unless that was done a moment ago. */
+  public void ask(MessageId message) {
+    ask(onWanted(message));
+  }
+
+  /**
+   * The newest outgoing entry that the other chain's nodes have reported as executed; 0 for none.
+   */
+  public long executedTo() {
+    return executedTo;
   }
 
   private boolean isMoreToKnow(MessageRecord message) {
@@ -184,6 +198,9 @@ public final class RemoteStatusQuery {
         asked.answers.clear();
         open.remove(message);
         answered.put(message, asked);
+        if (stages.equals(AT_DESTINATION)) {
+          executedTo = Math.max(executedTo, told.index());
+        }
         for (int i = 0; i < told.facts().size(); i++) {
           index.onFact(told.stream(), told.index(), stages.get(i), told.facts().get(i));
         }

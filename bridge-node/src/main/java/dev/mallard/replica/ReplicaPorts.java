@@ -31,4 +31,22 @@ public record ReplicaPorts(
     BridgeSigner key,
     SignerRecovery scheme,
     Runnable wakeReader,
-    StreamMemory memory) {}
+    StreamMemory memory) {
+
+  /** The same with another transport. */
+  ReplicaPorts withPeers(PeerTransport other) {
+    return new ReplicaPorts(
+        loops,
+        workers,
+        signing,
+        deliveryWorkers,
+        other,
+        journal,
+        index,
+        submitter,
+        key,
+        scheme,
+        wakeReader,
+        memory);
+  }
+}

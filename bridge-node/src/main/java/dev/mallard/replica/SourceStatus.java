@@ -14,7 +14,7 @@ import dev.mallard.stake.StreamId;
  * @param intakeOpen false while the window is full and reading pauses ([SEND-2])
  * @param crossings bundles this node sent across as scheduled
  * @param resends bundles it sent in resend rounds ([LOSS-2])
- * @param halted why the stream stopped for good; empty when it runs
+ * @param halted why the stream has stopped; empty when it runs
  */
 public record SourceStatus(
     StreamId stream,
@@ -28,4 +28,8 @@ public record SourceStatus(
     long crossings,
     long resends,
     String waitsOn,
-    String halted) {}
+    String halted) {
+
+  /** Begins {@code halted} during a suspected reorg, the only halt that can end by itself. */
+  public static final String REORG = "finalized block ";
+}

@@ -14,7 +14,6 @@ import dev.mallard.certify.SignerCheck;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
-import dev.mallard.net.PeerTransport;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.ReplicaId;
@@ -50,7 +49,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private final QuackExchange quacks;
   private final RouteWatch routes;
   private final ReplicaPorts ports;
-  private final PeerTransport peers;
+  private final GatedTransport peers;
   private final StreamJournal disk;
   private final EpochTransitions epochs;
   private final Topology topology;
@@ -70,6 +69,10 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
   private long crossings;
   private long resends;
   private volatile String halted = "";
+
+  /** Why nothing leaves this node while a reorg is suspected; empty otherwise. */
+  private volatile String suspended = "";
+
   private volatile SourceStatus status;
   private long statusDueAt = Long.MIN_VALUE;
 
@@ -78,11 +81,14 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
 
   /** Builds its parts, at the durable quack frontier of {@code recovered}. */
   SourceStream(
-      ReplicaValues values, ReplicaPorts ports, StateMachines machines, RecoveredSource recovered) {
+      ReplicaValues values,
+      ReplicaPorts shared,
+      StateMachines machines,
+      RecoveredSource recovered) {
     this.stream = values.outgoing();
     this.topology = values.topology();
-    this.ports = ports;
-    this.peers = ports.peers();
+    this.peers = new GatedTransport(shared.peers());
+    this.ports = shared.withPeers(peers);
     this.loop = ports.loops().create("out-" + stream);
     this.core = machines.sender(values, recovered.quacked());
     Epoch epoch = topology.locals().at(recovered.lastSequence() + 1).epoch();
@@ -230,12 +236,16 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
     loop.post(() -> certification.onPeerConnected(replica));
   }
 
-  /** The chain took back a finalized block: the stream halts. */
+  /** The chain seems to have replaced a finalized block: the stream sends nothing ([OUT-2]). */
   public void onFinalityBroken(BlockRef expected, BlockRef found) {
-    loop.post(() ->
-        loop.halt(
-            new IllegalStateException(
-                "finalized block " + expected + " was replaced by " + found)));
+    peers.setOpen(false);
+    suspended = SourceStatus.REORG + expected + " was replaced by " + found;
+  }
+
+  /** The chain has this node's blocks again. */
+  public void onFinalityRestored() {
+    suspended = "";
+    peers.setOpen(true);
   }
 
   // --- on the loop ---
@@ -422,7 +432,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Driven {
         crossings,
         resends,
         waitsOn(),
-        halted);
+        halted.isEmpty() ? suspended : halted);
   }
 
   /** The oldest message that is not quacked, and who is missing. */

@@ -421,4 +421,35 @@ class DeliveryPlanTest {
     }
     assertTrue(again.next().isPresent());
   }
+
+  @Test
+  @Tag("DLV-2")
+  void rareEmptyBlocksDoNotPostponeATakeover() {
+    StakeTable table = Validators.ofDestination(Blocks.STREAM, 25, 25, 25, 25).table();
+    DeliveryTurns turns = new DeliveryTurns(StakeTables.only(table), 100, 64);
+    DeliveryPlan next = plan(table, table.indexOf(turns.submitter(1, 1)).orElseThrow());
+    next.onHeld(1);
+    for (int second = 0; second < 60; second++) {
+      next.onInbox(0, second / 45);
+      next.onTick(1_000L * second, true);
+      assertEquals(Optional.empty(), next.next());
+    }
+    next.onTick(60_000, true);
+    assertEquals(Optional.of(new DeliveryPlan.Range(1, 1)), next.next());
+  }
+
+  @Test
+  @Tag("DLV-2")
+  void theFirstSubmitterOfATurnTakesItBackAfterAStall() {
+    StakeTable table = Validators.ofDestination(Blocks.STREAM, 25, 25, 25, 25).table();
+    DeliveryTurns turns = new DeliveryTurns(StakeTables.only(table), 100, 64);
+    DeliveryPlan first = plan(table, table.indexOf(turns.submitter(1, 0)).orElseThrow());
+    first.onHeld(1);
+    first.onInbox(0, 0);
+    first.onTick(0, true);
+    first.onInbox(0, T);
+    assertEquals(Optional.of(turns.submitter(1, 1)), first.turn());
+    first.onTick(DeliveryLimits.STALL_MILLIS, true);
+    assertEquals(Optional.of(new DeliveryPlan.Range(1, 1)), first.next());
+  }
 }

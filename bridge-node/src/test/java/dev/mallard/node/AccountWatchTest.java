@@ -18,7 +18,7 @@ final class AccountWatchTest {
   @Test
   void aDepositInTheLastBlockOfAnIdleChainIsNoticed() {
     FakeChain chain = new FakeChain(new RsmId(1));
-    ChainStatus board = new ChainStatus(30, 600, () -> true, RestoreDiagnosis.NONE);
+    ChainStatus board = ChainStatusTest.status(600, true);
     AccountWatch watch = new AccountWatch(chain, BridgeAddress.ZERO, board);
     chain.funds = balance(0);
     watch.onLook(100, 0);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class LinkHealthTest {
   private static final long SECOND = 1_000;
 
-  private final ChainStatus board = new ChainStatus(30, 60, () -> true, RestoreDiagnosis.NONE);
+  private final ChainStatus board = ChainStatusTest.status(60, true);
   private final LinkHealth health = new LinkHealth(board, 60);
 
   private static SourceStatus source(long count, long built, long certified, long quacked) {
@@ -46,14 +46,19 @@ class LinkHealthTest {
   @Tag("EPOCH-9")
   void acksOfBundlesThatWereNeverSentShowAForgeryUnlessTheNodeIsBehind() {
     for (long second : new long[] {0, 100}) {
-      assertTrue(health.forgedOutgoing(source(3, 3, 9, 9), false, second * SECOND).isEmpty());
+      assertTrue(
+          health
+              .forgedOutgoing(source(3, 3, 9, 9), false, waited -> true, second * SECOND)
+              .isEmpty());
     }
-    assertTrue(health.forgedOutgoing(source(3, 3, 9, 9), true, 101 * SECOND).isEmpty());
+    assertTrue(
+        health.forgedOutgoing(source(3, 3, 9, 9), true, waited -> true, 101 * SECOND).isEmpty());
     requireBad(
-        health.forgedOutgoing(source(5, 5, 9, 9), true, 162 * SECOND).orElseThrow(),
+        health.forgedOutgoing(source(5, 5, 9, 9), true, waited -> true, 162 * SECOND).orElseThrow(),
         "acknowledge bundle 9, and the last one sent is 5",
         "keep its data folder");
-    assertTrue(health.forgedOutgoing(source(9, 9, 9, 9), true, 163 * SECOND).isEmpty());
+    assertTrue(
+        health.forgedOutgoing(source(9, 9, 9, 9), true, waited -> true, 163 * SECOND).isEmpty());
   }
 
   @Test

@@ -15,7 +15,6 @@ import dev.mallard.store.kv.StoreLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,11 +41,8 @@ class LiveViewTest {
             Blocks.STREAM.source(),
             KEY,
             new FakeChain(Blocks.STREAM.source()),
-            new ChainStatus(30, 600, () -> true, RestoreDiagnosis.NONE),
-            new NodeHealth(
-                new ChainStatus(30, 600, () -> true, RestoreDiagnosis.NONE),
-                new ServicesView(List.of()),
-                Optional::empty),
+            ChainStatusTest.status(600, true),
+            new NodeHealth(ChainStatusTest.status(600, true), new ServicesView(List.of())),
             new GovernanceWatch(List.of()),
             store,
             "test",

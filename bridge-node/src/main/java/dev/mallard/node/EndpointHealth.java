@@ -1,0 +1,56 @@
+package dev.mallard.node;
+
+import dev.mallard.chain.EndpointStatus;
+import dev.mallard.status.NodeStatus.Health;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Derives health texts from the states of a chain's RPC endpoints. */
+record EndpointHealth(List<EndpointStatus> endpoints) {
+
+  private static final String UNREACHABLE_REMEDY =
+      "start the chain node or correct its address, chain.rpc-urls or chain.ledger";
+
+  /** A warning while any endpoint has a fault. The others may well carry the traffic. */
+  Optional<Health> notice() {
+    return faulty().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Health("rpc", true, detail(), remedy(), true));
+  }
+
+  /** Whether the node has to read from an endpoint that is known to have a fault. */
+  boolean isReadingFromFaulty() {
+    return faulty().stream()
+        .anyMatch(it -> it.isInUse() && it.state() != EndpointStatus.State.REFUSING);
+  }
+
+  String detail() {
+    return faulty().stream()
+        .map(endpoint -> endpoint.url() + ": " + endpoint.detail())
+        .collect(Collectors.joining("; "));
+  }
+
+  /** What to do about the first endpoint with a fault. */
+  String remedy() {
+    EndpointStatus.State state =
+        faulty().stream()
+            .map(EndpointStatus::state)
+            .findFirst()
+            .orElse(EndpointStatus.State.FAILING);
+    String action =
+        switch (state) {
+          case UNCHECKED, HEALTHY, FAILING -> UNREACHABLE_REMEDY;
+          case REFUSING -> "see the chain node's log and the settings of its transaction pool";
+          case BEHIND -> "see whether the chain node is synced and has peers";
+          case INCONSISTENT -> "repair the chain node, or replace it in chain.rpc-urls";
+          case FORKED -> "see whether chain.rpc-urls names a node of another network with this id";
+          case WRONG_CHAIN -> "correct chain.rpc-urls, or the proxy behind that URL";
+        };
+    return action + "; the bridge node goes on by itself";
+  }
+
+  private List<EndpointStatus> faulty() {
+    return endpoints.stream().filter(endpoint -> !endpoint.state().isSound()).toList();
+  }
+}

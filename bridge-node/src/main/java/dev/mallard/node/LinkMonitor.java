@@ -1,0 +1,120 @@
+package dev.mallard.node;
+
+import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.SendingProblem;
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.DestinationStream;
+import dev.mallard.replica.SourceStatus;
+import dev.mallard.status.NodeStatus.Health;
+import dev.mallard.status.NodeView;
+import dev.mallard.status.Overdue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The health checks and warnings of the two streams with one other chain. Any thread. */
+final class LinkMonitor {
+
+  private final BridgeReplica replica;
+  private final ChainStatus chainStatus;
+  private final LinkHealth health;
+  private final PruningHealth pruning;
+  private final FreeMessages free;
+  private final OverdueWatch overdue;
+  private final boolean isBetweenLedgers;
+
+  /**
+   * Watches a link that has not started.
+   *
+   * @param isBetweenLedgers whether both chains are crash-fault ledgers, whose members do not forge
+   */
+  LinkMonitor(
+      BridgeReplica replica,
+      ChainStatus chainStatus,
+      PruningHealth pruning,
+      int waitSecondsMax,
+      boolean isBetweenLedgers) {
+    this.replica = replica;
+    this.chainStatus = chainStatus;
+    this.health = new LinkHealth(chainStatus, waitSecondsMax);
+    this.pruning = pruning;
+    this.free = new FreeMessages(replica.source().stream(), replica.facts());
+    this.overdue = new OverdueWatch(chainStatus, replica, free);
+    this.isBetweenLedgers = isBetweenLedgers;
+  }
+
+  BridgeReplica replica() {
+    return replica;
+  }
+
+  PruningHealth pruning() {
+    return pruning;
+  }
+
+  /** The follower has read these blocks of the Outbox. */
+  void onRead(List<BlockEntries> blocks) {
+    if (!isBetweenLedgers) {
+      chainStatus.heads().ifPresent(at -> free.onRead(blocks, at.finalized().timestampSeconds()));
+    }
+  }
+
+  /** The Outbox has so many entries in the newest block. */
+  void onSent(long count) {
+    overdue.onSent(count);
+  }
+
+  /** On the follower's thread, after each poll. */
+  void onPoll(long nowMillis) {
+    free.onPoll(nowMillis);
+    replica.facts().onLook();
+  }
+
+  List<Health> rows(NodeClock clock) {
+    long now = clock.nowMillis();
+    SourceStatus source = replica.source().status();
+    DestinationStream destination = replica.destination();
+    List<Health> rows = new ArrayList<>();
+    chainStatus.trustHealth(source.stream().destination(), clock).ifPresent(rows::add);
+    Optional<Health> history = pruning.row(now);
+    history.ifPresent(rows::add);
+    if (!isBetweenLedgers) { // LedgerLinkWatch reports these symptoms between ledgers
+      boolean isCurrent =
+          pruning.isReading()
+              && source.halted().isEmpty()
+              && chainStatus.isCurrent(source.readBlock(), now);
+      // An RPC that lags but keeps moving looks current, until its blocks are compared with the
+      // time.
+      long wall = clock.wallMillis();
+      health
+          .forgedOutgoing(
+              source, isCurrent, waited -> chainStatus.isFinalizedAfter(wall - waited), now)
+          .ifPresent(rows::add);
+      LinkHealth.forgedIncoming(destination.stream(), destination.inbox().divergence())
+          .ifPresent(rows::add);
+    }
+    rows.add(health.source(source, now));
+    rows.add(health.destination(destination.status(), now));
+    return rows;
+  }
+
+  List<Overdue> overdue(Optional<SendingProblem> sending, NodeClock clock) {
+    long now = clock.nowMillis();
+    Optional<ChainStatus.Fault> reading =
+        chainStatus
+            .obstacle(now)
+            .or(() ->
+                pruning
+                    .row(now)
+                    .map(row ->
+                        new ChainStatus.Fault(Overdue.Cause.RPC, row.detail(), row.remedy())));
+    Optional<Health> wrongClock =
+        chainStatus.clockHealth(replica.source().stream().destination(), clock);
+    return overdue.find(new OverdueWatch.Findings(reading, wrongClock, sending), now);
+  }
+
+  List<NodeView.StreamWait> waits(long nowMillis) {
+    return List.of(
+        health.wait(replica.source().status(), nowMillis),
+        health.wait(replica.destination().status(), nowMillis));
+  }
+}

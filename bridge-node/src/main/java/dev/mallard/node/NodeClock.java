@@ -1,0 +1,25 @@
+package dev.mallard.node;
+
+/** A node's two clocks. Ages and deadlines use the first, which an operator cannot set. */
+public interface NodeClock {
+
+  /** The clocks of this machine. */
+  NodeClock SYSTEM =
+      new NodeClock() {
+        @Override
+        public long nowMillis() {
+          return System.nanoTime() / 1_000_000L;
+        }
+
+        @Override
+        public long wallMillis() {
+          return System.currentTimeMillis();
+        }
+      };
+
+  /** Returns milliseconds of a clock that never steps. */
+  long nowMillis();
+
+  /** Returns milliseconds since 1970, for display and for comparing with a chain's time. */
+  long wallMillis();
+}

@@ -1,0 +1,52 @@
+package dev.mallard.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+final class OverdueClockTest {
+
+  private final OverdueClock clock = new OverdueClock();
+  private long sent;
+  private long now;
+
+  /** Lets one message wait, and returns what the clock says just before it is done. */
+  private OptionalLong waitFor(long seconds) {
+    sent++;
+    clock.overdue(sent, sent - 1, now);
+    now += 1_000 * seconds;
+    OptionalLong verdict = clock.overdue(sent, sent - 1, now);
+    assertEquals(OptionalLong.empty(), clock.overdue(sent, sent, now));
+    return verdict;
+  }
+
+  @Test
+  void aMessageIsOverdueAfterAMinute() {
+    assertEquals(OptionalLong.empty(), waitFor(60));
+    assertEquals(OptionalLong.of(61_000), waitFor(61));
+  }
+
+  @Test
+  void aRouteThatIsAlwaysSlowGetsItsUsualTimeOnTop() {
+    for (int i = 0; i < 3; i++) {
+      waitFor(800);
+    }
+    assertEquals(OptionalLong.empty(), waitFor(860));
+    assertEquals(OptionalLong.of(861_000), waitFor(861));
+  }
+
+  @Test
+  void outagesDoNotBecomeUsual() {
+    waitFor(2);
+    for (int i = 0; i < 7; i++) {
+      assertEquals(OptionalLong.of(300_000), waitFor(300));
+    }
+  }
+
+  @Test
+  void aMessageThatAReorgTookBackIsNotOverdue() {
+    clock.overdue(1, 0, 0);
+    assertEquals(OptionalLong.empty(), clock.overdue(0, 0, 100_000));
+  }
+}
