@@ -25,6 +25,7 @@ public final class MallardTestnet {
         new GasCommand(),
         new BenchCommand(),
         new SimCommand(),
+        new CampaignCommand(),
         new WarmUpCommand());
   }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /** A message index that keeps nothing: no guarantee depends on it. */
-public final class NoOpIndex implements MessageIndex {
+public class NoOpIndex implements MessageIndex {
   @Override
   public void onEntries(
       StreamId stream,

@@ -25,13 +25,14 @@ public final class FinalizedBundles {
   private Hash32 acc = Hash32.ZERO;
   private int blocksSeen;
 
-  FinalizedBundles(StreamId stream, StakeTable source, Accumulator accumulator) {
+  /** Starts before the first block. */
+  public FinalizedBundles(StreamId stream, StakeTable source, Accumulator accumulator) {
     this.stream = stream;
     this.builder = new BundleBuilder(stream, source.epoch(), BundleLimits.V1, accumulator);
   }
 
   /** Takes what the chain has finalized since the last look. */
-  void onFinalized(List<BlockEntries> blocks, long now) {
+  public void onFinalized(List<BlockEntries> blocks, long now) {
     if (blocks.size() > blocksSeen) {
       List<BuiltBundle> built =
           builder.build(bundles.size(), acc, blocks.subList(blocksSeen, blocks.size()));

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * A stream's loop in virtual time: one step at a time, at once or after a lag, ticking rarely while
  * idle as a node's does.
  */
-final class VirtualLoop implements StreamLoop {
+public final class VirtualLoop implements StreamLoop {
 
   /**
    * How fast a loop is.
    *
    * @param lagMillis until work that was handed over is begun
    */
-  record Pace(int tickMillis, int idleTickMillis, int offeredMax, LongSupplier lagMillis) {}
+  public record Pace(int tickMillis, int idleTickMillis, int offeredMax, LongSupplier lagMillis) {}
 
   private record Work(Runnable step, @Nullable Runnable done) {}
 
@@ -39,7 +39,7 @@ final class VirtualLoop implements StreamLoop {
   private int tickPlan;
 
   /** Checkers hear of every step, and of a halt. */
-  VirtualLoop(Timeline time, Pace pace, Runnable onStep, Consumer<Throwable> onHalt) {
+  public VirtualLoop(Timeline time, Pace pace, Runnable onStep, Consumer<Throwable> onHalt) {
     this.time = time;
     this.pace = pace;
     this.onStep = onStep;

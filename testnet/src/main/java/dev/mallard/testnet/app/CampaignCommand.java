@@ -1,0 +1,127 @@
+package dev.mallard.testnet.app;
+
+import dev.mallard.testnet.campaign.CampaignRun;
+import dev.mallard.testnet.campaign.check.Verdict;
+import dev.mallard.testnet.campaign.schedule.Schedule;
+import dev.mallard.testnet.campaign.schedule.ScheduleGenerator;
+import dev.mallard.testnet.sim.run.RunLog;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code mallard campaign}. */
+@Command(
+    name = "campaign",
+    description = {
+      "Run the EVM connector, follower, submitter and health checks against generated RPC, chain,"
+          + " clock and restart faults, in virtual time.",
+      "Exits with 0 if safety, recovery, progress, truth and cost held in every run, and otherwise"
+          + " with 1; see docs/CAMPAIGN.md."
+    })
+final class CampaignCommand extends DevCommand {
+
+  private static final int SEEDS_MAX = 100_000_000;
+  private static final int JOBS_MAX = 256;
+
+  @ArgGroup(multiplicity = "1")
+  private What what = new What();
+
+  @Option(names = "--from", paramLabel = "S", description = "The first of --seeds; default 0.")
+  private int from;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description = "Seeds that run at once; default: the number of cores.")
+  private int jobs = Math.min(JOBS_MAX, Runtime.getRuntime().availableProcessors());
+
+  /** What to do: one of them. */
+  static final class What {
+    @Option(names = "--seeds", paramLabel = "N", description = "Runs so many seeds.")
+    private int seeds;
+
+    @Option(
+        names = "--seed",
+        paramLabel = "S",
+        description = "Runs one seed, and prints its schedule and trace.")
+    private @Nullable Long seed;
+
+    @Option(
+        names = "--shrink",
+        paramLabel = "S",
+        description = "As --seed, without the faults that its failure does not need.")
+    private @Nullable Long shrink;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException, ExecutionException {
+    if (what.seed != null) {
+      return show(ScheduleGenerator.draw(what.seed));
+    }
+    if (what.shrink != null) {
+      Schedule whole = ScheduleGenerator.draw(what.shrink);
+      Optional<Verdict.Failure> failure = CampaignRun.run(whole, line -> {}).failure();
+      return show(failure.map(it -> CampaignRun.shrink(whole, it.property())).orElse(whole));
+    }
+    return seeds(within("--seeds", what.seeds, 1, SEEDS_MAX));
+  }
+
+  private int show(Schedule schedule) {
+    schedule.describe().forEach(this::println);
+    CampaignRun.Result result = CampaignRun.run(schedule, this::println);
+    println(result.failure().map(failure -> "FAILED: " + failure).orElse("All properties held."));
+    return exitCode(result.failure().isEmpty());
+  }
+
+  private int seeds(int count) throws InterruptedException, ExecutionException {
+    long begun = System.nanoTime();
+    RunLog log = new RunLog(out());
+    AtomicLong next = new AtomicLong();
+    AtomicLong failed = new AtomicLong();
+    AtomicLong entries = new AtomicLong();
+    AtomicLong requests = new AtomicLong();
+    Callable<Long> worker =
+        () -> {
+          long done;
+          while ((done = next.getAndIncrement()) < count) {
+            long seed = from + done;
+            CampaignRun.Result result = CampaignRun.run(ScheduleGenerator.draw(seed), line -> {});
+            entries.addAndGet(result.entries());
+            requests.addAndGet(result.requests());
+            if (result.failure().isPresent()) {
+              failed.incrementAndGet();
+              log.say("seed " + seed + ": " + result.failure().get());
+            }
+            log.progress("  " + done + " of " + count + " seeds, " + failed + " failed");
+          }
+          return done;
+        };
+    try (ExecutorService threads =
+        Executors.newFixedThreadPool(within("--jobs", jobs, 1, JOBS_MAX))) {
+      for (Future<Long> job : threads.invokeAll(Collections.nCopies(jobs, worker))) {
+        long _ = job.get();
+      }
+    }
+    println(
+        String.format(
+            Locale.ROOT,
+            "%,d seeds from %d, %d failed; %,d entries, %,d RPC requests; %.0f s",
+            count,
+            from,
+            failed.get(),
+            entries.get(),
+            requests.get(),
+            (System.nanoTime() - begun) / 1e9));
+    return exitCode(failed.get() == 0);
+  }
+}

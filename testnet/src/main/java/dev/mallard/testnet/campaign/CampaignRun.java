@@ -1,0 +1,124 @@
+package dev.mallard.testnet.campaign;
+
+import dev.mallard.testnet.campaign.chain.ModelChain;
+import dev.mallard.testnet.campaign.check.CostCheck;
+import dev.mallard.testnet.campaign.check.EndpointStateCheck;
+import dev.mallard.testnet.campaign.check.LivenessCheck;
+import dev.mallard.testnet.campaign.check.SafetyCheck;
+import dev.mallard.testnet.campaign.check.TruthCheck;
+import dev.mallard.testnet.campaign.check.Verdict;
+import dev.mallard.testnet.campaign.node.CampaignWorld;
+import dev.mallard.testnet.campaign.rpc.ModelEndpoint;
+import dev.mallard.testnet.campaign.schedule.Fault;
+import dev.mallard.testnet.campaign.schedule.Schedule;
+import dev.mallard.testnet.sim.time.Timeline;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** Runs one schedule to its end, or to the first violation. */
+public final class CampaignRun {
+
+  private static final long TICK_MILLIS = 4_000;
+
+  /** After all traffic has arrived, every warning must end within this time. */
+  private static final long QUIET_MILLIS = 80_000;
+
+  /** A backlog must have drained this long after the last fault. */
+  private static final long DRAIN_MILLIS = 400_000;
+
+  /** How long a run goes on after the faults if a real reorg has broken the bridge. */
+  private static final long AFTER_REORG_MILLIS = 120_000;
+
+  private final CampaignWorld world;
+  private final Verdict verdict;
+
+  /**
+   * What came of a run. Equal schedules give equal results.
+   *
+   * @param entries that the two Inboxes executed
+   * @param requests HTTP requests to all endpoints
+   */
+  public record Result(
+      Optional<Verdict.Failure> failure, long entries, long requests, long endMillis) {}
+
+  private CampaignRun(Schedule schedule, Consumer<String> trace) {
+    this.world = new CampaignWorld(schedule, trace);
+    this.verdict = new Verdict(world.time());
+  }
+
+  /** Blocks until the run is over. {@code trace} receives a line for each notable event. */
+  public static Result run(Schedule schedule, Consumer<String> trace) {
+    // Between virtual threads, control passes without the operating system's scheduler.
+    return CompletableFuture.supplyAsync(
+            () -> new CampaignRun(schedule, trace).run(), Thread::startVirtualThread)
+        .join();
+  }
+
+  private Result run() {
+    world.start(
+        List.of(
+            new SafetyCheck(world, verdict),
+            new LivenessCheck(world, verdict),
+            new EndpointStateCheck(world, verdict),
+            new TruthCheck(world, verdict),
+            new CostCheck(world, verdict)));
+    try {
+      advanceToEnd();
+    } finally {
+      world.fibers().killAll();
+    }
+    long requests =
+        world.nodes().stream()
+            .flatMap(node -> node.endpoints().stream())
+            .mapToLong(ModelEndpoint::requests)
+            .sum();
+    return new Result(verdict.failure(), executed(0) + executed(1), requests, world.time().now());
+  }
+
+  private void advanceToEnd() {
+    Timeline time = world.time();
+    long faultsEnd = world.schedule().endMillis();
+    boolean hasReorg = world.schedule().any(0, faultsEnd, it -> it.part() == Fault.Part.REORG);
+    long busyAt = faultsEnd;
+    while (verdict.failure().isEmpty()
+        && time.now() < (hasReorg ? faultsEnd + AFTER_REORG_MILLIS : busyAt + QUIET_MILLIS)) {
+      long until = time.now() + TICK_MILLIS;
+      boolean hasMore = true;
+      while (hasMore) {
+        hasMore = time.advance(until);
+      }
+      world.observer().onTick();
+      if (!isDrained(0) || !isDrained(1)) {
+        busyAt = Math.max(busyAt, time.now());
+      }
+      verdict.require(
+          hasReorg || busyAt < faultsEnd + DRAIN_MILLIS,
+          Verdict.Property.RECOVERY,
+          () -> "messages still wait " + DRAIN_MILLIS / 1000 + " s after the last fault");
+    }
+  }
+
+  private long executed(int side) {
+    return world.chain(side).finalized().state().inbox().count();
+  }
+
+  private boolean isDrained(int source) {
+    ModelChain chain = world.chain(source);
+    return !chain.hasPendingMessages() && chain.latest().state().sent() == executed(1 - source);
+  }
+
+  /** Drops faults one by one while the run still breaks the same property. */
+  public static Schedule shrink(Schedule failing, Verdict.Property property) {
+    Schedule smallest = failing;
+    for (Fault fault : failing.faults().reversed()) {
+      Schedule without =
+          smallest.with(smallest.faults().stream().filter(it -> !it.equals(fault)).toList());
+      if (run(without, line -> {}).failure().filter(it -> it.property() == property).isPresent()) {
+        smallest = without;
+      }
+    }
+    return smallest;
+  }
+}

@@ -1,0 +1,38 @@
+package dev.mallard.testnet.campaign.chain;
+
+import dev.mallard.testnet.campaign.schedule.Fault;
+import dev.mallard.testnet.campaign.schedule.Schedule;
+
+/**
+ * A chain's prices and limits at one moment. Fees are in wei per gas.
+ *
+ * @param transactionGasMax what the pool takes; no header shows it
+ * @param pricePercent the cost of execution, relative to the usual one
+ */
+public record ChainRules(
+    long baseFee, long tipMin, long blockGasMax, long transactionGasMax, int pricePercent) {
+
+  private static final long GWEI = 1_000_000_000;
+
+  /** Returns the rules that a schedule gives a chain at a moment. */
+  static ChainRules at(Schedule schedule, int side, long nowMillis) {
+    long price = schedule.chains().get(side).isFree() ? 0 : GWEI;
+    int fees = variant(schedule, side, nowMillis, Fault.Part.FEES);
+    int gas = variant(schedule, side, nowMillis, Fault.Part.GAS_RULES);
+    return new ChainRules(
+        price * (fees == 0 ? 30 : fees == 1 ? 3 : 1),
+        price * (fees == 2 ? 25 : 1),
+        gas == 0 ? 6_000_000 : 30_000_000,
+        gas == 1 ? 2_500_000 : 30_000_000,
+        gas == 2 ? 130 : 100);
+  }
+
+  /** Returns -1 while the part has no fault. */
+  static int variant(Schedule schedule, int side, long nowMillis, Fault.Part part) {
+    return schedule
+        .during(nowMillis, nowMillis, fault -> fault.part() == part && fault.side() == side)
+        .mapToInt(fault -> fault.variant(3))
+        .findFirst()
+        .orElse(-1);
+  }
+}

@@ -1,0 +1,253 @@
+package dev.mallard.testnet.campaign.chain;
+
+import dev.mallard.chain.BlockEntries;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StakeTable;
+import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.campaign.schedule.Fault;
+import dev.mallard.testnet.campaign.schedule.Schedule;
+import dev.mallard.testnet.campaign.schedule.Schedule.Cadence;
+import dev.mallard.testnet.sim.chain.Chance;
+import dev.mallard.testnet.sim.time.Timeline;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The true state of one chain. It produces blocks as its schedule says. */
+public final class ModelChain {
+
+  /** The Outbox's address on every chain. */
+  public static final BridgeAddress OUTBOX = BridgeAddress.fromHex("0x" + "a1".repeat(20));
+
+  /** The Inbox's address on every chain. */
+  public static final BridgeAddress INBOX = BridgeAddress.fromHex("0x" + "a2".repeat(20));
+
+  /** The StakeRegistry's address on every chain. */
+  public static final BridgeAddress REGISTRY = BridgeAddress.fromHex("0x" + "a3".repeat(20));
+
+  /** The time at which a run begins, in seconds since 1970. */
+  public static final long START_SECONDS = 1_800_000_000;
+
+  private static final int ON_DEMAND_MILLIS = 1_000;
+  private static final int BLOCK_MILLIS_MAX = 20_000;
+  private static final int BLOCKS_PER_REORG = 40;
+  private static final int MESSAGES_PER_BLOCK_MAX = 150;
+
+  private final Schedule schedule;
+  private final int side;
+  private final Schedule.Chain spec;
+  private final Timeline time;
+  private final StakeTable validators;
+  private final StakeTable remote;
+  private final SplittableRandom random;
+  private final ModelPool pool;
+  private final List<ModelBlock> blocks = new ArrayList<>();
+
+  /** For each moment at which a block was produced, the heights of the two heads. */
+  private final NavigableMap<Long, Heights> history = new TreeMap<>();
+
+  private final Deque<OutboxEntry> messages = new ArrayDeque<>();
+  private final Map<Hash32, ModelBlock> mined = new HashMap<>();
+  private final List<BlockEntries> finalEntries = new ArrayList<>();
+  private Consumer<ModelBlock> onBlock = block -> {};
+  private long finalized = 1;
+
+  /** The numbers of the newest and the finalized block. */
+  public record Heights(long latest, long finalized) {}
+
+  /** A chain whose contracts were deployed in block 1. */
+  public ModelChain(
+      Schedule schedule, int side, Timeline time, StakeTable validators, StakeTable remote) {
+    this.schedule = schedule;
+    this.side = side;
+    this.spec = schedule.chains().get(side);
+    this.time = time;
+    this.validators = validators;
+    this.remote = remote;
+    this.random = new SplittableRandom(Chance.mix(schedule.seed()) + side);
+    this.pool = new ModelPool(validators.size());
+    BlockBuilder empty = new BlockBuilder(outgoing(), ModelState.empty(validators.size()), rules());
+    blocks.add(empty.seal(nextHead(Hash32.ZERO)));
+    blocks.add(empty.seal(nextHead(latest().head().ref().hash())));
+    history.put(Long.MIN_VALUE, new Heights(1, 1));
+  }
+
+  /** Begins to produce blocks, and reports each one. */
+  public void start(Consumer<ModelBlock> listener) {
+    onBlock = listener;
+    time.after(ON_DEMAND_MILLIS, this::slot);
+  }
+
+  private void slot() {
+    long now = time.now();
+    if (!schedule.any(now, now, fault -> fault.part() == Fault.Part.HALT && fault.side() == side)) {
+      if (latest().number() > finalized && random.nextInt(BLOCKS_PER_REORG) == 0) {
+        long height = latest().number();
+        undoTo(finalized);
+        while (latest().number() < height) {
+          produce(true);
+        }
+      }
+      boolean isEmptyDue = now - history.lastKey() >= spec.blockMillis() || history.size() == 1;
+      produce(
+          spec.cadence() == Cadence.PERIODIC
+              || (spec.cadence() == Cadence.RARE_EMPTY && isEmptyDue));
+    }
+    time.after(slotMillis(now), this::slot);
+  }
+
+  private int slotMillis(long nowMillis) {
+    int usual = spec.cadence() == Cadence.PERIODIC ? spec.blockMillis() : ON_DEMAND_MILLIS;
+    return switch (ChainRules.variant(schedule, side, nowMillis, Fault.Part.CADENCE)) {
+      case -1 -> usual;
+      case 0 -> usual / 3;
+      default -> Math.min(BLOCK_MILLIS_MAX, usual * 6);
+    };
+  }
+
+  private void produce(boolean mayBeEmpty) {
+    BlockBuilder builder = new BlockBuilder(outgoing(), latest().state(), rules());
+    for (int i = 0; i < MESSAGES_PER_BLOCK_MAX && !messages.isEmpty(); i++) {
+      builder.send(messages.remove());
+    }
+    int first = random.nextInt(validators.size());
+    for (int i = 0; i < validators.size(); i++) {
+      int sender = (first + i) % validators.size();
+      builder.include(pool, sender, validators.keyOf(sender));
+    }
+    if (builder.isEmpty() && !mayBeEmpty) {
+      return;
+    }
+    ModelBlock block = builder.seal(nextHead(latest().head().ref().hash()));
+    blocks.add(block);
+    block.receipts().forEach(receipt -> mined.put(receipt.transaction().hash(), block));
+    while (finalized < block.number() - spec.finalityDepth()) {
+      block(++finalized).entries().ifPresent(finalEntries::add);
+    }
+    history.put(time.now(), new Heights(block.number(), finalized));
+    onBlock.accept(block);
+  }
+
+  private BlockHead nextHead(Hash32 parent) {
+    BlockRef ref = new BlockRef(blocks.size(), ModelBlock.hash(blocks.size(), random.nextLong()));
+    return new BlockHead(ref, parent, START_SECONDS + time.now() / 1000);
+  }
+
+  /** Replaces all blocks from one on, finalized or not, by as many others. */
+  public void replaceFrom(long number) {
+    long height = latest().number();
+    undoTo(number - 1);
+    finalized = Math.min(finalized, number - 1);
+    finalEntries.removeIf(entries -> entries.block().ref().number() >= number);
+    while (latest().number() <= height) {
+      produce(true);
+    }
+  }
+
+  private void undoTo(long number) {
+    while (latest().number() > number) {
+      ModelBlock block = blocks.removeLast();
+      for (ModelBlock.Receipt receipt : block.receipts()) {
+        mined.remove(receipt.transaction().hash());
+        pool.restore(receipt.transaction());
+      }
+      block.logs().reversed().stream()
+          .flatMap(log -> log.entry().stream())
+          .filter(entry -> !entry.has(OutboxEntry.SYSTEM))
+          .forEach(messages::addFirst);
+    }
+  }
+
+  /** A user sends a message; its index is assigned in the next block. */
+  public void send(OutboxEntry message) {
+    messages.add(message);
+  }
+
+  /** Offers a transaction to the pool, and returns its refusal. */
+  public Optional<String> offer(ModelTransaction transaction) {
+    return pool.add(transaction, latest().state().nonces().get(transaction.sender()), rules());
+  }
+
+  /** The prices and limits now. */
+  public ChainRules rules() {
+    return ChainRules.at(schedule, side, time.now());
+  }
+
+  /** The heads at an earlier moment, or now. */
+  public Heights heightsAt(long millis) {
+    return history.floorEntry(millis).getValue();
+  }
+
+  /** The block with a number up to the newest. */
+  public ModelBlock block(long number) {
+    return blocks.get((int) number);
+  }
+
+  /** The newest block. */
+  public ModelBlock latest() {
+    return blocks.getLast();
+  }
+
+  /** The newest finalized block. */
+  public ModelBlock finalized() {
+    return block(finalized);
+  }
+
+  /** The blocks that were final at an earlier moment end with this one. */
+  public ModelBlock finalizedAt(long millis) {
+    return block(heightsAt(millis).finalized());
+  }
+
+  /** The finalized blocks that have entries, in order. */
+  public List<BlockEntries> finalEntries() {
+    return Collections.unmodifiableList(finalEntries);
+  }
+
+  /** The block that holds a transaction. */
+  public Optional<ModelBlock> blockOf(Hash32 transaction) {
+    return Optional.ofNullable(mined.get(transaction));
+  }
+
+  /** Whether a user's message waits for a block. */
+  public boolean hasPendingMessages() {
+    return !messages.isEmpty();
+  }
+
+  /** The pool. */
+  public ModelPool pool() {
+    return pool;
+  }
+
+  /** What the schedule says of this chain. */
+  public Schedule.Chain spec() {
+    return spec;
+  }
+
+  /** This chain's validators. */
+  public StakeTable validators() {
+    return validators;
+  }
+
+  /** The other chain's validators. */
+  public StakeTable remote() {
+    return remote;
+  }
+
+  /** The stream that leaves this chain. */
+  public StreamId outgoing() {
+    return new StreamId(validators.rsm(), remote.rsm());
+  }
+}

@@ -1,0 +1,76 @@
+package dev.mallard.testnet.campaign.chain;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.web3j.abi.EventEncoder;
+
+/**
+ * An event.
+ *
+ * @param topics in hex
+ * @param data in hex
+ * @param entry the message that a {@code Sent} event carries
+ */
+public record ModelLog(
+    BridgeAddress contract,
+    List<String> topics,
+    String data,
+    Hash32 transaction,
+    Optional<OutboxEntry> entry) {
+
+  private static final String SENT = EventEncoder.encode(Outbox.SENT_EVENT);
+  private static final String DELIVERED = EventEncoder.encode(Inbox.DELIVERED_EVENT);
+  private static final String RECEIPT = EventEncoder.encode(Inbox.RECEIPTRECEIVED_EVENT);
+
+  /** The Outbox has taken an entry, after which it has this accumulator. */
+  public static ModelLog sent(RsmId to, OutboxEntry entry, Hash32 acc, Hash32 transaction) {
+    BridgeAddress sender = BridgeAddress.of(entry.sender().toArrayUnsafe());
+    String data =
+        Words.hex(
+            BridgeAddress.of(entry.recipient().toArrayUnsafe()),
+            entry.gasLimit(),
+            entry.flags(),
+            entry.deadlineSeconds(),
+            entry.fee(),
+            7 * Words.BYTES,
+            acc,
+            entry.payload());
+    List<String> topics =
+        List.of(SENT, Words.hex(to.value()), Words.hex(entry.index()), Words.hex(sender));
+    return new ModelLog(ModelChain.OUTBOX, topics, data, transaction, Optional.of(entry));
+  }
+
+  /** The Inbox has executed the entries after {@code countBefore}. */
+  public static ModelLog delivered(
+      RsmId from, long countBefore, ModelState.Inbox now, BridgeAddress by, Hash32 transaction) {
+    String data =
+        Words.hex(
+            countBefore + 1,
+            now.count(),
+            now.sequence(),
+            now.acc(),
+            by,
+            6 * Words.BYTES,
+            executed(now.count() - countBefore));
+    List<String> topics = List.of(DELIVERED, Words.hex(from.value()));
+    return new ModelLog(ModelChain.INBOX, topics, data, transaction, Optional.empty());
+  }
+
+  static ModelLog receipt(RsmId from, long first, long count, Hash32 transaction) {
+    String data = Words.hex(first, 3 * Words.BYTES, 0, executed(count));
+    List<String> topics = List.of(RECEIPT, Words.hex(from.value()));
+    return new ModelLog(ModelChain.INBOX, topics, data, transaction, Optional.empty());
+  }
+
+  private static Bytes executed(long count) {
+    return Bytes.repeat((byte) Outcome.EXECUTED.code(), (int) count);
+  }
+}

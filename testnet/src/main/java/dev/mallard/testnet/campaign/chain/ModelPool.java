@@ -1,0 +1,79 @@
+package dev.mallard.testnet.campaign.chain;
+
+import dev.mallard.stake.Hash32;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The transaction pool that a chain's nodes share, with geth's rules and wording. */
+public final class ModelPool {
+
+  private static final long INTRINSIC_GAS = 21_000;
+
+  private final List<NavigableMap<Long, ModelTransaction>> bySender = new ArrayList<>();
+
+  ModelPool(int senders) {
+    for (int i = 0; i < senders; i++) {
+      bySender.add(new TreeMap<>());
+    }
+  }
+
+  /** Returns the refusal, or empty if the transaction is pooled now. */
+  Optional<String> add(ModelTransaction offered, long minedNonce, ChainRules rules) {
+    @Nullable ModelTransaction before = bySender.get(offered.sender()).get(offered.nonce());
+    if (before != null && before.hash().equals(offered.hash())) {
+      return Optional.of("already known");
+    }
+    if (offered.gas() > Math.min(rules.blockGasMax(), rules.transactionGasMax())) {
+      return Optional.of("exceeds block gas limit");
+    }
+    if (offered.gas() < INTRINSIC_GAS) {
+      return Optional.of("intrinsic gas too low");
+    }
+    if (offered.tip() < rules.tipMin()) {
+      return Optional.of("transaction underpriced");
+    }
+    if (offered.nonce() < minedNonce) {
+      return Optional.of("nonce too low");
+    }
+    if (before != null
+        && (offered.tip() < before.tip() + before.tip() / 10
+            || offered.fee() < before.fee() + before.fee() / 10)) {
+      return Optional.of("replacement transaction underpriced");
+    }
+    bySender.get(offered.sender()).put(offered.nonce(), offered);
+    return Optional.empty();
+  }
+
+  /** Returns a sender's transaction with this nonce, if a block may include it now. */
+  Optional<ModelTransaction> executable(int sender, long nonce, ChainRules rules) {
+    NavigableMap<Long, ModelTransaction> own = bySender.get(sender);
+    own.headMap(nonce).clear();
+    own.values()
+        .removeIf(it -> it.gas() > Math.min(rules.blockGasMax(), rules.transactionGasMax()));
+    return Optional.ofNullable(own.get(nonce))
+        .filter(it -> Math.min(it.tip(), it.fee() - rules.baseFee()) >= rules.tipMin());
+  }
+
+  /** A reorg has taken the transaction's block back. */
+  void restore(ModelTransaction transaction) {
+    bySender.get(transaction.sender()).putIfAbsent(transaction.nonce(), transaction);
+  }
+
+  /** Returns the first nonce from {@code mined} on that the pool does not hold. */
+  public long pendingNonce(int sender, long mined) {
+    long nonce = mined;
+    while (bySender.get(sender).containsKey(nonce)) {
+      nonce++;
+    }
+    return nonce;
+  }
+
+  /** Whether the pool holds this transaction. */
+  public boolean has(int sender, Hash32 hash) {
+    return bySender.get(sender).values().stream().anyMatch(it -> it.hash().equals(hash));
+  }
+}

@@ -1,0 +1,134 @@
+package dev.mallard.testnet.campaign.check;
+
+import dev.mallard.testnet.campaign.chain.ChainRules;
+import dev.mallard.testnet.campaign.chain.ModelBlock;
+import dev.mallard.testnet.campaign.chain.ModelDelivery;
+import dev.mallard.testnet.campaign.chain.ModelTransaction;
+import dev.mallard.testnet.campaign.check.Verdict.Property;
+import dev.mallard.testnet.campaign.node.CampaignNode;
+import dev.mallard.testnet.campaign.node.CampaignWorld;
+import dev.mallard.testnet.campaign.node.NodeProcess;
+import dev.mallard.testnet.campaign.schedule.Fault.Part;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Fees, gas limits and duplicate deliveries stay within their documented bounds. */
+public final class CostCheck implements CampaignWorld.Observer {
+
+  private static final long FEE_FLOOR = 500_000_000_000L;
+  private static final int FIRST_OFFERS_MAX = 10;
+
+  /** An endpoint that was without a fault for so long is usable. */
+  private static final long USABLE_MILLIS = 75_000;
+
+  /** A validator has at most eight transactions pending, which one fault can all make revert. */
+  private static final int REVERTS_PER_FAULT = 8;
+
+  private final CampaignWorld world;
+  private final FaultHistory faults;
+  private final Verdict verdict;
+  private final Map<Slot, Offer> offers = new HashMap<>();
+  private final Map<CampaignNode, Integer> reverts = new HashMap<>();
+  private final long[] firstOfferMax = new long[2];
+
+  /** A delivery under one nonce of one process. */
+  private record Slot(NodeProcess process, long nonce, long first, long last) {}
+
+  /** Its most expensive version so far, and the endpoints that were offered it. */
+  private record Offer(long fee, Set<Integer> endpoints) {}
+
+  /** Checks all nodes of a world. */
+  public CostCheck(CampaignWorld world, Verdict verdict) {
+    this.world = world;
+    this.faults = new FaultHistory(world);
+    this.verdict = verdict;
+  }
+
+  @Override
+  public void onOffer(CampaignNode node, int endpoint, ModelTransaction transaction) {
+    if (transaction.delivery().isEmpty() || faults.isAfterReorg()) {
+      return;
+    }
+    ModelDelivery delivery = transaction.delivery().get();
+    notePrice(node.side());
+    long bound = Math.max(FEE_FLOOR, FIRST_OFFERS_MAX * firstOfferMax[node.side()]);
+    verdict.require(
+        transaction.fee() <= bound,
+        Property.COST,
+        () -> node.name() + " offers " + transaction.fee() + " wei per gas, above " + bound);
+    requireTightGas(node, transaction, delivery);
+
+    Slot slot =
+        new Slot(
+            node.process().orElseThrow(), transaction.nonce(), delivery.first(), delivery.last());
+    Offer before = offers.computeIfAbsent(slot, _ -> new Offer(transaction.fee(), new HashSet<>()));
+    if (transaction.fee() > before.fee()) {
+      requireOfferedToAll(node, before);
+      offers.put(slot, new Offer(transaction.fee(), new HashSet<>(Set.of(endpoint))));
+    } else {
+      before.endpoints().add(endpoint);
+    }
+  }
+
+  private void notePrice(int side) {
+    ChainRules rules = world.chain(side).rules();
+    firstOfferMax[side] = Math.max(firstOfferMax[side], 2 * rules.baseFee() + rules.tipMin());
+  }
+
+  private void requireOfferedToAll(CampaignNode node, Offer offer) {
+    for (int i = 0; i < node.endpoints().size(); i++) {
+      int position = i;
+      boolean isUsable = !faults.had(node.endpoints().get(i), USABLE_MILLIS, fault -> true);
+      verdict.require(
+          !isUsable || offer.endpoints().contains(i),
+          Property.COST,
+          () ->
+              node.name()
+                  + " raises a fee before its endpoint "
+                  + position
+                  + " had the transaction");
+    }
+  }
+
+  /**
+   * Some chains charge for unused gas. After a revert or a failed simulation, the limit is
+   * generous.
+   */
+  private void requireTightGas(
+      CampaignNode node, ModelTransaction transaction, ModelDelivery delivery) {
+    long needed = delivery.gasNeeded(node.chain().rules().pricePercent());
+    boolean isExcused =
+        reverts.containsKey(node)
+            || !faults.wereAllSound(node, faults.now())
+            || faults.had(node, faults.now(), Part.GAS_RULES, Part.NOISE);
+    verdict.require(
+        isExcused || transaction.gas() <= needed + needed / 2,
+        Property.COST,
+        () ->
+            node.name() + " allows " + transaction.gas() + " gas where " + needed + " are needed");
+  }
+
+  @Override
+  public void onBlock(int side, ModelBlock block) {
+    notePrice(side);
+    long causes =
+        1
+            + world.schedule().during(0, faults.now(), it -> it.part() != Part.NOISE).count()
+            + (faults.any(faults.now(), it -> it.part() == Part.NOISE) ? 1 : 0);
+    for (CampaignNode node : world.nodes()) {
+      for (ModelBlock.Receipt receipt : block.receipts()) {
+        if (node.side() == side
+            && node.position() == receipt.transaction().sender()
+            && !receipt.isSuccess()) {
+          int count = reverts.merge(node, 1, Integer::sum);
+          verdict.require(
+              count <= REVERTS_PER_FAULT * causes || faults.isAfterReorg(),
+              Property.COST,
+              () -> node.name() + " has paid for " + count + " deliveries that reverted");
+        }
+      }
+    }
+  }
+}

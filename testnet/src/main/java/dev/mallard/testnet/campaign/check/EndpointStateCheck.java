@@ -1,0 +1,95 @@
+package dev.mallard.testnet.campaign.check;
+
+import dev.mallard.chain.EndpointStatus;
+import dev.mallard.chain.EndpointStatus.State;
+import dev.mallard.testnet.campaign.check.Verdict.Property;
+import dev.mallard.testnet.campaign.node.CampaignNode;
+import dev.mallard.testnet.campaign.node.CampaignWorld;
+import dev.mallard.testnet.campaign.node.NodeProcess;
+import dev.mallard.testnet.campaign.rpc.ModelEndpoint;
+import dev.mallard.testnet.campaign.schedule.Fault;
+import dev.mallard.testnet.campaign.schedule.Fault.Mode;
+import dev.mallard.testnet.campaign.schedule.Fault.Part;
+import dev.mallard.testnet.campaign.schedule.Schedule;
+import java.util.List;
+
+/** The state of each endpoint names a fault that it has, and shows those that cannot be missed. */
+public final class EndpointStateCheck implements CampaignWorld.Observer {
+
+  /** How long a state may outlast its cause, or take to show it. */
+  private static final long DELAY_MILLIS = 75_000;
+
+  private final CampaignWorld world;
+  private final FaultHistory faults;
+  private final Verdict verdict;
+
+  /** Checks all nodes of a world. */
+  public EndpointStateCheck(CampaignWorld world, Verdict verdict) {
+    this.world = world;
+    this.faults = new FaultHistory(world);
+    this.verdict = verdict;
+  }
+
+  @Override
+  public void onTick() {
+    for (CampaignNode node : world.nodes()) {
+      if (node.process().isPresent() && !faults.isAfterReorg()) {
+        check(node, node.process().get());
+      }
+    }
+  }
+
+  private void check(CampaignNode node, NodeProcess process) {
+    List<EndpointStatus> statuses = process.endpoints();
+    for (int i = 0; i < statuses.size(); i++) {
+      EndpointStatus status = statuses.get(i);
+      ModelEndpoint endpoint = node.endpoints().get(i);
+      String name = node.name() + "/" + i;
+      verdict.require(
+          isPossible(status.state(), node, endpoint),
+          Property.TRUTH,
+          () -> name + " is called " + status.state() + " without cause: " + status.detail());
+      long since = faults.now() - DELAY_MILLIS;
+      boolean isObvious =
+          endpoint.faults().stream()
+              .filter(fault -> fault.fromMillis() < since && fault.untilMillis() > faults.now())
+              .anyMatch(EndpointStateCheck::isObvious);
+      verdict.require(
+          !isObvious || !status.state().isSound() || process.startedMillis() > since,
+          Property.TRUTH,
+          () -> name + " has a lasting fault, and is called " + status.state());
+    }
+    verdict.require(
+        statuses.getFirst().isInUse()
+            || faults.any(DELAY_MILLIS, node::isAffectedBy)
+            || node.chain().spec().finalityDepth() > 0
+            || node.chain().spec().cadence() != Schedule.Cadence.PERIODIC
+            || node.quorum() > 1,
+        Property.RECOVERY,
+        () -> node.name() + " has not returned to its preferred endpoint");
+  }
+
+  private static boolean isObvious(Fault fault) {
+    return fault.percent() == 100
+        && (fault.part() == Part.CHAIN_ID
+            || (fault.part() == Part.TRANSPORT && fault.mode() != Mode.LAG)
+            || fault.is(Part.HEAD, Mode.ERROR));
+  }
+
+  private boolean isPossible(State state, CampaignNode node, ModelEndpoint endpoint) {
+    return switch (state) {
+      case UNCHECKED, HEALTHY -> true;
+      case WRONG_CHAIN ->
+          faults.had(endpoint, DELAY_MILLIS, it -> it.is(Part.CHAIN_ID, Mode.WRONG));
+      case FORKED ->
+          faults.had(
+              endpoint, DELAY_MILLIS, it -> it.part() == Part.NETWORK || it.part() == Part.FORGERY);
+      // These two quote a response, or say that there was none.
+      case FAILING -> faults.had(endpoint, DELAY_MILLIS, fault -> true);
+      case REFUSING ->
+          !faults.wereAllSound(node, DELAY_MILLIS)
+              || faults.had(node, DELAY_MILLIS, Part.NOISE, Part.FEES, Part.GAS_RULES);
+      case BEHIND, INCONSISTENT -> !faults.wasSound(endpoint, DELAY_MILLIS);
+    };
+  }
+}

@@ -1,0 +1,106 @@
+package dev.mallard.testnet.campaign.check;
+
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.SourceStream;
+import dev.mallard.testnet.campaign.chain.ModelChain;
+import dev.mallard.testnet.campaign.chain.ModelState;
+import dev.mallard.testnet.campaign.check.Verdict.Property;
+import dev.mallard.testnet.campaign.node.CampaignNode;
+import dev.mallard.testnet.campaign.node.CampaignWorld;
+import dev.mallard.testnet.campaign.node.NodeProcess;
+import dev.mallard.testnet.campaign.schedule.Fault.Part;
+import java.util.Optional;
+
+/** Recovery after the last fault, and progress while a quorum of endpoints is sound. */
+public final class LivenessCheck implements CampaignWorld.Observer {
+
+  /** No schedule has blocks with transactions so far apart that two of them take longer. */
+  private static final long RECOVERY_MILLIS = 60_000;
+
+  /** A node leaves a stalled endpoint after the head age limit, and then has to catch up. */
+  static final long KEEP_UP_MILLIS = 150_000;
+
+  /** As above, and the turn may have to pass a validator that cannot deliver. */
+  private static final long DELIVERY_MILLIS = 210_000;
+
+  private final CampaignWorld world;
+  private final FaultHistory faults;
+  private final Verdict verdict;
+
+  /** Checks both streams of a world. */
+  public LivenessCheck(CampaignWorld world, Verdict verdict) {
+    this.world = world;
+    this.faults = new FaultHistory(world);
+    this.verdict = verdict;
+  }
+
+  @Override
+  public void onTick() {
+    if (faults.isAfterReorg()) {
+      return;
+    }
+    for (int side = 0; side < 2; side++) {
+      if (!faults.any(RECOVERY_MILLIS, fault -> true)) {
+        requireDelivery(side, RECOVERY_MILLIS, Property.RECOVERY);
+      } else if (isSound(0) && isSound(1)) {
+        requireDelivery(side, DELIVERY_MILLIS, Property.PROGRESS);
+      }
+    }
+    for (CampaignNode node : world.nodes()) {
+      if (faults.wasSound(node, KEEP_UP_MILLIS) && faults.now() > KEEP_UP_MILLIS) {
+        requireCurrent(node);
+      }
+    }
+  }
+
+  /** Whether a chain was producing blocks, and enough of its nodes for a certificate were sound. */
+  private boolean isSound(int side) {
+    int size = world.chain(side).validators().size();
+    long sound =
+        world.nodes().stream()
+            .filter(node -> node.side() == side && faults.wasSound(node, DELIVERY_MILLIS))
+            .count();
+    return sound >= size - (size - 1) / 3
+        && !faults.any(DELIVERY_MILLIS, fault -> fault.part() == Part.HALT && fault.side() == side);
+  }
+
+  /** If an entry was final and undelivered so long ago, the Inbox must have moved since. */
+  private void requireDelivery(int source, long millis, Property property) {
+    long then = faults.now() - millis;
+    ModelChain destination = world.chain(1 - source);
+    long before = destination.block(destination.heightsAt(then).latest()).state().inbox().count();
+    long due = world.chain(source).finalizedAt(then).state().sent();
+    verdict.require(
+        due <= before || destination.latest().state().inbox().count() > before,
+        property,
+        () ->
+            "entry "
+                + (before + 1)
+                + " of chain "
+                + (char) ('a' + source)
+                + " has waited for "
+                + millis / 1000
+                + " s");
+  }
+
+  private void requireCurrent(CampaignNode node) {
+    ModelState then = node.chain().finalizedAt(faults.now() - KEEP_UP_MILLIS).state();
+    Optional<BridgeReplica> replica = node.process().flatMap(NodeProcess::replica);
+    verdict.require(replica.isPresent(), Property.PROGRESS, () -> node.name() + " does not start");
+    if (replica.isPresent()) {
+      SourceStream source = replica.get().source();
+      long read = source.status().count();
+      boolean isWindowFull = source.status().halted().isEmpty() && !source.isReadWanted();
+      verdict.require(
+          read >= then.sent() || isWindowFull,
+          Property.PROGRESS,
+          () -> node.name() + " has read " + read + " of " + then.sent() + " entries");
+      long seen = replica.get().destination().status().executedFinal();
+      verdict.require(
+          seen >= then.inbox().sequence(),
+          Property.PROGRESS,
+          () ->
+              node.name() + " has seen " + seen + " of " + then.inbox().sequence() + " deliveries");
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package dev.mallard.testnet.campaign.check;
+
+import dev.mallard.bundle.BuiltBundle;
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.stake.Hash32;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.testnet.campaign.chain.ModelBlock;
+import dev.mallard.testnet.campaign.chain.ModelChain;
+import dev.mallard.testnet.campaign.chain.ModelState;
+import dev.mallard.testnet.campaign.check.Verdict.Property;
+import dev.mallard.testnet.campaign.node.CampaignNode;
+import dev.mallard.testnet.campaign.node.CampaignWorld;
+import dev.mallard.testnet.campaign.node.NodeProcess;
+import dev.mallard.testnet.sim.world.FinalizedBundles;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * No false attestation, no loss, and no execution of anything but the source's entries in order.
+ */
+public final class SafetyCheck implements CampaignWorld.Observer {
+
+  /** How long after the faults a node must have noticed a real reorg. */
+  private static final long NOTICE_MILLIS = 90_000;
+
+  private final CampaignWorld world;
+  private final Verdict verdict;
+  private final List<FinalizedBundles> bundles = new ArrayList<>();
+  private final Map<CampaignNode, Long> attestedBlock = new HashMap<>();
+
+  /** Nodes that had attested a block which the chain then replaced. */
+  private final Set<CampaignNode> betrayed = new LinkedHashSet<>();
+
+  private final Set<Hash32> replaced = new HashSet<>();
+
+  /** Checks both streams of a world. */
+  public SafetyCheck(CampaignWorld world, Verdict verdict) {
+    this.world = world;
+    this.verdict = verdict;
+    for (int side = 0; side < 2; side++) {
+      bundles.add(newBundles(world.chain(side)));
+    }
+  }
+
+  private static FinalizedBundles newBundles(ModelChain chain) {
+    return new FinalizedBundles(chain.outgoing(), chain.validators(), new KeccakAccumulator());
+  }
+
+  @Override
+  public void onBlock(int side, ModelBlock block) {
+    bundles.get(side).onFinalized(world.chain(side).finalEntries(), world.time().now());
+    ModelState.Inbox inbox = block.state().inbox();
+    @Nullable BuiltBundle sent = bundles.get(1 - side).bundle(inbox.sequence());
+    boolean isGenuine =
+        inbox.count() == 0
+            || (sent != null
+                && sent.header().lastIndex() == inbox.count()
+                && sent.header().accAfter().equals(inbox.acc()));
+    verdict.require(
+        isGenuine || !replaced.isEmpty(),
+        Property.SAFETY,
+        () -> "an Inbox has executed what its source did not finalize: " + inbox);
+  }
+
+  @Override
+  public void onWrite(CampaignNode node, StoreWrite write) {
+    if (write instanceof StoreWrite.Outbound outbound) {
+      BundleHeader header = outbound.header();
+      boolean wasInFlight = replaced.contains(header.blockHash());
+      verdict.require(
+          wasInFlight || (bundles.get(node.side()).isTrue(header) && !betrayed.contains(node)),
+          Property.SAFETY,
+          () -> node.name() + " attests a bundle that is false, or follows a reorg: " + header);
+      attestedBlock.put(node, header.blockNumber());
+    } else if (write instanceof StoreWrite.InboundExecuted executed) {
+      long finalized = node.chain().finalized().state().inbox().sequence();
+      verdict.require(
+          executed.sequence() <= finalized || !replaced.isEmpty(),
+          Property.SAFETY,
+          () -> node.name() + " forgets bundle " + executed.sequence() + "; final is " + finalized);
+    }
+  }
+
+  @Override
+  public void onReorg(int side, long from) {
+    ModelChain chain = world.chain(side);
+    for (long number = from; number <= chain.latest().number(); number++) {
+      replaced.add(chain.block(number).head().ref().hash());
+    }
+    bundles.set(side, newBundles(chain));
+    world.nodes().stream()
+        .filter(node -> node.side() == side && attestedBlock.getOrDefault(node, 0L) >= from)
+        .forEach(betrayed::add);
+  }
+
+  @Override
+  public void onCrash(Throwable cause) {
+    StringWriter stack = new StringWriter();
+    cause.printStackTrace(new PrintWriter(stack));
+    world.trace(stack.toString());
+    verdict.require(!replaced.isEmpty(), Property.RECOVERY, () -> "a node has crashed: " + cause);
+  }
+
+  @Override
+  public void onTick() {
+    if (world.time().now() < world.schedule().endMillis() + NOTICE_MILLIS) {
+      return;
+    }
+    for (CampaignNode node : betrayed) {
+      String halted =
+          node.process()
+              .flatMap(NodeProcess::replica)
+              .map(replica -> replica.source().status().halted())
+              .orElse("");
+      verdict.require(
+          !halted.isEmpty(),
+          Property.SAFETY,
+          () -> node.name() + " is not halted, although a block that it attested was replaced");
+    }
+  }
+}

@@ -1,0 +1,250 @@
+package dev.mallard.testnet.campaign.check;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus.Health;
+import dev.mallard.status.Overdue;
+import dev.mallard.testnet.campaign.chain.ModelChain;
+import dev.mallard.testnet.campaign.check.Verdict.Property;
+import dev.mallard.testnet.campaign.node.CampaignNode;
+import dev.mallard.testnet.campaign.node.CampaignWorld;
+import dev.mallard.testnet.campaign.node.NodeProcess;
+import dev.mallard.testnet.campaign.schedule.Fault;
+import dev.mallard.testnet.campaign.schedule.Fault.Mode;
+import dev.mallard.testnet.campaign.schedule.Fault.Part;
+import dev.mallard.testnet.campaign.schedule.Schedule;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Compares each node's readiness and warnings with what really happens. */
+public final class TruthCheck implements CampaignWorld.Observer {
+
+  /** How long a report may outlast its cause. */
+  private static final long LINGER_MILLIS = 75_000;
+
+  /** How long a node may take to fail readiness for a lasting fault. */
+  private static final long NOTICE_MILLIS = 100_000;
+
+  private static final long OVERDUE_MILLIS = 60_000;
+
+  private final CampaignWorld world;
+  private final FaultHistory faults;
+  private final Verdict verdict;
+  private final Map<NodeProcess, Knowledge> knowledge = new HashMap<>();
+
+  /** When a process first knew of each position of the outgoing and the incoming stream. */
+  private static final class Knowledge {
+    final NavigableMap<Long, Long> read = new TreeMap<>();
+    final NavigableMap<Long, Long> held = new TreeMap<>();
+    long pendingAt;
+    String shown = "";
+  }
+
+  /** Checks all nodes of a world. */
+  public TruthCheck(CampaignWorld world, Verdict verdict) {
+    this.world = world;
+    this.faults = new FaultHistory(world);
+    this.verdict = verdict;
+  }
+
+  @Override
+  public void onTick() {
+    for (CampaignNode node : world.nodes()) {
+      node.process()
+          .ifPresent(process -> process.replica().ifPresent(it -> check(node, process, it)));
+    }
+  }
+
+  private void check(CampaignNode node, NodeProcess process, BridgeReplica replica) {
+    Knowledge known = knowledge.computeIfAbsent(process, _ -> new Knowledge());
+    List<Health> rows = process.monitor().health();
+    List<Overdue> overdue = process.monitor().overdue();
+    trace(node, known, rows);
+    if (faults.isAfterReorg()) {
+      return;
+    }
+    known.read.putIfAbsent(replica.source().status().count(), faults.now());
+    known.held.putIfAbsent(replica.destination().status().held(), faults.now());
+    requireWarnings(node, process, known, overdue);
+    if (!isSettled(0) || !isSettled(1)) {
+      known.pendingAt = faults.now();
+    }
+    for (Overdue warning : overdue) {
+      boolean isWaiting =
+          faults.now() - known.pendingAt < LINGER_MILLIS
+              || !faults.wereAllSound(node, LINGER_MILLIS)
+              || faults.any(LINGER_MILLIS, fault -> true);
+      verdict.require(
+          isWaiting && isPossible(node, warning.cause()),
+          Property.TRUTH,
+          () -> node.name() + " gives a false warning: " + warning);
+    }
+    rows.stream().filter(row -> !row.ok()).forEach(row -> requireCause(node, process, row));
+    verdict.require(
+        !mustBeUnready(node, process) || rows.stream().anyMatch(row -> !row.ok()),
+        Property.TRUTH,
+        () -> node.name() + " is ready during a lasting fault");
+  }
+
+  private void trace(CampaignNode node, Knowledge known, List<Health> rows) {
+    List<Health> notable = rows.stream().filter(row -> !row.ok() || row.isNotice()).toList();
+    String shown = notable.stream().map(Health::component).collect(Collectors.joining(", "));
+    if (!shown.equals(known.shown)) {
+      known.shown = shown;
+      world.trace(
+          node.name()
+              + " shows "
+              + notable.stream().map(row -> row.component() + ": " + row.detail()).toList());
+    }
+  }
+
+  /** Whether all that a chain sent is executed in a finalized block. */
+  private boolean isSettled(int side) {
+    return world.chain(side).latest().state().sent()
+        == world.chain(1 - side).finalized().state().inbox().count();
+  }
+
+  /** A node whose RPC invents contract state cannot know what is overdue. */
+  private void requireWarnings(
+      CampaignNode node, NodeProcess process, Knowledge known, List<Overdue> overdue) {
+    long life = faults.now() - process.startedMillis();
+    if (faults.any(
+        life,
+        fault ->
+            node.isAffectedBy(fault)
+                && (fault.is(Part.STATE, Mode.WRONG)
+                    || fault.part() == Part.FORGERY
+                    || fault.part() == Part.NETWORK
+                    || fault.is(Part.CHAIN_ID, Mode.WRONG)))) {
+      return;
+    }
+    ModelChain remote = world.chain(1 - node.side());
+    long executed = remote.latest().state().inbox().count();
+    OptionalLong oldest =
+        node.chain().finalEntries().reversed().stream()
+            .takeWhile(block -> block.entries().getLast().index() > executed)
+            .flatMap(block -> block.entries().stream())
+            .filter(entry -> entry.index() > executed && !entry.has(OutboxEntry.SYSTEM))
+            .mapToLong(OutboxEntry::index)
+            .min();
+    StreamId outgoing = node.chain().outgoing();
+    if (oldest.isPresent()) {
+      requireWarning(node, outgoing, known.read.ceilingEntry(oldest.getAsLong()), overdue);
+    }
+    long delivered = node.chain().latest().state().inbox().sequence();
+    requireWarning(node, outgoing.reverse(), known.held.higherEntry(delivered), overdue);
+  }
+
+  private void requireWarning(
+      CampaignNode node,
+      StreamId stream,
+      Map.@Nullable Entry<Long, Long> since,
+      List<Overdue> shown) {
+    long waited = since == null ? 0 : faults.now() - since.getValue();
+    verdict.require(
+        waited <= OVERDUE_MILLIS + usualMillis()
+            || shown.stream().anyMatch(warning -> warning.stream().equals(stream)),
+        Property.TRUTH,
+        () ->
+            node.name()
+                + " does not warn of a message in "
+                + stream
+                + " after "
+                + waited / 1000
+                + " s");
+  }
+
+  /** An upper bound on a message's round trip without faults. */
+  private long usualMillis() {
+    long millis = 35_000;
+    for (Schedule.Chain chain : world.schedule().chains()) {
+      boolean isPeriodic = chain.cadence() == Schedule.Cadence.PERIODIC;
+      millis += (isPeriodic ? chain.blockMillis() : 1_000) * (chain.finalityDepth() + 2L);
+    }
+    return millis;
+  }
+
+  private boolean isPossible(CampaignNode node, Overdue.Cause cause) {
+    boolean isRpcFaulty = !faults.wereAllSound(node, LINGER_MILLIS);
+    return switch (cause) {
+      case HALTED -> faults.had(node, LINGER_MILLIS, Part.NETWORK, Part.FORGERY);
+      case RPC -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.NOISE);
+      case NO_BLOCKS -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT);
+      case FINALITY -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT, Part.CADENCE);
+      case CLOCK -> faults.had(node, LINGER_MILLIS, Part.CLOCK);
+      case TRANSACTIONS ->
+          isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT, Part.FEES, Part.GAS_RULES);
+      case VALIDATORS, REMOTE_CHAIN -> true; // these name a chain, and claim no cause
+    };
+  }
+
+  /** A failing check needs a fault that the node could not have worked around. */
+  private void requireCause(CampaignNode node, NodeProcess process, Health row) {
+    boolean isRpcFaulty = isHindered(node);
+    boolean isNew =
+        faults.now() - process.startedMillis() < LINGER_MILLIS
+            && row.detail().startsWith("no block seen");
+    boolean isTrue =
+        switch (row.component().split(" ", -1)[0]) {
+          case "chain" -> isRpcFaulty || isNew || faults.had(node, LINGER_MILLIS, Part.HALT);
+          // On an idle chain, or without a clock, a stalled RPC looks the same, and the check says
+          // so.
+          case "forgery" ->
+              isRpcFaulty
+                  && (node.chain().spec().cadence() == Schedule.Cadence.NO_EMPTY
+                      || faults.had(node, LINGER_MILLIS, Part.CLOCK));
+          case "validators" ->
+              node.chain().spec().cadence() == Schedule.Cadence.NO_EMPTY
+                  && faults.had(node, LINGER_MILLIS, Part.CLOCK); // the check quotes the clock
+          case "history" -> isRpcFaulty;
+          case "clock" -> faults.had(node, LINGER_MILLIS, Part.CLOCK);
+          case "transactions" -> isPossible(node, Overdue.Cause.TRANSACTIONS);
+          case "stream" ->
+              row.detail().startsWith("halted")
+                  ? isPossible(node, Overdue.Cause.HALTED)
+                  : isPossible(node, Overdue.Cause.TRANSACTIONS);
+          default -> false;
+        };
+    verdict.require(
+        isTrue, Property.TRUTH, () -> node.name() + " is unready without cause: " + row);
+  }
+
+  /** Whether a node lacked a quorum of endpoints that were sound, or lagged only now and then. */
+  private boolean isHindered(CampaignNode node) {
+    Predicate<Fault> isSerious =
+        fault ->
+            fault.part() != Part.NOISE
+                && !(fault.is(Part.HEAD, Mode.LAG)
+                    && fault.percent() < 100
+                    && !faults.had(node, LINGER_MILLIS, Part.NOISE));
+    long usable =
+        node.endpoints().stream()
+            .filter(endpoint -> !faults.had(endpoint, LivenessCheck.KEEP_UP_MILLIS, isSerious))
+            .count();
+    return usable < node.quorum() || faults.had(node, LINGER_MILLIS, Part.CLOCK);
+  }
+
+  private boolean mustBeUnready(CampaignNode node, NodeProcess process) {
+    long since = faults.now() - NOTICE_MILLIS;
+    Predicate<Fault> isLasting =
+        fault -> fault.fromMillis() < since && fault.untilMillis() > faults.now();
+    Predicate<Fault> isDown = fault -> fault.part() == Part.TRANSPORT && fault.mode() != Mode.LAG;
+    long reachable =
+        node.endpoints().stream()
+            .filter(endpoint -> endpoint.faults().stream().noneMatch(isLasting.and(isDown)))
+            .count();
+    boolean isHalted =
+        node.chain().spec().cadence() != Schedule.Cadence.NO_EMPTY
+            && faults.wereAllSound(node, NOTICE_MILLIS)
+            && faults.any(0, isLasting.and(fault -> node.has(fault, Part.HALT)));
+    return process.startedMillis() < since && (reachable < node.quorum() || isHalted);
+  }
+}

@@ -1,0 +1,124 @@
+package dev.mallard.testnet.campaign.node;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.testnet.campaign.chain.ModelChain;
+import dev.mallard.testnet.campaign.rpc.ModelEndpoint;
+import dev.mallard.testnet.campaign.schedule.Fault;
+import dev.mallard.testnet.sim.disk.CrashFate;
+import dev.mallard.testnet.sim.disk.VirtualDisk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** One validator: its key, disk and RPC endpoints, which outlive the processes of its node. */
+public final class CampaignNode {
+
+  private final CampaignWorld world;
+  private final int side;
+  private final int position;
+  private final BridgeKey key;
+  private final VirtualDisk disk;
+  private final ExecutionIndex index = new ExecutionIndex();
+  private final List<ModelEndpoint> endpoints = new ArrayList<>();
+  private final List<Fault> clockFaults;
+  private @Nullable NodeProcess process;
+
+  CampaignNode(CampaignWorld world, int side, int position) {
+    this.world = world;
+    this.side = side;
+    this.position = position;
+    this.key = CampaignWorld.key(side, position);
+    this.disk = new VirtualDisk(name());
+    this.clockFaults =
+        world.schedule().faults().stream().filter(it -> has(it, Fault.Part.CLOCK)).toList();
+    for (int i = 0; i < chain().spec().nodes().get(position).endpoints().size(); i++) {
+      ModelEndpoint endpoint =
+          new ModelEndpoint(
+              world.schedule(), side, position, i, chain(), world.time(), world.fibers());
+      int number = i;
+      endpoint.onOffer(transaction -> world.observer().onOffer(this, number, transaction));
+      endpoint.onTrace(line -> world.trace(name() + "/" + number + " is offered " + line));
+      endpoints.add(endpoint);
+    }
+  }
+
+  /** Starts or kills the process, as the schedule has it at this moment. */
+  void followSchedule(CrashFate fate) {
+    long now = world.time().now();
+    boolean isDown = world.schedule().any(now, now, fault -> has(fault, Fault.Part.RESTART));
+    if (isDown && process != null) {
+      process.kill(fate);
+      process = null;
+    } else if (!isDown && process == null) {
+      process = new NodeProcess(this, world);
+    }
+  }
+
+  /** Whether the fault is of this part, and affects this node or its whole chain. */
+  public boolean has(Fault fault, Fault.Part part) {
+    return fault.part() == part && isAffectedBy(fault);
+  }
+
+  /** Whether the fault affects this node, one of its endpoints, or its whole chain. */
+  public boolean isAffectedBy(Fault fault) {
+    return fault.side() == side && (fault.part().isOfChain() || fault.node() == position);
+  }
+
+  long clockErrorMillis() {
+    long now = world.time().now();
+    return clockFaults.stream().filter(it -> it.overlaps(now, now)).mapToLong(Fault::amount).sum();
+  }
+
+  /** Its running process; empty while it is down. */
+  public Optional<NodeProcess> process() {
+    return Optional.ofNullable(process);
+  }
+
+  /** {@code a0}, {@code b3}. */
+  public String name() {
+    return (char) ('a' + side) + Integer.toString(position);
+  }
+
+  /** Its chain, 0 or 1. */
+  public int side() {
+    return side;
+  }
+
+  /** Its place in its chain's validator set. */
+  public int position() {
+    return position;
+  }
+
+  /** Its chain. */
+  public ModelChain chain() {
+    return world.chain(side);
+  }
+
+  /** Its endpoints, in order of preference. */
+  public List<ModelEndpoint> endpoints() {
+    return endpoints;
+  }
+
+  /** Its {@code chain.rpc-quorum}. */
+  public int quorum() {
+    return chain().spec().nodes().get(position).quorum();
+  }
+
+  ReplicaId id() {
+    return chain().validators().replica(position);
+  }
+
+  BridgeKey key() {
+    return key;
+  }
+
+  VirtualDisk disk() {
+    return disk;
+  }
+
+  ExecutionIndex index() {
+    return index;
+  }
+}

@@ -1,0 +1,273 @@
+package dev.mallard.testnet.campaign.node;
+
+import dev.mallard.c3b.base.C3bParameters;
+import dev.mallard.certify.Routing;
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.EndpointStatus;
+import dev.mallard.chain.FinalityProof;
+import dev.mallard.chain.InboxState;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.ValidatorList;
+import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.EvmConnector;
+import dev.mallard.chain.evm.EvmOptions;
+import dev.mallard.chain.evm.ProfileKey;
+import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.chain.evm.TransactionSigner;
+import dev.mallard.deliver.DeliveryLimits;
+import dev.mallard.node.ChainMonitor;
+import dev.mallard.replica.BridgeReplica;
+import dev.mallard.replica.PeerRouter;
+import dev.mallard.replica.ReplicaPorts;
+import dev.mallard.replica.ReplicaValues;
+import dev.mallard.replica.StreamLoop;
+import dev.mallard.replica.StreamMemory;
+import dev.mallard.replica.Topology;
+import dev.mallard.replica.Workers;
+import dev.mallard.stake.BelievedTable;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.EpochTables;
+import dev.mallard.stake.StreamId;
+import dev.mallard.stake.registry.Registry;
+import dev.mallard.store.journal.Journal;
+import dev.mallard.store.journal.StoreIdentity;
+import dev.mallard.store.journal.StoreWrite;
+import dev.mallard.store.kv.StoreLimits;
+import dev.mallard.testnet.campaign.chain.ModelChain;
+import dev.mallard.testnet.campaign.schedule.Schedule;
+import dev.mallard.testnet.sim.disk.CrashFate;
+import dev.mallard.testnet.sim.disk.VirtualJournal;
+import dev.mallard.testnet.sim.forward.ForwardingJournal;
+import dev.mallard.testnet.sim.forward.ForwardingLoop;
+import dev.mallard.testnet.sim.time.VirtualWorkers;
+import dev.mallard.testnet.sim.world.VirtualLoop;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.apache.tuweni.bytes.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One life of a node: the production connector, replica and {@link ChainMonitor}, wired as in a
+ * real node. Threads, disk, peer connections and signatures are virtual.
+ */
+public final class NodeProcess {
+
+  /** Twice the default, which halves the cost of a run and makes every deadline harder to meet. */
+  private static final int POLL_MILLIS = 2_000;
+
+  private static final int IDLE_TICK_MILLIS = 1_000;
+  private static final int WAIT_SECONDS_MAX = 1_800;
+  private static final int TAKEOVER_BLOCKS = 12;
+  private static final int DELIVERY_ENTRIES_MAX = 128;
+  private static final int RETENTION_BUNDLES = 16;
+  private static final long GAS_MAX = 12_000_000;
+  private static final int START_RETRY_MILLIS_MAX = 15_000;
+  private static final int QUEUE_MAX = 16_384;
+
+  private final CampaignNode node;
+  private final CampaignWorld world;
+  private final VirtualEnvironment environment;
+  private final ChainConnector chain;
+  private final ChainMonitor monitor;
+  private final VirtualJournal journal;
+  private final PeerRouter router;
+  private final long startedMillis;
+  private @Nullable BridgeReplica replica;
+  private boolean isAlive = true;
+  private boolean isFollowing;
+
+  NodeProcess(CampaignNode node, CampaignWorld world) {
+    this.node = node;
+    this.world = world;
+    this.startedMillis = world.time().now();
+    this.environment = new VirtualEnvironment(node, world.time(), world.fibers(), () -> isAlive);
+    this.chain = connector();
+    BridgeAddress key = node.key().address();
+    ChainMonitor.Settings settings =
+        new ChainMonitor.Settings(key, POLL_MILLIS, Schedule.HEAD_AGE_SECONDS, WAIT_SECONDS_MAX);
+    this.monitor = new ChainMonitor(chain, settings, node.index(), environment);
+    StreamId outgoing = node.chain().outgoing();
+    StoreIdentity identity =
+        new StoreIdentity(outgoing.source(), key, List.of(outgoing, outgoing.reverse()));
+    this.journal =
+        new VirtualJournal(node.disk(), identity, StoreLimits.defaults(), world.time(), () -> 2);
+    this.router = new PeerRouter(outgoing.source(), Set.of(outgoing.destination()));
+
+    environment.execute(this::connectWithRetries);
+  }
+
+  private ChainConnector connector() {
+    Schedule.Chain spec = node.chain().spec();
+    ChainProfile profile =
+        switch (spec.cadence()) {
+          case PERIODIC -> ChainProfile.NONE;
+          case RARE_EMPTY -> ChainProfile.INSTANT;
+          case NO_EMPTY -> ChainProfile.NONE.with(ProfileKey.EMPTY_BLOCKS, false);
+        };
+    EvmOptions options =
+        new EvmOptions(
+            node.chain().validators().rsm(),
+            IntStream.range(0, node.endpoints().size()).mapToObj(VirtualEnvironment::url).toList(),
+            Optional.empty(),
+            ModelChain.OUTBOX,
+            ModelChain.INBOX,
+            ModelChain.REGISTRY,
+            Optional.empty(),
+            1,
+            Duration.ofSeconds(Schedule.HEAD_AGE_SECONDS),
+            RpcLimits.DEFAULT,
+            profile.fees(GAS_MAX));
+    TransactionSigner signer =
+        new TransactionSigner() {
+          @Override
+          public BridgeAddress address() {
+            return node.key().address();
+          }
+
+          @Override
+          public Bytes sign(byte[] transaction) {
+            return node.key().sign(transaction).compact();
+          }
+        };
+    return new EvmConnector(
+        options,
+        profile,
+        FinalityProof.NODE_IS_TRUSTED,
+        new KeccakAccumulator(),
+        signer,
+        node.quorum(),
+        environment);
+  }
+
+  private void follow() {
+    while (isAlive) {
+      world.fibers().sleep(monitor.follower().look(false));
+    }
+  }
+
+  private void connectWithRetries() {
+    for (int pause = POLL_MILLIS / 2;
+        replica == null;
+        pause = Math.min(2 * pause, START_RETRY_MILLIS_MAX)) {
+      try {
+        connect();
+      } catch (IOException e) {
+        world.trace(node.name() + " cannot start yet: " + e.getMessage());
+        world.fibers().sleep(pause);
+      }
+    }
+  }
+
+  /** Reads from the chain what a starting node reads, and starts both streams. */
+  private void connect() throws IOException {
+    StreamId outgoing = node.chain().outgoing();
+    ChainMonitor.expectStored(chain, journal, List.of(outgoing));
+    ValidatorList registry = chain.validators().orElseThrow();
+    Registry _ = registry.read();
+    if (!isFollowing) {
+      isFollowing = true;
+      environment.execute(this::follow);
+    }
+    if (!chain.mistakes(outgoing).isEmpty()) {
+      throw new IOException("the contracts seem to be others");
+    }
+    InboxState inbox = chain.inbox(outgoing.reverse(), chain.heads().finalized().ref());
+    BelievedTable trusted = chain.believed(outgoing.destination(), inbox);
+    Topology topology =
+        new Topology(
+            new EpochTables(registry.table(chain.firstEpoch(outgoing))),
+            new EpochTables(trusted.start().table()),
+            node.key().address());
+    ReplicaValues values =
+        new ReplicaValues(
+            topology,
+            C3bParameters.defaults(),
+            new DeliveryLimits(DELIVERY_ENTRIES_MAX, DeliveryLimits.TURN_BUNDLES, TAKEOVER_BLOCKS),
+            ModelChain.INBOX,
+            ModelChain.INBOX,
+            RETENTION_BUNDLES,
+            chain.bundleLimits(outgoing),
+            chain.namedOutboxes(outgoing),
+            Routing.ALL_TO_ALL_MAX);
+    BridgeReplica made = new BridgeReplica(values, ports(outgoing));
+    topology.remotes().settle(trusted);
+    topology.remotes().onTime(environment.wallMillis());
+    monitor.add(new ChainMonitor.Link(made, Optional.of(registry), 0, false, set -> {}));
+    router.add(made);
+    replica = made;
+  }
+
+  private ReplicaPorts ports(StreamId outgoing) {
+    Workers workers = new VirtualWorkers(world.time(), () -> 1, QUEUE_MAX, () -> isAlive);
+    Journal observed =
+        new ForwardingJournal(journal) {
+          @Override
+          public CompletableFuture<Void> commit(List<StoreWrite> writes) {
+            writes.forEach(write -> world.observer().onWrite(node, write));
+            return super.commit(writes);
+          }
+        };
+    return new ReplicaPorts(
+        name -> loop(),
+        workers,
+        workers,
+        environment.blockingWorker(),
+        world.transport(node),
+        observed,
+        node.index(),
+        chain.submitter(outgoing.reverse()),
+        node.key(),
+        CampaignWorld.SIGNATURES,
+        () -> {},
+        StreamMemory.unshared());
+  }
+
+  private StreamLoop loop() {
+    VirtualLoop.Pace pace =
+        new VirtualLoop.Pace(
+            C3bParameters.defaults().tickMillis(), IDLE_TICK_MILLIS, QUEUE_MAX, () -> 1);
+    return new ForwardingLoop(
+        new VirtualLoop(world.time(), pace, () -> {}, world.observer()::onCrash)) {
+      @Override
+      public long wallMillis() {
+        return environment.wallMillis();
+      }
+    };
+  }
+
+  /** As {@code kill -9}. */
+  void kill(CrashFate fate) {
+    isAlive = false;
+    journal.crash(fate);
+    replica().ifPresent(BridgeReplica::close);
+  }
+
+  PeerRouter router() {
+    return router;
+  }
+
+  /** Its streams, once it has read what it needs to start them. */
+  public Optional<BridgeReplica> replica() {
+    return Optional.ofNullable(replica);
+  }
+
+  /** Its health checks and warnings. */
+  public ChainMonitor monitor() {
+    return monitor;
+  }
+
+  /** The states of its endpoints. */
+  public List<EndpointStatus> endpoints() {
+    return chain.endpoints();
+  }
+
+  /** When it was started. */
+  public long startedMillis() {
+    return startedMillis;
+  }
+}

@@ -1,0 +1,116 @@
+package dev.mallard.testnet.campaign.node;
+
+import dev.mallard.chain.evm.RpcEnvironment;
+import dev.mallard.node.NodeClock;
+import dev.mallard.replica.Workers;
+import dev.mallard.stake.Hash32;
+import dev.mallard.testnet.campaign.chain.ModelChain;
+import dev.mallard.testnet.campaign.rpc.ModelEndpoint;
+import dev.mallard.testnet.sim.time.Fibers;
+import dev.mallard.testnet.sim.time.Timeline;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** The network, clocks and threads of one node process, in virtual time. */
+final class VirtualEnvironment implements RpcEnvironment, RpcEnvironment.Timer, NodeClock {
+
+  private final CampaignNode node;
+  private final Timeline time;
+  private final Fibers fibers;
+  private final BooleanSupplier isAlive;
+
+  VirtualEnvironment(CampaignNode node, Timeline time, Fibers fibers, BooleanSupplier isAlive) {
+    this.node = node;
+    this.time = time;
+    this.fibers = fibers;
+    this.isAlive = isAlive;
+  }
+
+  /** The URL's port is the endpoint's position plus one. */
+  static URI url(int position) {
+    return URI.create("http://rpc.invalid:" + (position + 1));
+  }
+
+  @Override
+  public Transport connect(URI url, Duration timeout, int responseBytesMax) {
+    ModelEndpoint endpoint = node.endpoints().get(url.getPort() - 1);
+    return request -> endpoint.post(request, timeout);
+  }
+
+  @Override
+  public RpcEnvironment.Timer timer() {
+    return this;
+  }
+
+  @Override
+  public InstantSource wallClock() {
+    return () -> Instant.ofEpochMilli(wallMillis());
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    fibers.start(task, isAlive);
+  }
+
+  @Override
+  public void watchHeads(URI url, Consumer<Optional<Hash32>> listener) {
+    throw new IllegalStateException("the campaign's nodes poll");
+  }
+
+  @Override
+  public void close() {
+    // Its fibers end with the process.
+  }
+
+  @Override
+  public long nanoTime() {
+    return TimeUnit.MILLISECONDS.toNanos(time.now());
+  }
+
+  @Override
+  public void sleep(Duration duration) {
+    fibers.sleep(Math.max(1, duration.toMillis()));
+  }
+
+  @Override
+  public long nowMillis() {
+    return time.now();
+  }
+
+  @Override
+  public long wallMillis() {
+    return 1000 * ModelChain.START_SECONDS + time.now() + node.clockErrorMillis();
+  }
+
+  /** Returns one worker thread that may block. */
+  Workers blockingWorker() {
+    Deque<Runnable> queue = new ArrayDeque<>();
+    return new Workers() {
+      @Override
+      public void post(Runnable work, Runnable failed) {
+        queue.add(work);
+        if (queue.size() == 1) {
+          execute(() -> {
+            for (; !queue.isEmpty(); queue.remove()) {
+              queue.element().run();
+            }
+          });
+        }
+      }
+
+      @Override
+      public boolean offer(Runnable work, Runnable failed) {
+        post(work, failed);
+        return true;
+      }
+    };
+  }
+}

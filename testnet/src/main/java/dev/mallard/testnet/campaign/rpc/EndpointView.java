@@ -1,0 +1,170 @@
+package dev.mallard.testnet.campaign.rpc;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.stake.Hash32;
+import dev.mallard.testnet.campaign.chain.ModelBlock;
+import dev.mallard.testnet.campaign.chain.ModelChain;
+import dev.mallard.testnet.campaign.chain.ModelState;
+import dev.mallard.testnet.campaign.schedule.Fault;
+import dev.mallard.testnet.campaign.schedule.Fault.Mode;
+import dev.mallard.testnet.campaign.schedule.Fault.Part;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** The chain as an endpoint shows it to one request, given the faults that affect that request. */
+final class EndpointView {
+
+  private static final int FAR_AHEAD = 1_000;
+
+  private final ModelChain chain;
+  private final FalseChains falseChains;
+  private final List<Fault> faults;
+  private final long nowMillis;
+  private final Optional<Fault> forgery;
+  private final boolean isForeign;
+  private final long latest;
+  private final long finalized;
+
+  EndpointView(ModelChain chain, FalseChains falseChains, List<Fault> faults, long nowMillis) {
+    this.chain = chain;
+    this.falseChains = falseChains;
+    this.faults = faults;
+    this.nowMillis = nowMillis;
+    this.forgery = faults.stream().filter(fault -> fault.part() == Part.FORGERY).findFirst();
+    this.isForeign =
+        faults.stream().anyMatch(fault -> fault.part() == Part.NETWORK)
+            || variant(Part.CHAIN_ID, 3) > 0;
+    long lead = isForeign ? FalseChains.FOREIGN_LEAD : 0;
+    ModelChain.Heights heads = chain.heightsAt(asOf(Part.HEAD));
+    this.latest = lead + heads.latest();
+    boolean claimsEarly = forgery.filter(fault -> fault.variant(3) == 0).isPresent();
+    this.finalized =
+        claimsEarly
+            ? latest
+            : lead + Math.min(heads.finalized(), chain.heightsAt(asOf(Part.FINALITY)).finalized());
+  }
+
+  /** The moment up to which a part has followed the chain. */
+  private long asOf(Part part) {
+    long millis = nowMillis;
+    for (Fault fault : faults) {
+      if (fault.is(part, Mode.LAG)) {
+        millis = Math.min(millis, Math.max(fault.fromMillis(), nowMillis - fault.amount()));
+      } else if (fault.is(part, Mode.STALL)) {
+        millis = Math.min(millis, fault.fromMillis());
+      }
+    }
+    return millis;
+  }
+
+  Optional<Fault> fault(Part part, Mode mode) {
+    return faults.stream().filter(fault -> fault.is(part, mode)).findFirst();
+  }
+
+  /** In which of so many ways a part is wrong; -1 if it is not. */
+  int variant(Part part, int count) {
+    return fault(part, Mode.WRONG).map(fault -> fault.variant(count)).orElse(-1);
+  }
+
+  void requireWorking(Part part) throws RpcError {
+    Optional<Fault> fault = fault(part, Mode.ERROR);
+    if (fault.isPresent()) {
+      throw new RpcError(fault.get().variant(2) == 0 ? "internal error" : "data is not available");
+    }
+  }
+
+  ModelChain chain() {
+    return chain;
+  }
+
+  boolean isForeign() {
+    return isForeign;
+  }
+
+  long latestNumber() {
+    return latest;
+  }
+
+  /** The newest block of which a part has the data. */
+  long heightOf(Part part) {
+    return isForeign ? latest : Math.min(latest, chain.heightsAt(asOf(part)).latest());
+  }
+
+  Optional<ModelBlock> block(long number) {
+    if (number < 0 || number > latest) {
+      return Optional.empty();
+    }
+    if (isForeign) {
+      return Optional.of(falseChains.foreign(number));
+    }
+    return Optional.of(
+        forgery.isPresent() ? falseChains.forged(forgery.get(), number) : chain.block(number));
+  }
+
+  /** Resolves a tag, a number, a hash, or an object that names a hash. */
+  Optional<ModelBlock> block(JsonNode name) {
+    String text = (name.isObject() ? name.get("blockHash") : name).stringValue();
+    if (text.length() > 2 * Hash32.HASH_BYTES) {
+      Hash32 hash = Hash32.fromHex(text);
+      return block(ModelBlock.numberOf(hash)).filter(it -> it.head().ref().hash().equals(hash));
+    }
+    return switch (text) {
+      case "latest", "pending" -> block(latest);
+      case "finalized" -> block(finalized);
+      default -> block(Long.decode(text));
+    };
+  }
+
+  /** The header of a block. A wrong head or finality garbles the header under its tag. */
+  Optional<BlockHead> header(JsonNode name) throws RpcError {
+    requireWorking(Part.HEAD);
+    String tag = name.stringValue();
+    if (tag.equals("finalized")) {
+      requireWorking(Part.FINALITY);
+    }
+    int wrong =
+        switch (tag) {
+          case "latest" -> variant(Part.HEAD, 3);
+          case "finalized" -> variant(Part.FINALITY, 3);
+          default -> -1;
+        };
+    return block(name)
+        .map(ModelBlock::head)
+        .filter(head -> wrong != 2)
+        .map(head -> {
+          long number = head.ref().number() + (wrong == 1 ? FAR_AHEAD : 0);
+          BlockRef ref = wrong < 0 ? head.ref() : new BlockRef(number, ModelBlock.hash(number, -1));
+          return new BlockHead(ref, head.parentHash(), head.timestampSeconds());
+        });
+  }
+
+  /** The state at a block. A stale endpoint silently returns that of an earlier block. */
+  ModelState state(JsonNode name) throws RpcError {
+    requireWorking(Part.STATE);
+    long number = block(name).orElseThrow(() -> new RpcError("header not found")).number();
+    ModelState state = block(Math.min(number, heightOf(Part.STATE))).orElseThrow().state();
+    ModelState.Inbox inbox = state.inbox();
+    Hash32 garbage = ModelBlock.hash(state.sent(), inbox.count());
+    return switch (variant(Part.STATE, 4)) {
+      case 0 -> ModelState.empty(state.nonces().size());
+      case 1 ->
+          new ModelState(
+              state.sent() + 2,
+              garbage,
+              0,
+              new ModelState.Inbox(inbox.count() + 2, inbox.sequence() + 2, garbage),
+              state.nonces().stream().map(nonce -> nonce + 3).toList());
+      case 2 ->
+          new ModelState(
+              state.sent(),
+              garbage,
+              state.unpaid(),
+              new ModelState.Inbox(inbox.count(), inbox.sequence(), garbage),
+              state.nonces());
+      case 3 -> block(latest).orElseThrow().state(); // it ignores the block that was named
+      default -> state;
+    };
+  }
+}

@@ -1,0 +1,112 @@
+package dev.mallard.testnet.campaign.rpc;
+
+import dev.mallard.chain.Accumulator;
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.campaign.chain.ModelBlock;
+import dev.mallard.testnet.campaign.chain.ModelChain;
+import dev.mallard.testnet.campaign.chain.ModelLog;
+import dev.mallard.testnet.campaign.chain.ModelState;
+import dev.mallard.testnet.campaign.schedule.Fault;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Consistent chains that are not the true one, as functions from a number to a block. */
+final class FalseChains {
+
+  /** By how many blocks another network is ahead. */
+  static final int FOREIGN_LEAD = 300;
+
+  private static final long FOREIGN_SALT = 1;
+  private static final long FORGED_SALT = 2;
+  private static final Accumulator ACCUMULATOR = new KeccakAccumulator();
+
+  private final ModelChain chain;
+  private final Map<Fault, Map<Hash32, ModelBlock>> forged = new HashMap<>();
+
+  FalseChains(ModelChain chain) {
+    this.chain = chain;
+  }
+
+  /** A block of another network, which has the same contracts and no traffic. */
+  ModelBlock foreign(long number) {
+    ModelBlock like = chain.latest();
+    BlockHead head =
+        new BlockHead(
+            new BlockRef(number, ModelBlock.hash(number, FOREIGN_SALT)),
+            ModelBlock.hash(number - 1, FOREIGN_SALT),
+            chain
+                .block(Math.clamp(number - FOREIGN_LEAD, 0, like.number()))
+                .head()
+                .timestampSeconds());
+    ModelState state = ModelState.empty(chain.validators().size());
+    return new ModelBlock(head, like.baseFee(), like.gasLimit(), state, List.of(), List.of());
+  }
+
+  /**
+   * A block of a forgery that begins with the fault. Messages have other payloads, and the Inbox
+   * claims a delivery in every block. The block hashes are false too, or the true ones.
+   */
+  ModelBlock forged(Fault fault, long number) {
+    ModelBlock real = chain.block(number);
+    if (number <= chain.heightsAt(fault.fromMillis()).latest()) {
+      return real;
+    }
+    Map<Hash32, ModelBlock> known = forged.computeIfAbsent(fault, _ -> new HashMap<>());
+    ModelBlock block = known.get(real.head().ref().hash());
+    if (block == null) {
+      long first = number;
+      while (first - 1 > chain.heightsAt(fault.fromMillis()).latest()
+          && !known.containsKey(chain.block(first - 1).head().ref().hash())) {
+        first--;
+      }
+      block = forged(fault, first - 1);
+      for (long next = first; next <= number; next++) {
+        block = forge(chain.block(next), block, fault.variant(2) == 0);
+        known.put(chain.block(next).head().ref().hash(), block);
+      }
+    }
+    return block;
+  }
+
+  private ModelBlock forge(ModelBlock real, ModelBlock parent, boolean keepsHash) {
+    StreamId stream = chain.outgoing();
+    Hash32 acc = parent.state().sentAcc();
+    List<ModelLog> logs = new ArrayList<>();
+    for (ModelLog log : real.logs()) {
+      if (log.entry().isPresent()) {
+        OutboxEntry entry = log.entry().get().withPayload(Bytes.of(0xba, 0xd0));
+        acc = ACCUMULATOR.extend(stream, acc, entry);
+        logs.add(ModelLog.sent(stream.destination(), entry, acc, log.transaction()));
+      }
+    }
+    ModelState.Inbox before = parent.state().inbox();
+    Hash32 own = ModelBlock.hash(real.number(), FORGED_SALT + real.head().ref().hash().hashCode());
+    ModelState.Inbox inbox = new ModelState.Inbox(before.count() + 3, before.sequence() + 3, own);
+    logs.add(
+        ModelLog.delivered(
+            stream.destination(), before.count(), inbox, chain.validators().keyOf(0), own));
+    BlockHead head =
+        keepsHash
+            ? real.head()
+            : new BlockHead(
+                new BlockRef(real.number(), own),
+                parent.head().ref().hash(),
+                real.head().timestampSeconds());
+    ModelState state = real.state();
+    return new ModelBlock(
+        head,
+        real.baseFee(),
+        real.gasLimit(),
+        new ModelState(state.sent(), acc, state.unpaid(), inbox, state.nonces()),
+        logs,
+        real.receipts());
+  }
+}

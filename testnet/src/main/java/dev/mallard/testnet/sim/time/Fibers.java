@@ -1,0 +1,112 @@
+package dev.mallard.testnet.sim.time;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs blocking code in virtual time. Each fiber is a thread, but only one of them or the timeline
+ * runs at any moment, and the timeline decides which, so a run is deterministic. A fiber must not
+ * wait for a lock that a sleeping fiber holds.
+ */
+public final class Fibers {
+
+  private final Timeline time;
+  private final Consumer<Throwable> onCrash;
+  private final Set<Fiber> live = new LinkedHashSet<>();
+  private volatile @Nullable Fiber running;
+  private volatile Thread driver = Thread.currentThread();
+
+  /** Unwinds a fiber whose process has ended. */
+  private static final class Killed extends Error {
+    private static final long serialVersionUID = 1L;
+
+    Killed() {
+      super("killed", null, false, false);
+    }
+  }
+
+  private final class Fiber {
+    final Thread thread;
+    final BooleanSupplier isAlive;
+    boolean isKilled;
+
+    Fiber(Runnable body, BooleanSupplier isAlive) {
+      this.isAlive = isAlive;
+      this.thread = Thread.ofVirtual().unstarted(() -> run(body));
+    }
+
+    private void run(Runnable body) {
+      try {
+        awaitTurn();
+        body.run();
+      } catch (Killed ended) {
+        isKilled = true;
+      } catch (RuntimeException | Error bug) {
+        onCrash.accept(bug);
+      } finally {
+        live.remove(this);
+        handBack();
+      }
+    }
+
+    void awaitTurn() {
+      while (running != this) {
+        LockSupport.park();
+      }
+      if (isKilled || !isAlive.getAsBoolean()) {
+        throw new Killed();
+      }
+    }
+  }
+
+  /** {@code onCrash} hears of an exception that ends a fiber. */
+  public Fibers(Timeline time, Consumer<Throwable> onCrash) {
+    this.time = time;
+    this.onCrash = onCrash;
+  }
+
+  /** Starts a fiber soon. It ends at its next sleep once {@code isAlive} is false. */
+  public void start(Runnable body, BooleanSupplier isAlive) {
+    Fiber fiber = new Fiber(body, isAlive);
+    live.add(fiber);
+    fiber.thread.start();
+    time.after(0, () -> resume(fiber));
+  }
+
+  /** Suspends the calling fiber for some virtual time. */
+  public void sleep(long millis) {
+    Fiber fiber = Objects.requireNonNull(running, "only a fiber may sleep");
+    time.after(millis, () -> resume(fiber));
+    handBack();
+    fiber.awaitTurn();
+  }
+
+  /** Ends all fibers; the timeline must not advance afterwards. */
+  public void killAll() {
+    for (Fiber fiber : List.copyOf(live)) {
+      fiber.isKilled = true;
+      resume(fiber);
+    }
+  }
+
+  private void resume(Fiber fiber) {
+    driver = Thread.currentThread();
+    running = fiber;
+    LockSupport.unpark(fiber.thread);
+    while (running != null) {
+      LockSupport.park();
+    }
+  }
+
+  private void handBack() {
+    Thread waiting = driver;
+    running = null;
+    LockSupport.unpark(waiting);
+  }
+}

@@ -1,0 +1,158 @@
+package dev.mallard.testnet.campaign;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.testnet.campaign.check.Verdict;
+import dev.mallard.testnet.campaign.schedule.Fault;
+import dev.mallard.testnet.campaign.schedule.Fault.Mode;
+import dev.mallard.testnet.campaign.schedule.Fault.Part;
+import dev.mallard.testnet.campaign.schedule.Schedule;
+import dev.mallard.testnet.campaign.schedule.Schedule.Cadence;
+import dev.mallard.testnet.campaign.schedule.ScheduleGenerator;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A short campaign, and hand-made schedules for faults that users have met. */
+final class CampaignTest {
+
+  private static final long START = 60_000;
+
+  private static CampaignRun.Result run(Schedule schedule) {
+    return CampaignRun.run(schedule, line -> {});
+  }
+
+  private static CampaignRun.Result requireClean(Schedule schedule) {
+    CampaignRun.Result result = run(schedule);
+    assertEquals(Optional.empty(), result.failure(), () -> String.join("\n", schedule.describe()));
+    assertTrue(result.entries() > 0);
+    return result;
+  }
+
+  /** Chain a has one plain validator, and chain b has these. */
+  private static Schedule schedule(
+      Cadence cadence, int validators, int urls, int quorum, Fault... faults) {
+    Schedule.Endpoint endpoint = new Schedule.Endpoint(10, 100, 10_000);
+    Schedule.Node plain = new Schedule.Node(List.of(endpoint), 1);
+    Schedule.Node node = new Schedule.Node(Collections.nCopies(urls, endpoint), quorum);
+    int blockMillis = cadence == Cadence.RARE_EMPTY ? 60_000 : 2_000;
+    List<Schedule.Chain> chains =
+        List.of(
+            new Schedule.Chain(Cadence.PERIODIC, 2_000, 0, false, List.of(plain)),
+            new Schedule.Chain(
+                cadence, blockMillis, 0, false, Collections.nCopies(validators, node)));
+    long end = Stream.of(faults).mapToLong(Fault::untilMillis).max().orElseThrow();
+    return new Schedule(1, chains, 10_000, List.of(faults), end);
+  }
+
+  /** A fault of the first endpoint of b0. */
+  private static Fault fault(Part part, Mode mode, int seconds, int percent, long amount) {
+    return new Fault(part, mode, 1, 0, 0, START, START + 1_000L * seconds, percent, amount);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1, 2, 3, 4, 5})
+  void generatedSchedulesHoldAllProperties(long seed) {
+    requireClean(ScheduleGenerator.draw(seed));
+  }
+
+  @Test
+  void aRunIsRepeatable() {
+    Schedule schedule =
+        schedule(Cadence.PERIODIC, 2, 2, 1, fault(Part.NOISE, Mode.ERROR, 30, 20, 0));
+    assertEquals(requireClean(schedule), run(schedule));
+  }
+
+  @Test
+  void aRestartedNodeCatchesUpBehindRandomFailures() {
+    requireClean(
+        schedule(
+            Cadence.PERIODIC,
+            1,
+            1,
+            1,
+            fault(Part.NOISE, Mode.ERROR, 400, 20, 0),
+            fault(Part.RESTART, Mode.ERROR, 150, 100, 0)));
+  }
+
+  @Test
+  @Tag("EPOCH-5")
+  void aClockThatJumpsAheadNeedsNoRestart() {
+    long days = Duration.ofDays(40).toMillis();
+    requireClean(schedule(Cadence.PERIODIC, 1, 1, 1, fault(Part.CLOCK, Mode.WRONG, 10, 100, days)));
+  }
+
+  @Test
+  void anEndpointThatHoldsTransactionsNeitherBlocksNorRaisesFees() {
+    requireClean(schedule(Cadence.PERIODIC, 1, 2, 1, fault(Part.POOL, Mode.STALL, 250, 100, 1)));
+  }
+
+  @Test
+  @Tag("OUT-2")
+  void anotherChainBehindTheUrlIsNoReorg() {
+    requireClean(
+        schedule(Cadence.PERIODIC, 1, 1, 1, fault(Part.CHAIN_ID, Mode.WRONG, 100, 100, 1)));
+  }
+
+  @Test
+  @Tag("OUT-2")
+  void aHaltEndsWhenTheStoredBlocksAreBack() {
+    requireClean(schedule(Cadence.PERIODIC, 1, 1, 1, fault(Part.NETWORK, Mode.WRONG, 40, 100, 0)));
+  }
+
+  @Test
+  @Tag("OUT-2")
+  void aRealReorgStaysHaltedAcrossARestart() {
+    Fault restart =
+        new Fault(Part.RESTART, Mode.ERROR, 1, 0, 0, 2 * START, 2 * START + 5_000, 100, 0);
+    requireClean(
+        schedule(Cadence.PERIODIC, 1, 1, 1, fault(Part.REORG, Mode.WRONG, 1, 100, 0), restart));
+  }
+
+  @Test
+  void aLaggingBackendOfALoadBalancerLeavesTheNodeReady() {
+    requireClean(schedule(Cadence.PERIODIC, 1, 1, 1, fault(Part.HEAD, Mode.LAG, 200, 33, 6_000)));
+  }
+
+  @Test
+  void theNodeReturnsToItsPreferredEndpoint() {
+    requireClean(
+        schedule(Cadence.PERIODIC, 1, 2, 1, fault(Part.TRANSPORT, Mode.ERROR, 10, 100, 0)));
+  }
+
+  @Test
+  @Tag("DLV-2")
+  void aRestartOnAChainWithRareBlocksDelaysNoDelivery() {
+    requireClean(
+        schedule(
+            Cadence.RARE_EMPTY,
+            2,
+            1,
+            1,
+            fault(Part.POOL, Mode.STALL, 100, 100, 1),
+            new Fault(Part.RESTART, Mode.ERROR, 1, 1, 0, START, START + 110_000, 100, 0)));
+  }
+
+  @Test
+  void bothSidesWarnWhileTheDestinationIsHalted() {
+    requireClean(schedule(Cadence.PERIODIC, 1, 1, 1, fault(Part.HALT, Mode.STALL, 200, 100, 0)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  @Tag("OUT-5")
+  void onlyAQuorumProtectsAgainstAForger(long variant) {
+    Fault forgery = fault(Part.FORGERY, Mode.WRONG, 200, 100, variant);
+    requireClean(schedule(Cadence.PERIODIC, 1, 3, 2, forgery));
+    assertEquals(
+        Optional.of(Verdict.Property.SAFETY),
+        run(schedule(Cadence.PERIODIC, 1, 3, 1, forgery)).failure().map(Verdict.Failure::property));
+  }
+}
