@@ -10,6 +10,7 @@ import type { Hex } from 'viem';
  * - `rejected`: the person said no in the wallet
  * - `balance`: too little to pay with
  * - `replaced`: another transaction took the place of this one
+ * - `unknown`: the call may or may not have been sent; look it up before you repeat it
  * - `refused`: a contract refuses it; nothing was sent, or the transaction reverted
  * - `chain-away`: the wallet can't reach its chain
  * - `unexpected`: anything else, such as an exception in a callback; see `cause`
@@ -22,6 +23,7 @@ export type ErrorKind =
   | 'rejected'
   | 'balance'
   | 'replaced'
+  | 'unknown'
   | 'refused'
   | 'chain-away'
   | 'unexpected';
@@ -56,6 +58,16 @@ export class MallardError extends Error {
     super(message, cause === undefined ? {} : { cause });
     [this.status, this.problem, this.contractError, this.data] = [status, problem, contractError, data];
   }
+}
+
+/** For a call that the wallet was asked to send, and whose outcome the client cannot prove. */
+export function unknownOutcome(reason: string, details: ErrorDetails = {}): MallardError {
+  return new MallardError(
+    'unknown',
+    `It is unknown whether this was sent. ${reason}`,
+    'Look it up before you repeat it: in the wallet, in a block explorer, or among your account’s messages.',
+    details,
+  );
 }
 
 export function toMallardError(cause: unknown): MallardError {

@@ -1,14 +1,14 @@
 import { type Address, type Hex, isHash, numberToHex, pad } from 'viem';
 import type { Call, Log } from './calls.js';
-import { MallardError } from './errors.js';
+import { MallardError, unknownOutcome } from './errors.js';
 import { isSame } from './input.js';
 import { sleep } from './message.js';
+import { type Ask, LOG_BLOCKS_MAX, NonceSearch, type Transaction } from './replacement.js';
 
 const POLL_MILLIS = 400;
-/** How far back another transaction with the same nonce is looked for. */
-const BLOCKS_BACK_MAX = 50n;
-/** Blocks of one log query, and how many the next one repeats: the RPC may lag, or the chain reorg. */
-const LOG_BLOCKS_MAX = 500n;
+/** Polls that may show the call as ended without showing how. Counted, not timed: a suspended page must not use them up. */
+const DOUBTFUL_POLLS_MAX = 64;
+/** How many blocks the next search repeats: the RPC may lag, or the chain reorg. */
 const LOG_BLOCKS_AGAIN = 16n;
 const CLAIMED_MAX = 1_000;
 
@@ -51,19 +51,17 @@ interface Receipt {
   from?: Address;
   to?: Address | null;
   logs: Log[];
+  logsBloom?: Hex;
 }
 
-interface Transaction {
-  hash: Hex;
-  from: Address;
-  to: Address | null;
-  input: Hex;
-  nonce: Hex;
-}
+/** A failed read. Whatever its text or code, it says nothing about a call that the wallet has accepted. */
+class ReadFailure extends Error {}
 
 /**
  * Follows a call into a block. The wallet's ID for it may be the hash of the account's own transaction, a relayer's
  * transaction, a Safe transaction or a user operation, an EIP-5792 batch, or opaque.
+ *
+ * Only a mined transaction proves that the call was not made. Missing data never does: the outcome is then `unknown`.
  */
 export class PendingCall {
   readonly #rpc: Rpc;
@@ -75,6 +73,10 @@ export class PendingCall {
   #hash = '';
   #known: Transaction | undefined;
   #isOwnTransaction = false;
+  /** Why the current poll suggests that the call has ended, although its outcome was not found. */
+  #doubt: string | undefined;
+  #doubtfulPolls = 0;
+  readonly #ask: Ask = (method, ...params) => read(this.#rpc.ask(method, ...params));
 
   /** @param newestBlock before the wallet was asked */
   constructor(rpc: Rpc, account: Address, call: Call, newestBlock: bigint) {
@@ -87,55 +89,67 @@ export class PendingCall {
     this.#id = this.#hash = id;
     for (let round = 1; ; round++) {
       let mined = isBatch ? await patiently(this.#askBatch()) : undefined;
-      const isHere = !mined && (await patiently(this.#rpc.isHere()));
+      const isHere = !mined && (await patiently(read(this.#rpc.isHere())));
       if (isHere && isHash(this.#hash)) mined = await patiently(this.#askTransaction());
       if (isHere && !this.#isOwnTransaction && round % 3 === 0) mined ??= await patiently(this.#searchLogs());
       if ((!isHere || this.#isOwnTransaction) && round % 5 === 0 && isHash(this.#hash))
         mined ??= await findElsewhere?.(this.#hash).catch(() => undefined);
       if (mined) return mined;
+      if (this.#doubt && ++this.#doubtfulPolls > DOUBTFUL_POLLS_MAX) throw unknownOutcome(this.#doubt);
+      this.#doubt = undefined;
       await sleep(POLL_MILLIS);
     }
   }
 
-  /** EIP-5792: 1xx is pending, 2xx confirmed, 4xx never included, 5xx and 6xx reverted. */
+  /**
+   * EIP-5792: 1xx is pending, 2xx confirmed, 4xx not included, 5xx reverted and 6xx partly reverted. Wallets differ in
+   * their use of the failure codes, so the chain's receipt decides.
+   */
   async #askBatch(): Promise<Mined | undefined> {
     type Batch = { status: number; receipts?: Receipt[] } | null;
-    const batch = await this.#rpc.ask<Batch>('wallet_getCallsStatus', this.#id).catch(() => null);
+    const batch = await this.#ask<Batch>('wallet_getCallsStatus', this.#id).catch(() => null);
     const status = Number(batch?.status);
-    if (status >= 500) throw failed();
-    if (status >= 400) throw replaced('The wallet has dropped the transaction.');
+    if (status >= 300) this.#doubt = 'The wallet reports that the transaction failed or was dropped.';
     const receipt = status >= 200 ? batch?.receipts?.at(-1) : undefined;
     if (!receipt) return undefined;
     this.#hash = receipt.transactionHash; // its logs may be incomplete: the chain's receipt decides then
-    return this.#match(receipt, true);
+    return status < 300 ? this.#match(receipt, true) : undefined;
   }
 
   async #askTransaction(): Promise<Mined | undefined> {
     const receipt = await this.#receiptOf(this.#hash);
     if (receipt) return this.#read(receipt);
     if (!this.#known) {
-      const known = await this.#rpc.ask<Transaction | null>('eth_getTransactionByHash', this.#hash);
+      const known = await this.#ask<Transaction | null>('eth_getTransactionByHash', this.#hash);
       if (!known) return undefined;
       // Safe's provider makes up a transaction from the Safe, whose nonce means nothing.
       this.#isOwnTransaction = isSame(known.from, this.#account) && !(await this.#isContract());
       this.#known = known;
     }
-    if (this.#isOwnTransaction) this.#hash = (await this.#findReplacement(this.#known)) ?? this.#hash;
-    return undefined;
+    return this.#isOwnTransaction ? this.#followNonce(this.#known) : undefined;
   }
 
   async #isContract(): Promise<boolean> {
-    const code = await this.#rpc.ask<Hex>('eth_getCode', this.#account, 'latest');
+    const code = await this.#ask<Hex>('eth_getCode', this.#account, 'latest');
     return code.length > 2 && !code.startsWith(DELEGATION);
   }
 
   #receiptOf(hash: string | undefined): Promise<Receipt | null> {
-    return this.#rpc.ask('eth_getTransactionReceipt', hash);
+    return this.#ask('eth_getTransactionReceipt', hash);
   }
 
   /** Of the transaction that is known to hold the call. */
-  #read(receipt: Receipt): Mined {
-    if (Number(receipt.status) !== 1) throw failed();
+  #read(receipt: Receipt): Mined | undefined {
+    if (!isComplete(receipt)) {
+      this.#doubt = `The wallet returns an incomplete receipt of transaction ${this.#hash}.`;
+      return undefined;
+    }
+    if (Number(receipt.status) !== 1) {
+      if (isSame(receipt.from ?? this.#account, this.#account)) throw failed();
+      // The signed operation stays valid, and another relayer may have submitted it first.
+      this.#doubt = 'The transaction that carried the call failed, but another one may carry it.';
+      return undefined;
+    }
     const mined = this.#match({ ...receipt, logs: this.#ownLogs(receipt.logs) }, true);
     const isDirect = isSame(receipt.from ?? '', this.#account) && isSame(receipt.to ?? '', this.#call.to);
     if (!mined && this.#call.effect && !isDirect) throw failed();
@@ -175,11 +189,11 @@ export class PendingCall {
   /** Looks for the end of the operation with the wallet's ID, and else for the call's effect. */
   async #searchLogs(): Promise<Mined | undefined> {
     const { effect } = this.#call;
-    const newest = BigInt(await this.#rpc.ask<Hex>('eth_blockNumber'));
+    const newest = BigInt(await this.#ask<Hex>('eth_blockNumber'));
     if (!effect || newest < this.#nextBlock) return undefined;
     const last = newest < this.#nextBlock + LOG_BLOCKS_MAX ? newest : this.#nextBlock + LOG_BLOCKS_MAX - 1n;
     const range = { fromBlock: numberToHex(this.#nextBlock), toBlock: numberToHex(last) };
-    const logsOf = (filter: object) => this.#rpc.ask<Log[]>('eth_getLogs', { ...filter, ...range });
+    const logsOf = (filter: object) => this.#ask<Log[]>('eth_getLogs', { ...filter, ...range });
     const sender = pad(this.#account).toLowerCase();
     const [effects, ...ends] = await Promise.all([
       logsOf(effect.filter),
@@ -189,7 +203,7 @@ export class PendingCall {
     const own = ends.flat().find((log) => this.#endsOwnOperation(log));
     for (const hash of new Set((own ? [own] : effects).map((log) => log.transactionHash))) {
       const receipt = await this.#receiptOf(hash);
-      if (!receipt) return undefined; // the range is searched again
+      if (!receipt || !isComplete(receipt)) return undefined; // the range is searched again
       const mined = own ? this.#read(receipt) : this.#match(receipt, false);
       if (mined) return mined;
     }
@@ -197,27 +211,50 @@ export class PendingCall {
     return undefined;
   }
 
-  /** The same call with a higher gas price is followed. */
-  async #findReplacement({ from, to, input, nonce }: Transaction): Promise<Hex | undefined> {
-    if (Number(await this.#rpc.ask('eth_getTransactionCount', from, 'latest')) <= Number(nonce)) return undefined;
-    if (await this.#receiptOf(this.#hash)) return undefined;
-    const newest = BigInt(await this.#rpc.ask<Hex>('eth_blockNumber'));
-    for (let number = newest; number >= 0n && number > newest - BLOCKS_BACK_MAX; number--) {
-      type Block = { transactions: Transaction[] } | null;
-      const block = await this.#rpc.ask<Block>('eth_getBlockByNumber', numberToHex(number), true);
-      const other = block?.transactions.find((one) => one.nonce === nonce && isSame(one.from, from));
-      if (!other) continue;
-      if (other.to === to && other.input === input) return other.hash;
-      break;
+  /** Once the nonce is used, finds the transaction that used it. The same call with a higher gas price is followed. */
+  async #followNonce(sent: Transaction): Promise<Mined | undefined> {
+    const search = new NonceSearch(this.#ask, sent);
+    if (!(await search.isUsedAt('latest'))) return undefined;
+    this.#doubt = `The nonce of transaction ${sent.hash} has been used, but the wallet does not show the result.`;
+    // A search takes many requests, so it runs at polls 0, 1, 2, 4, 8 and so on.
+    if (this.#doubtfulPolls & (this.#doubtfulPolls - 1)) return undefined;
+    const first = this.#firstBlock > LOG_BLOCKS_AGAIN ? this.#firstBlock - LOG_BLOCKS_AGAIN : 0n;
+    const other = await search.find(first, this.#call.effect);
+    if (!other || !(await read(this.#rpc.isHere()))) return undefined;
+    if (isSame(other.to ?? '', sent.to ?? '') && isSame(other.input, sent.input)) {
+      this.#hash = other.hash;
+      return undefined;
     }
-    throw replaced('Another transaction took the place of this one.');
+    const cause = `Transaction ${other.hash} took the place of this one.`;
+    if (other.input === '0x') {
+      const remedy = 'If you did not cancel it in the wallet, try again.';
+      throw new MallardError('replaced', `${cause} Nothing was sent over the bridge.`, remedy);
+    }
+    // The wallet may have wrapped the call in another one, as an EIP-7702 account does for a batch.
+    const receipt = await this.#receiptOf(other.hash);
+    if (!receipt || !isComplete(receipt)) return undefined;
+    const mined = this.#match(receipt, false);
+    if (mined) return mined;
+    throw new MallardError('replaced', `${cause} It makes a different call.`, 'Look it up before you try again.');
   }
+}
+
+/** A backend that is still indexing, or has pruned its logs, may leave out the status or the logs. */
+function isComplete({ status, logs, logsBloom }: Receipt): boolean {
+  if (status === undefined || status === null || !Array.isArray(logs)) return false;
+  return logs.length > 0 || !/[1-9a-f]/i.test(logsBloom ?? '');
+}
+
+function read<T>(response: Promise<T>): Promise<T> {
+  return response.catch((cause: unknown) => {
+    throw new ReadFailure('a read failed', { cause });
+  });
 }
 
 /** A wallet that loses its chain for a moment has not lost the transaction. */
 function patiently<T>(answer: Promise<T>): Promise<T | undefined> {
   return answer.catch((error) => {
-    if (error instanceof MallardError && ['chain-away', 'no-wallet'].includes(error.kind)) return undefined;
+    if (error instanceof ReadFailure) return undefined;
     throw error;
   });
 }
@@ -228,9 +265,4 @@ function failed(): MallardError {
     'The transaction failed on its chain. Only its gas was paid.',
     'Try again: prices and limits may have changed meanwhile.',
   );
-}
-
-function replaced(cause: string): MallardError {
-  const remedy = 'If you did not cancel it in the wallet, try again.';
-  return new MallardError('replaced', `${cause} Nothing was sent over the bridge.`, remedy);
 }

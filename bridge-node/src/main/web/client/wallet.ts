@@ -1,6 +1,6 @@
 import { type Abi, type Address, decodeFunctionResult, encodeFunctionData, erc20Abi, type Hex, numberToHex } from 'viem';
 import { approveCall, type Call, type Log } from './calls.js';
-import { MallardError } from './errors.js';
+import { MallardError, unknownOutcome } from './errors.js';
 import { sleep } from './message.js';
 import { type Mined, PendingCall, type Rpc } from './pending.js';
 import { explain, isUnsupported } from './reasons.js';
@@ -161,7 +161,7 @@ export class WalletChain implements Rpc {
       if (place > 0) await this.tryOut(from, next);
       const pending = await this.#expect(from, next);
       onStep?.(place);
-      const id = await this.ask<string>('eth_sendTransaction', requestOf(from, next));
+      const id = await this.ask<string>('eth_sendTransaction', requestOf(from, next)).catch(failSending);
       onStep?.(place, id);
       const waiting = pending.wait(id, false, next === call ? findElsewhere : undefined);
       const mined = await this.#explained(waiting, from, next, true);
@@ -219,9 +219,14 @@ export class WalletChain implements Rpc {
       return typeof result === 'string' ? result : String(result.id);
     } catch (error) {
       if (isUnsupported(error)) return undefined;
-      throw explain(error, this.#abi);
+      return failSending(explain(error, this.#abi));
     }
   }
+}
+
+/** An error that is not a refusal, such as a timeout, may come after the wallet has broadcast the transaction. */
+function failSending(error: MallardError): never {
+  throw error.kind === 'chain-away' ? unknownOutcome(error.message, { cause: error.cause }) : error;
 }
 
 function requestOf(from: Address, { to, data, value = 0n, gas }: Call) {

@@ -52,14 +52,15 @@ function Unnumbered(props: { transaction: HexText; from: number; account: Addres
     return () => end.abort();
   }, [transaction, from, account, mallard]);
   if (error) {
+    const isFailure = ['refused', 'balance'].includes(error.kind);
     return (
       <article class="message">
-        <h1>Not sent</h1>
+        <h1>{isFailure ? 'Not sent' : error.kind === 'replaced' ? 'Replaced' : 'Outcome unknown'}</h1>
         <Notice mood="bad" title={error.message}>
           {error.remedy}
         </Notice>
-        <a class="button" href="#/transfer">
-          Back to the transfer
+        <a class="button" href={isFailure ? '#/transfer' : `#/explorer/${account ?? ''}`}>
+          {isFailure ? 'Back to the transfer' : 'Your account’s messages'}
         </a>
       </article>
     );
