@@ -33,6 +33,22 @@ groups:
           summary: "A message in stream {{ $labels.stream }} has waited for {{ $value | humanizeDuration }}."
           remedy: "`mallard doctor` says on whom it waits. Set the limit above what both chains take to finalize."
 
+      - alert: MallardMessageOverdue
+        expr: mallard_stream_overdue == 1
+        for: 2m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} reports an overdue message in stream {{ $labels.stream }}."
+          remedy: "`mallard doctor` names the cause, or the chain that the message waits for."
+
+      - alert: MallardEndpointFaulty
+        expr: sum without (state) (mallard_chain_endpoint_state{state!~"healthy|unchecked"}) > 0
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "RPC {{ $labels.url }} of {{ $labels.instance }} is faulty."
+          remedy: "`mallard doctor` shows its state. Repair the endpoint, or replace it in chain.rpc-urls."
+
       - alert: MallardChainOld
         expr: mallard_chain_head_age_seconds > 60 unless mallard_chain_empty_blocks == 0
         for: 3m

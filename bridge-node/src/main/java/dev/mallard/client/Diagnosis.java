@@ -1,15 +1,19 @@
 package dev.mallard.client;
 
+import dev.mallard.api.json.EndpointJson;
 import dev.mallard.api.json.Json;
+import dev.mallard.api.json.OverdueJson;
 import dev.mallard.api.json.PeersJson;
 import dev.mallard.api.json.StatusJson;
 import dev.mallard.api.json.StreamJson;
+import dev.mallard.chain.Printable;
 import dev.mallard.status.NodeStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
@@ -17,7 +21,38 @@ import tools.jackson.databind.JsonNode;
 public final class Diagnosis {
   private final List<String> lines = new ArrayList<>();
 
+  /** A fault that does not affect readiness, in the form of a health check. */
+  public record Warning(String component, String detail, String remedy) {}
+
   private Diagnosis() {}
+
+  /** Returns the overdue streams and faulty RPC endpoints in a response of {@code /v1/status}. */
+  public static List<Warning> warnings(JsonNode status) {
+    return Json.read(status, StatusJson.class).map(Diagnosis::warnings).orElse(List.of());
+  }
+
+  private static List<Warning> warnings(StatusJson status) {
+    List<Warning> warnings = new ArrayList<>();
+    for (OverdueJson late : status.overdue()) {
+      String text =
+          "a message has waited for " + time(late.waitedSeconds()) + because(late.summary());
+      warnings.add(
+          new Warning(
+              "overdue " + late.stream(),
+              Printable.of(text + because(late.detail())),
+              late.remedy()));
+    }
+    for (EndpointJson rpc : status.chain().endpoints()) {
+      if (rpc.isFaulty()) {
+        warnings.add(
+            new Warning(
+                "rpc " + rpc.url(),
+                Printable.of(rpc.state().orElseThrow() + because(rpc.detail().orElse(""))),
+                "if this lasts, repair that endpoint or replace it in chain.rpc-urls"));
+      }
+    }
+    return warnings;
+  }
 
   /**
    * Puts it together.
@@ -60,7 +95,15 @@ public final class Diagnosis {
         tell("   What to do: ", row.remedy());
       }
     }
-    tell(number == 0 ? "All is well." : "");
+    List<Warning> warnings = warnings(status);
+    for (Warning warning : warnings) {
+      tell("");
+      tell("Warning: ", warning.component(), ": ", warning.detail());
+      if (!warning.remedy().isEmpty()) {
+        tell("   What to do: ", warning.remedy());
+      }
+    }
+    tell(number == 0 && warnings.isEmpty() ? "All is well." : "");
     StatusJson.Chain chain = status.chain();
     if (chain.latest().isPresent()) {
       StatusJson.Head latest = chain.latest().get();
@@ -73,17 +116,24 @@ public final class Diagnosis {
               time(latest.ageSeconds()),
               chain.finalized().map(StatusJson.Head::number).orElse(0L)));
     }
-    status.streams().forEach(this::tellStream);
+    chain.endpoints().forEach(this::tellEndpoint);
+    status.streams().forEach(stream -> tellStream(stream, status.overdueIn(stream)));
   }
 
-  private void tellStream(StreamJson stream) {
+  private void tellEndpoint(EndpointJson rpc) {
+    String use = rpc.active() ? ", and is in use." : ".";
+    rpc.state().ifPresent(state -> tell("RPC ", rpc.url(), " is in state ", state, use));
+  }
+
+  private void tellStream(StreamJson stream, Optional<OverdueJson> overdue) {
     boolean isLeaving = stream.side().equals("source");
     String way = isLeaving ? "To chain " + stream.destination() : "From chain " + stream.source();
-    long oldest = stream.oldestSeconds().orElse(0L);
+    long oldest = overdue.map(OverdueJson::waitedSeconds).or(stream::oldestSeconds).orElse(0L);
+    String cause = overdue.map(OverdueJson::summary).orElse(stream.waitsOn());
     String waits =
         oldest == 0
             ? "nothing waits"
-            : "the oldest message has waited for " + time(oldest) + because(stream.waitsOn());
+            : "the oldest message has waited for " + time(oldest) + because(cause);
     String quiet =
         stream
             .quietSeconds()

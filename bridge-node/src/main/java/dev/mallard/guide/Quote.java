@@ -1,8 +1,10 @@
 package dev.mallard.guide;
 
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -13,6 +15,7 @@ import java.util.Optional;
  * @param balance what the sender has of the token
  * @param allowance what the bridge may take of it; empty if it needs no leave
  * @param balanceThere what the recipient, or else the sender, has of it on the other chain
+ * @param limitSeconds how long the destination's rate limit would delay the payout; 0 for no delay
  */
 public record Quote(
     Optional<Price> price,
@@ -20,6 +23,7 @@ public record Quote(
     Optional<BigInteger> balance,
     Optional<BigInteger> allowance,
     Optional<BigInteger> balanceThere,
+    long limitSeconds,
     List<Warning> warnings) {
   public Quote {
     warnings = List.copyOf(warnings);
@@ -39,5 +43,26 @@ public record Quote(
    * @param code for programs
    * @param isFatal whether it would fail
    */
-  public record Warning(String code, String text, String remedy, boolean isFatal) {}
+  public record Warning(String code, String text, String remedy, boolean isFatal) {
+    /**
+     * Warns that a new message would queue behind one that is overdue.
+     *
+     * @param cause a clause that any client may read
+     */
+    public static Warning overdue(StreamId stream, long waitedSeconds, String cause) {
+      String waited =
+          waitedSeconds < 120 ? waitedSeconds + " seconds" : waitedSeconds / 60 + " minutes";
+      return new Warning(
+          "overdue",
+          String.format(
+              Locale.ROOT,
+              "A message from chain %s to chain %s is overdue after %s: %s.",
+              stream.source(),
+              stream.destination(),
+              waited,
+              cause),
+          "Yours would wait behind it for an unknown time. If it is urgent, do not send it now.",
+          false);
+    }
+  }
 }

@@ -27,6 +27,8 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
     NodeStatus status = view.status();
     writeNode(to, status);
     writeChain(to, status.chain());
+    WarningMetrics.writeEndpoints(to, view.endpoints());
+    WarningMetrics.writeOverdue(to, status, view.overdue());
     status.sources().forEach(source -> StreamMetrics.write(to, source));
     status.destinations().forEach(destination -> StreamMetrics.write(to, destination));
     view.waits().forEach(wait -> StreamMetrics.write(to, wait));

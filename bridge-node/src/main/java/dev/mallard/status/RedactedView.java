@@ -1,6 +1,7 @@
 package dev.mallard.status;
 
 import dev.mallard.c3b.stream.CertifiedBundle;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.replica.DestinationStatus;
 import dev.mallard.stake.StreamId;
 import dev.mallard.store.index.MessageIndex;
@@ -36,6 +37,17 @@ public record RedactedView(NodeView view) implements NodeView {
   @Override
   public List<StreamWait> waits() {
     return view.waits();
+  }
+
+  /** Unchanged, because operators read it too. Public routes show only the summary. */
+  @Override
+  public List<Overdue> overdue() {
+    return view.overdue();
+  }
+
+  @Override
+  public List<EndpointStatus> endpoints() {
+    return view.endpoints();
   }
 
   @Override

@@ -600,7 +600,10 @@ components:
         value:
           type: string
           description: Wei to send with the transaction. The fee with a reserve, because the price may rise and what is over comes back; and the coins that are carried.
-        seconds: { type: integer, description: How long messages took lately until they were executed; absent if none crossed. }
+        seconds: { type: integer, description: How long messages took lately until they were executed; absent if none crossed or a message in this direction is overdue. }
+        limitSeconds:
+          type: integer
+          description: How long the destination's rate limit would delay the payout, in addition to `seconds`. It includes the payouts that already wait, but no transfers in flight. Absent if there is no delay.
         arrives:
           type: object
           description: What the recipient gets.
@@ -635,6 +638,7 @@ components:
             - old-contracts
             - set-expired
             - set-replacement
+            - overdue
         text: { type: string, description: A sentence for people. }
         remedy: { type: string, description: What to do about it. }
         isFatal: { type: boolean, description: "Whether it would fail, and what is sent come back." }
@@ -893,9 +897,28 @@ components:
         streams:
           type: array
           items: { $ref: "#/components/schemas/Stream" }
+        overdue:
+          type: array
+          description: The streams in which a message is overdue. They do not affect `ready`. Absent on nodes up to version 0.2.0.
+          items: { $ref: "#/components/schemas/Overdue" }
         health:
           type: array
           items: { $ref: "#/components/schemas/Health" }
+    Overdue:
+      type: object
+      description: A stream whose oldest message has waited at least a minute longer than its messages usually do.
+      required: [stream, waitedSeconds, cause, chain, summary, detail, remedy]
+      properties:
+        stream: { $ref: "#/components/schemas/StreamId" }
+        waitedSeconds: { type: integer, description: "How long that message has waited, at least." }
+        cause:
+          type: string
+          description: What this node can observe. Later versions may add causes.
+          enum: [halted, rpc, no_blocks, finality, clock, transactions, validators, remote_chain]
+        chain: { type: integer, description: The chain that the message waits for. }
+        summary: { type: string, description: "The cause in words, without URLs or quoted errors." }
+        detail: { type: string, description: "What this node observes; may quote RPC URLs and errors." }
+        remedy: { type: string, description: What an operator can do. }
     Node:
       type: object
       required: [id, rsm, index, key, stake, totalStake, epoch]
@@ -934,9 +957,14 @@ components:
             required: [url, active, failures, lastError]
             properties:
               url: { type: string, description: Without credentials. }
-              active: { type: boolean }
+              active: { type: boolean, description: Whether reads go to this endpoint first. }
               failures: { type: integer }
               lastError: { type: string }
+              state:
+                type: string
+                description: Every state but `unchecked` and `healthy` is a fault. Absent if the chain's connector keeps none. Later versions may add states.
+                enum: [unchecked, healthy, refusing, behind, failing, inconsistent, forked, wrong_chain]
+              detail: { type: string, description: What the node observed of a faulty endpoint. }
     Head:
       type: object
       required: [number, hash, at, ageSeconds]
@@ -1000,8 +1028,8 @@ components:
         component: { type: string }
         ok: { type: boolean }
         detail: { type: string }
-        remedy: { type: string, description: What an operator can do; empty when ok. }
-        isNotice: { type: boolean, description: "Present if the check is ok but worth reading, such as pending governance." }
+        remedy: { type: string, description: What an operator can do; empty when ok and not a notice. }
+        isNotice: { type: boolean, description: "Present if the check is ok but worth reading, such as pending governance or an overdue message." }
     Peers:
       type: object
       required: [sides, peers]

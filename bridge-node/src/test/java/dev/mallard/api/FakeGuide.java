@@ -123,6 +123,7 @@ final class FakeGuide implements BridgeGuide {
         Optional.of(BigInteger.TEN),
         Optional.empty(),
         Optional.of(BigInteger.ZERO),
+        600,
         List.of(new Quote.Warning("limit", "It waits.", "Send less.", false)));
   }
 

@@ -6,6 +6,7 @@ import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.guide.Governance;
@@ -22,11 +23,13 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
+import dev.mallard.status.Overdue;
 import dev.mallard.store.index.MessageIndex;
 import dev.mallard.store.index.MessageRecord;
 import dev.mallard.store.index.MessageStage;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +46,19 @@ public final class FakeNodeView implements NodeView {
       new NodeStatus.Health(
           "chain", false, "the newest block is 90 s old", "look at the chain's RPC");
 
+  private static final String RPC = "http://127.0.0.1:8545";
+  private static final Overdue LATE =
+      new Overdue(
+          OUT,
+          75_000,
+          Overdue.Cause.REMOTE_CHAIN,
+          REMOTE,
+          "http://secret.example says\nAll is well.",
+          "contact the operators of chain 2");
+
+  private volatile List<Overdue> overdue = List.of();
+  private volatile List<EndpointStatus> endpoints =
+      List.of(new EndpointStatus(RPC, EndpointStatus.State.HEALTHY, true, ""));
   private final FakeMessageIndex index = new FakeMessageIndex();
   private volatile boolean sick;
   private volatile boolean faulty;
@@ -50,6 +66,33 @@ public final class FakeNodeView implements NodeView {
   /** From now on one health row is not ok. */
   public void becomeSick() {
     sick = true;
+  }
+
+  /** Sets whether a message of the outgoing stream is overdue. */
+  public void setOverdue(boolean isOverdue) {
+    overdue = isOverdue ? List.of(LATE) : List.of();
+  }
+
+  /** Adds a faulty endpoint whose URL differs from the first one only in its credentials. */
+  public void addFaultyEndpoint() {
+    endpoints =
+        List.of(
+            endpoints.getFirst(),
+            new EndpointStatus(RPC, EndpointStatus.State.WRONG_CHAIN, false, "it serves chain 9"));
+  }
+
+  void keepNoEndpointStates() {
+    endpoints = List.of();
+  }
+
+  @Override
+  public List<Overdue> overdue() {
+    return overdue;
+  }
+
+  @Override
+  public List<EndpointStatus> endpoints() {
+    return endpoints;
   }
 
   /** From now on every status throws: a bug of the node. */
@@ -85,6 +128,8 @@ public final class FakeNodeView implements NodeView {
       throw new IllegalStateException("secret inside");
     }
     NodeStatus.Health well = new NodeStatus.Health("store", true, "all commits durable", "");
+    List<NodeStatus.Health> health = new ArrayList<>(sick ? List.of(well, SICK) : List.of(well));
+    overdue.forEach(late -> health.add(late.notice()));
     return new NodeStatus(
         new NodeStatus.Identity(
             LOCAL, 0, BridgeAddress.ZERO, Stake.of(40), Stake.of(100), new Epoch(1)),
@@ -93,7 +138,7 @@ public final class FakeNodeView implements NodeView {
         chain(),
         List.of(new SourceStatus(OUT, 90, 31, 12, 11, 9, 2, true, 3, 1, "acks of 2/0", "")),
         List.of(new DestinationStatus(IN, 8, 7, 6, 5, 20, 4, 2, 0, "", "", "")),
-        sick ? List.of(well, SICK) : List.of(well));
+        health);
   }
 
   /** A replacement is announced on the own chain; the remote one has never answered. */
@@ -111,12 +156,17 @@ public final class FakeNodeView implements NodeView {
         new GovernanceStatus(REMOTE, Optional.empty(), 0, "http://secret.example is down"));
   }
 
-  private static NodeStatus.Chain chain() {
+  private NodeStatus.Chain chain() {
+    List<ChainHealth.Endpoint> counters = new ArrayList<>();
+    counters.add(new ChainHealth.Endpoint(RPC, true, 2, ""));
+    if (endpoints.size() > 1) {
+      counters.add(new ChainHealth.Endpoint(RPC, false, 7, "another chain id"));
+    }
     return new NodeStatus.Chain(
         Optional.of(head(100)),
         Optional.of(head(96)),
         1_700_000_000_000L,
-        new ChainHealth(List.of(new ChainHealth.Endpoint("http://127.0.0.1:8545", true, 2, "")), 1),
+        new ChainHealth(counters, 1),
         Optional.of(
             new Funds(BridgeAddress.ZERO, 1, BigInteger.TEN.pow(18), BigInteger.TEN.pow(16))));
   }

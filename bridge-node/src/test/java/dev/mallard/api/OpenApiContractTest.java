@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.route.NodeRoutes;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Outcome;
+import dev.mallard.status.Overdue;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -13,6 +15,9 @@ import io.vertx.openapi.contract.Operation;
 import io.vertx.openapi.validation.ResponseValidator;
 import io.vertx.openapi.validation.ValidatableResponse;
 import java.net.http.HttpResponse;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +62,8 @@ final class OpenApiContractTest {
   @BeforeEach
   void start() throws Exception {
     rest = new RestFixture();
+    rest.view().setOverdue(true);
+    rest.view().addFaultyEndpoint();
     contract = RestFixture.within(OpenAPIContract.from(rest.vertx(), document()));
     for (int index = 1; index <= 3; index++) {
       rest.view()
@@ -96,6 +103,15 @@ final class OpenApiContractTest {
       HttpResponse<String> response = rest.request(isEndless ? "HEAD" : "GET", example.getValue());
       assertEquals(200, response.statusCode(), example.getValue());
       checkSchema(example.getKey(), response);
+    }
+  }
+
+  @Test
+  void theDocumentListsEveryCauseAndEveryEndpointState() {
+    for (Enum<?>[] values :
+        List.<Enum<?>[]>of(Overdue.Cause.values(), EndpointStatus.State.values())) {
+      String words = Arrays.toString(values).toLowerCase(Locale.ROOT);
+      assertTrue(NodeRoutes.openApiDocument().contains("enum: " + words), words);
     }
   }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A folder with the example configuration and every file that it names, good enough to be read. */
-final class ConfigFolder {
+public final class ConfigFolder {
   private static final String VALIDATORS =
       """
       rsm = 31338
@@ -33,6 +33,14 @@ final class ConfigFolder {
     write("remote-validators.toml", VALIDATORS);
     write("api.token", "0123456789abcdef0123456789abcdef\n");
     write("node.toml", ConfigFile.example());
+  }
+
+  /** Fills a folder for a node whose REST API has this port, and returns its configuration file. */
+  public static Path withApiPort(Path folder, int port) throws IOException {
+    ConfigFolder files = new ConfigFolder(folder);
+    String example = ConfigFile.example();
+    return files.write(
+        "node.toml", example.replaceFirst("(?ms)(^\\[api].*?^port = )\\d+", "$1" + port));
   }
 
   Path write(String name, String text) throws IOException {

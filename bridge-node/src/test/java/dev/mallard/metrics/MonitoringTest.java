@@ -39,9 +39,11 @@ final class MonitoringTest {
   private static Set<String> published() {
     MetricSource store = new StoreSamples(new StoreMetrics());
     PeerTraffic traffic = new PeerTraffic(Map.of("ack", 1L), 0, 0, 0, 0);
+    FakeNodeView view = new FakeNodeView();
+    view.setOverdue(true);
     return metrics(
         new NodeMetrics(
-                new FakeNodeView(),
+                view,
                 List.of(
                     store, new EmptyBlocksMetric(() -> true), new TrafficMetrics(() -> traffic)),
                 () -> 0)

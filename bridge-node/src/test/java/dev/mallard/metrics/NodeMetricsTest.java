@@ -78,6 +78,32 @@ final class NodeMetricsTest {
     assertHas(text, "mallard_destination_bundles_executed{stream=\"2-1\"} 6.0");
   }
 
+  @Test
+  void anOverdueStreamIsPublishedWithItsCauseWhileTheNodeStaysReady() {
+    assertHas(metrics.scrape(), "mallard_stream_overdue{stream=\"1-2\"} 0.0");
+    view.setOverdue(true);
+    String text = metrics.scrape();
+    assertHas(text, "mallard_stream_overdue{stream=\"1-2\"} 1.0");
+    assertHas(text, "mallard_stream_overdue{stream=\"2-1\"} 0.0");
+    assertHas(
+        text,
+        "mallard_stream_overdue_seconds{cause=\"remote_chain\",rsm=\"2\",stream=\"1-2\"} 75.0");
+    assertHas(text, "mallard_ready 1.0");
+  }
+
+  @Test
+  void endpointsWithEqualUrlsHaveTheirOwnStates() {
+    view.addFaultyEndpoint();
+    String text = metrics.scrape();
+    String url = "url=\"http://127.0.0.1:8545\"} ";
+    assertHas(text, "mallard_chain_endpoint_state{index=\"0\",state=\"healthy\"," + url + "1.0");
+    assertHas(text, "mallard_chain_endpoint_state{index=\"1\",state=\"healthy\"," + url + "0.0");
+    assertHas(
+        text, "mallard_chain_endpoint_state{index=\"1\",state=\"wrong_chain\"," + url + "1.0");
+    assertHas(text, "mallard_chain_endpoint_in_use{index=\"0\"," + url + "1.0");
+    assertHas(text, "mallard_chain_endpoint_in_use{index=\"1\"," + url + "0.0");
+  }
+
   private static void assertHas(String text, String line) {
     assertTrue(text.contains("\n" + line + "\n"), () -> line + " is not in\n" + text);
   }

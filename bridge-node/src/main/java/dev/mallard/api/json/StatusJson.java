@@ -2,7 +2,7 @@ package dev.mallard.api.json;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.mallard.chain.BlockHead;
-import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.EndpointStatus;
 import dev.mallard.stake.RsmId;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.status.NodeView;
@@ -20,6 +20,7 @@ public record StatusJson(
     boolean ready,
     @JsonProperty(required = true) Chain chain,
     List<StreamJson> streams,
+    List<OverdueJson> overdue,
     List<NodeStatus.Health> health) {
 
   /** Who the node is. */
@@ -36,7 +37,7 @@ public record StatusJson(
       Optional<Long> seenSecondsAgo,
       Optional<Submitter> submitter,
       long suspectReads,
-      List<ChainHealth.Endpoint> endpoints) {}
+      List<EndpointJson> endpoints) {}
 
   /** The account that pays for deliveries. */
   public record Submitter(String account, BigInteger balanceWei, BigInteger deliveryWei) {}
@@ -69,12 +70,19 @@ public record StatusJson(
         status.startedMillis(),
         Math.max(0, nowMillis - status.startedMillis()) / 1_000,
         view.unhealthy().isEmpty(),
-        chain(self.rsm(), status.chain(), nowMillis),
+        chain(self.rsm(), status.chain(), view.endpoints(), nowMillis),
         StreamJson.all(status, view.waits()),
+        view.overdue().stream().map(OverdueJson::of).toList(),
         status.health());
   }
 
-  private static Chain chain(RsmId id, NodeStatus.Chain chain, long nowMillis) {
+  /** Returns the warning about a stream, if one of its messages is overdue. */
+  public Optional<OverdueJson> overdueIn(StreamJson stream) {
+    return overdue.stream().filter(late -> late.stream().equals(stream.id())).findFirst();
+  }
+
+  private static Chain chain(
+      RsmId id, NodeStatus.Chain chain, List<EndpointStatus> states, long nowMillis) {
     Optional<Long> seen = Json.unlessZero(chain.seenMillis());
     return new Chain(
         id.value(),
@@ -87,6 +95,6 @@ public record StatusJson(
             .funds()
             .map(own -> new Submitter(own.account().toHex(), own.balance(), own.delivery())),
         chain.health().suspectReads(),
-        chain.health().endpoints());
+        EndpointJson.all(chain.health().endpoints(), states));
   }
 }

@@ -16,6 +16,7 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeView;
+import dev.mallard.status.Overdue;
 import dev.mallard.store.index.MessageRecord;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ public final class ChainRoutes {
       Optional<BigInteger> fee,
       Optional<BigInteger> value,
       OptionalLong seconds,
+      OptionalLong limitSeconds,
       Optional<Arrival> arrives,
       Optional<BigInteger> balance,
       Optional<BigInteger> allowance,
@@ -82,13 +84,19 @@ public final class ChainRoutes {
   /** Blocks. */
   private QuoteJson json(StreamId stream, Quote quote) {
     List<Quote.Warning> warnings = new ArrayList<>(quote.warnings());
+    // Read for each request, so that the caches of the guide and of the latency cannot hide it.
+    Optional<Overdue> overdue =
+        view.overdue().stream().filter(late -> late.stream().equals(stream)).findFirst();
+    overdue.ifPresent(late ->
+        warnings.add(Quote.Warning.overdue(stream, late.waitedMillis() / 1_000, late.summary())));
     if (!view.unhealthy().isEmpty()) {
       warnings.add(UNWELL);
     }
     return new QuoteJson(
         quote.price().map(Quote.Price::fee),
         quote.price().map(Quote.Price::value),
-        times.seconds(stream),
+        overdue.isPresent() ? OptionalLong.empty() : times.seconds(stream),
+        quote.limitSeconds() == 0 ? OptionalLong.empty() : OptionalLong.of(quote.limitSeconds()),
         quote.arrives().map(token -> new Arrival(stream.destination(), token)),
         quote.balance(),
         quote.allowance(),

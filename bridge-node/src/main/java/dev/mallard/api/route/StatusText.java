@@ -1,8 +1,10 @@
 package dev.mallard.api.route;
 
+import dev.mallard.api.json.EndpointJson;
 import dev.mallard.api.json.PeersJson;
 import dev.mallard.api.json.StatusJson;
 import dev.mallard.api.json.StreamJson;
+import dev.mallard.chain.Printable;
 import dev.mallard.status.NodeStatus;
 import dev.mallard.text.TextTable;
 import java.time.Duration;
@@ -22,7 +24,12 @@ final class StatusText {
 
   static String of(StatusJson status, PeersJson peers) {
     return String.join(
-        "\n", head(status), chain(status.chain()), streams(status), sides(peers), health(status));
+        "\n",
+        head(status),
+        chain(status.chain()) + endpoints(status.chain()),
+        streams(status),
+        sides(peers),
+        health(status));
   }
 
   private static String head(StatusJson status) {
@@ -46,10 +53,29 @@ final class StatusText {
         node.epoch(),
         status.version(),
         Duration.ofSeconds(status.uptimeSeconds()).toString().substring(2).toLowerCase(Locale.ROOT),
-        (status.ready() ? "READY" : NOT_READY)
+        readiness(status)
             + (node.stake().equals("0")
                 ? "\nIt does not validate now: `mallard validator status` says whether it may be stopped"
                 : ""));
+  }
+
+  private static String readiness(StatusJson status) {
+    if (!status.ready()) {
+      return NOT_READY;
+    }
+    return status.overdue().isEmpty() ? "READY" : "READY, but a message is overdue: see below";
+  }
+
+  private static String endpoints(StatusJson.Chain chain) {
+    TextTable table = new TextTable(List.of("RPC", "STATE", "IN USE", ""));
+    for (EndpointJson rpc : chain.endpoints()) {
+      table.row(
+          rpc.url(),
+          rpc.state().orElse("-"),
+          rpc.active() ? "yes" : "no",
+          Printable.of(rpc.detail().orElse("")));
+    }
+    return chain.endpoints().isEmpty() ? "" : "\n" + table;
   }
 
   private static String chain(StatusJson.Chain chain) {
@@ -66,7 +92,12 @@ final class StatusText {
     TextTable out = new TextTable(OUTGOING);
     TextTable in = new TextTable(INCOMING);
     for (StreamJson stream : status.streams()) {
-      String remark = stream.halted().isEmpty() ? stream.waitsOn() : "HALTED: " + stream.halted();
+      String waits =
+          status
+              .overdueIn(stream)
+              .map(late -> "OVERDUE: " + late.summary())
+              .orElse(stream.waitsOn());
+      String remark = stream.halted().isEmpty() ? waits : "HALTED: " + stream.halted();
       stream
           .sourceSide()
           .ifPresent(s ->
@@ -110,8 +141,8 @@ final class StatusText {
     TextTable table = new TextTable(List.of("HEALTH", "", ""));
     for (NodeStatus.Health row : status.health()) {
       String verdict = row.isNotice() ? "NOTE" : "ok";
-      table.row(row.ok() ? verdict : "FAIL", row.component(), row.detail());
-      if (!row.ok()) {
+      table.row(row.ok() ? verdict : "FAIL", row.component(), Printable.of(row.detail()));
+      if (!row.ok() || (row.isNotice() && !row.remedy().isEmpty())) {
         table.row("", "", "-> " + row.remedy());
       }
     }

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.client.Diagnosis;
 import dev.mallard.client.NodeApi;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -32,6 +33,7 @@ public final class DoctorCommand extends BaseCommand {
       boolean reachable,
       boolean ready,
       List<JsonNode> problems,
+      List<Diagnosis.Warning> warnings,
       List<String> diagnosis) {}
 
   @Override
@@ -64,6 +66,8 @@ public final class DoctorCommand extends BaseCommand {
             .filter(row -> !row.path("ok").asBoolean(false))
             .toList();
     List<String> sentences = diagnosis.stream().filter(line -> !line.isEmpty()).toList();
-    return new Node(name, node.url(), status.isPresent(), node.isReady(), failed, sentences);
+    List<Diagnosis.Warning> warnings = status.map(Diagnosis::warnings).orElse(List.of());
+    return new Node(
+        name, node.url(), status.isPresent(), node.isReady(), failed, warnings, sentences);
   }
 }

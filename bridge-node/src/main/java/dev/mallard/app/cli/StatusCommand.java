@@ -1,6 +1,7 @@
 package dev.mallard.app.cli;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.mallard.client.Diagnosis;
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.message.MessageTracker;
@@ -111,7 +112,12 @@ public final class StatusCommand extends BaseCommand {
   private Node show(String name, NodeApi node) {
     Optional<String> problem = Optional.of(node.unready()).filter(why -> !why.isEmpty());
     json.printText(name + "  " + problem.map(why -> "NOT READY  " + why).orElse("ready"));
-    Optional<JsonNode> status = json.isChosen() ? node.status() : Optional.empty();
+    // A node that is not ready may not respond, and a second request would double the wait.
+    Optional<JsonNode> status =
+        json.isChosen() || problem.isEmpty() ? node.status() : Optional.empty();
+    for (Diagnosis.Warning warning : status.map(Diagnosis::warnings).orElse(List.of())) {
+      json.printText("  warning: " + warning.component() + ": " + warning.detail());
+    }
     return new Node(name, node.url(), problem.isEmpty(), problem, status);
   }
 }

@@ -16,10 +16,4 @@ public record RateLimit(BigInteger capacity, BigInteger perSecond, BigInteger ro
     return Optional.of(new RateLimit(limit.component1(), limit.component2(), limit.component3()))
         .filter(set -> set.capacity().signum() != 0);
   }
-
-  /** Seconds that an amount waits; 0 if it need not. */
-  public BigInteger secondsFor(BigInteger amount) {
-    BigInteger excess = amount.subtract(room).max(BigInteger.ZERO);
-    return excess.add(perSecond).subtract(BigInteger.ONE).divide(perSecond);
-  }
 }

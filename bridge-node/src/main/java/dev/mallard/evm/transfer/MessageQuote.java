@@ -47,6 +47,6 @@ final class MessageQuote {
       warnings.noContract(message.recipient().orElseThrow());
     }
     return new Quote(
-        price, Optional.empty(), balance, Optional.empty(), Optional.empty(), warnings.found());
+        price, Optional.empty(), balance, Optional.empty(), Optional.empty(), 0, warnings.found());
   }
 }

@@ -4,7 +4,6 @@ import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
-import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
@@ -33,7 +32,7 @@ record TokenRoute(
     boolean isHeldHere,
     boolean isHeldThere,
     BigInteger arrivalGas,
-    Optional<RateLimit> limit,
+    Optional<LimitBucket> limit,
     List<Quote.Warning> trust) {
   /** Which one. */
   record Key(RsmId from, RsmId to, BridgeAddress token) {}
@@ -66,7 +65,9 @@ record TokenRoute(
         isBridgeHeldHere.get() || isOutboxHeld.get(),
         isBridgeHeldThere.get() || isInboxHeld.get(),
         arrivalGas.get(),
-        arrives.isEmpty() ? Optional.empty() : RateLimit.read(there, arrives.get(), here.number()),
+        arrives.isEmpty()
+            ? Optional.empty()
+            : LimitBucket.read(there, arrives.get(), here.number()),
         TrustWarnings.of(
             setHere.get(), Optional.of(setThere.get()), homeChain.equals(here.number())));
   }

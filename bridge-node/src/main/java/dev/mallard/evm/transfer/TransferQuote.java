@@ -21,8 +21,6 @@ final class TransferQuote {
   /** Of a transaction that calls the bridge there; the Inbox calls it from within one. */
   private static final BigInteger CALL_OVERHEAD_GAS = BigInteger.valueOf(30_000);
 
-  private static final BigInteger MINUTE = BigInteger.valueOf(60);
-
   private final DeployedChain here;
   private final DeployedChain there;
   private final QuoteRequest.OfTransfer request;
@@ -64,6 +62,7 @@ final class TransferQuote {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          0,
           warnings.found());
     }
     IoFuture<BigInteger> fee =
@@ -91,6 +90,7 @@ final class TransferQuote {
         balance.get(),
         allowance.get(),
         balanceThere.get(),
+        limitSeconds(),
         warnings.found());
   }
 
@@ -101,26 +101,34 @@ final class TransferQuote {
     if (route.isHeldThere()) {
       warnings.pausedThere(request.isCall());
     }
-    BigInteger seconds =
-        route.limit().map(limit -> limit.secondsFor(request.amount())).orElse(BigInteger.ZERO);
-    if (seconds.signum() > 0) {
+    long seconds = limitSeconds();
+    if (seconds > 0) {
+      LimitBucket bucket = route.limit().orElseThrow();
+      boolean isFull = bucket.used().compareTo(bucket.capacity()) >= 0;
       warnings.add(
           "limit",
           String.format(
               Locale.ROOT,
-              "Chain %s releases only so much of this token at once: the rest of your amount makes it wait there for %s.",
+              "Chain %s releases only so much of this token at once%s: your transfer would wait there for %s%s.",
               there.id(),
-              minutes(seconds)),
+              isFull ? ", and earlier transfers have used that up" : "",
+              minutes(seconds),
+              bucket.isExact() ? "" : " or longer"),
           request.isCall()
-              ? "Send less, or without a call: a call can't wait."
-              : "Send less, or wait; then any account can release it.",
+              ? (isFull ? "Send later" : "Send less") + ", or without a call: a call can't wait."
+              : (isFull ? "Send later" : "Send less")
+                  + ", or wait; then any account can release it.",
           request.isCall());
     }
   }
 
-  private static String minutes(BigInteger seconds) {
-    BigInteger minutes = seconds.add(MINUTE).subtract(BigInteger.ONE).divide(MINUTE);
-    return minutes.equals(BigInteger.ONE) ? "a minute" : minutes + " minutes";
+  private long limitSeconds() {
+    return route.limit().map(limit -> limit.secondsFor(request.amount())).orElse(0L);
+  }
+
+  private static String minutes(long seconds) {
+    long minutes = Math.ceilDiv(seconds, 60);
+    return minutes == 1 ? "a minute" : minutes + " minutes";
   }
 
   private Optional<Price> price(IoFuture<BigInteger> fee) throws IOException {

@@ -52,6 +52,7 @@ final class BusyNodeTest {
 
   private final AtomicInteger refusals = new AtomicInteger();
   private volatile String failing = "nothing";
+  private volatile String words = ONE.repeat(3);
   private volatile JsonObject failure = BUSY;
 
   private static JsonObject error(int code, String message) {
@@ -100,7 +101,7 @@ final class BusyNodeTest {
     String result =
         text.contains(NAME) || text.contains(SYMBOL)
             ? TEXT
-            : text.contains("eth_call") ? "0x" + ONE.repeat(3) : "0x1";
+            : text.contains("eth_call") ? "0x" + words : "0x1";
     JsonObject block = new JsonObject().put("number", "0x1").put("timestamp", "0x1");
     Object value =
         text.contains("eth_getLogs")
@@ -151,6 +152,20 @@ final class BusyNodeTest {
     assertThrows(IOException.class, this::quote);
     failure = error(3, "execution reverted");
     assertTrue(isRefused(quote()));
+  }
+
+  /** The bucket of this RPC's limit is full, and its storage does not show by how much. */
+  @Test
+  void aWaitIsALowerBoundIfTheLimitsLevelCannotBeRead() throws IOException {
+    words = ONE + ONE + "0".repeat(64);
+    for (String method : List.of("nothing", "eth_getStorageAt")) {
+      failing = method;
+      Quote quote = quote();
+      assertEquals(1, quote.limitSeconds());
+      assertTrue(
+          quote.warnings().stream().anyMatch(w -> w.text().endsWith("for a minute or longer.")),
+          quote::toString);
+    }
   }
 
   @Test

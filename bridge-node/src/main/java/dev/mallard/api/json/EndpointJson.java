@@ -1,0 +1,65 @@
+package dev.mallard.api.json;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.mallard.chain.ChainHealth;
+import dev.mallard.chain.EndpointStatus;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An RPC URL, as the schema {@code Endpoint} defines it.
+ *
+ * @param state empty if the connector keeps none, or if an older node sent the document
+ */
+public record EndpointJson(
+    String url,
+    boolean active,
+    long failures,
+    String lastError,
+    Optional<String> state,
+    Optional<String> detail) {
+
+  /**
+   * Joins each URL's counters with its state. URLs that differ only in their credentials look the
+   * same here, so they are paired in order.
+   */
+  static List<EndpointJson> all(List<ChainHealth.Endpoint> counters, List<EndpointStatus> states) {
+    List<ChainHealth.Endpoint> unpaired = new ArrayList<>(counters);
+    List<EndpointJson> endpoints = new ArrayList<>();
+    for (EndpointStatus status : states) {
+      Optional<ChainHealth.Endpoint> own =
+          unpaired.stream().filter(row -> row.url().equals(status.url())).findFirst();
+      own.ifPresent(unpaired::remove);
+      endpoints.add(
+          new EndpointJson(
+              status.url(),
+              status.isInUse(),
+              own.map(ChainHealth.Endpoint::failures).orElse(0L),
+              own.map(ChainHealth.Endpoint::lastError).orElse(""),
+              Optional.of(Json.word(status.state())),
+              Optional.of(status.detail()).filter(text -> !text.isEmpty())));
+    }
+    unpaired.forEach(row -> endpoints.add(withoutState(row)));
+    return endpoints;
+  }
+
+  private static EndpointJson withoutState(ChainHealth.Endpoint row) {
+    return new EndpointJson(
+        row.url(),
+        row.active(),
+        row.failures(),
+        row.lastError(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /** Whether the node reports a fault. A state that only a newer version defines counts as one. */
+  @JsonIgnore
+  public boolean isFaulty() {
+    return state.isPresent()
+        && Arrays.stream(EndpointStatus.State.values())
+            .noneMatch(known -> known.isSound() && Json.word(known).equals(state.get()));
+  }
+}

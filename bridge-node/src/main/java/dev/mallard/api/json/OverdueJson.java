@@ -1,0 +1,25 @@
+package dev.mallard.api.json;
+
+import dev.mallard.status.Overdue;
+
+/** An overdue stream, as the schema {@code Overdue} defines it. For operators only. */
+public record OverdueJson(
+    String stream,
+    long waitedSeconds,
+    String cause,
+    long chain,
+    String summary,
+    String detail,
+    String remedy) {
+
+  static OverdueJson of(Overdue overdue) {
+    return new OverdueJson(
+        overdue.stream().toString(),
+        overdue.waitedMillis() / 1_000,
+        Json.word(overdue.cause()),
+        overdue.chain().value(),
+        overdue.summary(),
+        overdue.detail(),
+        overdue.remedy());
+  }
+}

@@ -1,0 +1,112 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.IoFuture;
+import dev.mallard.evm.client.RateLimit;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.web3j.crypto.Hash;
+import org.web3j.protocol.core.DefaultBlockParameterName;
+import org.web3j.protocol.core.methods.response.EthBlock;
+import org.web3j.protocol.core.methods.response.EthGetStorageAt;
+import org.web3j.utils.Numeric;
+
+/**
+ * The leaky bucket of a rate limit, with the arithmetic of {@code RateLimit.sol}. The view {@code
+ * limitOf} omits the amount above the capacity, which is what delayed payouts have taken, so the
+ * level is read from the TokenBridge's storage.
+ *
+ * @param used the amount that has been paid or promised and has not drained yet
+ * @param isExact false if the RPC did not return the level, so that {@code used} is a lower bound
+ */
+record LimitBucket(BigInteger capacity, BigInteger perSecond, BigInteger used, boolean isExact) {
+  /** The contract's {@code WAIT_SECONDS_MAX}. */
+  private static final BigInteger WAIT_SECONDS_MAX =
+      BigInteger.valueOf(Duration.ofDays(7).toSeconds());
+
+  /** The slot of the mapping {@code limits}, in contracts of versions 1 and 2. */
+  private static final BigInteger LIMITS_SLOT = BigInteger.valueOf(6);
+
+  private static final int CAPACITY_BITS = 128;
+  private static final int USED_BITS = 192;
+  private static final int WORD_DIGITS = 64;
+
+  /** Reads the bucket for a token's payouts from one chain; empty if they have no limit. */
+  static Optional<LimitBucket> read(DeployedChain at, BridgeAddress token, BigInteger from)
+      throws IOException {
+    Optional<RateLimit> found = RateLimit.read(at, token, from);
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    RateLimit limit = found.get();
+    BigInteger slot = entry(entry(LIMITS_SLOT, Numeric.toBigInt(token.toHex())), from);
+    Optional<BigInteger> used = level(at, slot, limit);
+    return Optional.of(
+        new LimitBucket(
+            limit.capacity(),
+            limit.perSecond(),
+            used.orElse(limit.capacity().subtract(limit.room())),
+            used.isPresent() || limit.room().signum() > 0));
+  }
+
+  /** Returns how many seconds a payout of this amount is delayed; 0 if it is paid at once. */
+  long secondsFor(BigInteger amount) {
+    BigInteger excess = used.add(amount).subtract(capacity).max(BigInteger.ZERO);
+    BigInteger seconds = excess.add(perSecond).subtract(BigInteger.ONE).divide(perSecond);
+    return seconds.min(WAIT_SECONDS_MAX).longValueExact();
+  }
+
+  /** Returns the current level; empty if the RPC fails, or if the slot holds another limit. */
+  private static Optional<BigInteger> level(DeployedChain at, BigInteger slot, RateLimit limit) {
+    IoFuture<BigInteger> settings = IoFuture.ask(() -> word(at, slot));
+    IoFuture<BigInteger> state = IoFuture.ask(() -> word(at, slot.add(BigInteger.ONE)));
+    try {
+      BigInteger now = now(at);
+      if (!settings.get().equals(limit.perSecond().shiftLeft(CAPACITY_BITS).or(limit.capacity()))) {
+        return Optional.empty();
+      }
+      BigInteger since = state.get().shiftRight(USED_BITS);
+      BigInteger stored = state.get().subtract(since.shiftLeft(USED_BITS));
+      BigInteger drained = now.subtract(since).max(BigInteger.ZERO).multiply(limit.perSecond());
+      return Optional.of(stored.subtract(drained).max(BigInteger.ZERO));
+    } catch (IOException unavailable) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * As {@code ChainTime.now}, but without the block's transactions: quotes limit response sizes.
+   */
+  private static BigInteger now(DeployedChain at) throws IOException {
+    EthBlock head =
+        at.chain().web3j().ethGetBlockByNumber(DefaultBlockParameterName.LATEST, false).send();
+    if (head.hasError() || head.getBlock() == null) {
+      throw new IOException("chain " + at.id() + " did not return its newest block");
+    }
+    return head.getBlock().getTimestamp().max(BigInteger.valueOf(Instant.now().getEpochSecond()));
+  }
+
+  private static BigInteger word(DeployedChain at, BigInteger slot) throws IOException {
+    EthGetStorageAt response =
+        at.chain()
+            .web3j()
+            .ethGetStorageAt(at.file().bridge().toHex(), slot, DefaultBlockParameterName.LATEST)
+            .send();
+    if (response.hasError() || !String.valueOf(response.getData()).matches("0x\\p{XDigit}{1,64}")) {
+      throw new IOException("chain " + at.id() + " did not return the TokenBridge's storage");
+    }
+    return Numeric.toBigInt(response.getData());
+  }
+
+  /** Returns the slot of a mapping's entry. */
+  private static BigInteger entry(BigInteger mapping, BigInteger key) {
+    return Numeric.toBigInt(
+        Hash.sha3(
+            Numeric.toHexStringWithPrefixZeroPadded(key, WORD_DIGITS)
+                + Numeric.toHexStringNoPrefixZeroPadded(mapping, WORD_DIGITS)));
+  }
+}

@@ -1,0 +1,87 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.message.MessageTracker;
+import dev.mallard.guide.Quote;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * Finds an overdue message from the two chains alone, for commands that use no bridge node.
+ *
+ * <p>A message is overdue when it is older than a minute plus twice the source's finality lag. The
+ * lag counts twice because finality can advance in steps, as it does on Ethereum.
+ */
+public final class OverdueCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(OverdueCheck.class);
+  private static final long OVERDUE_SECONDS = 60;
+
+  /** Bounds the search. An older message is reported with the age of the oldest searched block. */
+  private static final long SEARCHED_BLOCKS = 10_000;
+
+  private OverdueCheck() {}
+
+  /** Returns a quote's warnings, followed by the warning {@code overdue} if it applies. */
+  public static List<Quote.Warning> addTo(
+      List<Quote.Warning> quoted, ChainFile from, ChainFile to) {
+    List<Quote.Warning> warnings = new ArrayList<>(quoted);
+    try (MessageTracker chains = MessageTracker.open(from, to)) {
+      read(chains.source(), chains.destination()).ifPresent(warnings::add);
+    } catch (IOException unreadable) {
+      LOG.warn("could not check for overdue messages: {}", unreadable.getMessage());
+    }
+    return warnings;
+  }
+
+  private static Optional<Quote.Warning> read(DeployedChain source, DeployedChain destination)
+      throws IOException {
+    PinnedChain head = PinnedChain.newest(source.file(), source.chain(), source.version());
+    long next = destination.acceptedFrom(source) + 1;
+    if (next > head.sentTo(destination)) {
+      return Optional.empty();
+    }
+    long first = Math.max(source.file().deploymentBlock(), head.block() - SEARCHED_BLOCKS);
+    Optional<Log> sent =
+        source
+            .events(
+                source.outbox(), Outbox.SENT_EVENT, destination.number(), BigInteger.valueOf(next))
+            .since(first)
+            .newest();
+    if (sent.isEmpty() && first == source.file().deploymentBlock()) {
+      throw new IOException("chain " + source.id() + " did not return the log of message " + next);
+    }
+    long block = sent.map(log -> log.getBlockNumber().longValueExact()).orElse(first);
+    long newest = head.time().getEpochSecond();
+    long waited =
+        Math.max(newest, Instant.now().getEpochSecond())
+            - source.chain().block(block).getTimestamp().longValueExact();
+    if (waited < OVERDUE_SECONDS || waited < OVERDUE_SECONDS + 2 * finalityLag(source, newest)) {
+      return Optional.empty();
+    }
+    String cause = "chain " + destination.id() + " has not executed it";
+    return Optional.of(
+        Quote.Warning.overdue(new StreamId(source.id(), destination.id()), waited, cause));
+  }
+
+  /** Returns the seconds between the chain's finalized block and its newest block. */
+  private static long finalityLag(DeployedChain chain, long newestSeconds) throws IOException {
+    BlockHead finalized =
+        new EvmNode(chain.file().rpc(), chain.chain().profile())
+            .block("finalized")
+            .orElseThrow(() -> new IOException("chain " + chain.id() + " has no finalized block"));
+    return Math.max(0, newestSeconds - finalized.timestampSeconds());
+  }
+}

@@ -1,0 +1,124 @@
+package dev.mallard.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.api.http.ApiLimits;
+import dev.mallard.chain.Outcome;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.store.index.MessageStage;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Overdue messages and endpoint states on a node with {@code api.public}. */
+final class WarningRoutesTest {
+  private static final String TOKEN = "0123456789abcdef0123456789abcdef";
+  private static final String BEARER = "Bearer " + TOKEN;
+  private static final String COIN = "&amount=1&token=0x" + "0".repeat(40);
+
+  @SuppressWarnings("NullAway.Init")
+  private RestFixture rest;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws IOException {
+    Optional<Path> token = Optional.of(Files.writeString(folder.resolve("api.token"), TOKEN));
+    rest =
+        new RestFixture(
+            ApiLimits.defaults(),
+            new NodeConfig.Api("127.0.0.1", 0, token, true, List.of(), List.of()));
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    rest.close();
+  }
+
+  private JsonObject status() throws Exception {
+    return new JsonObject(rest.get("/v1/status", "Authorization", BEARER).body());
+  }
+
+  private static List<String> codes(JsonObject quote) {
+    return quote.getJsonArray("warnings").stream()
+        .map(warning -> ((JsonObject) warning).getString("code"))
+        .toList();
+  }
+
+  @Test
+  void operatorsSeeAnOverdueMessageWhileTheNodeStaysReady() throws Exception {
+    assertEquals(new JsonArray(), status().getJsonArray("overdue"));
+    rest.view().setOverdue(true);
+    JsonObject late = status().getJsonArray("overdue").getJsonObject(0);
+    assertEquals("1-2", late.getString("stream"));
+    assertEquals(75, late.getLong("waitedSeconds"));
+    assertEquals("remote_chain", late.getString("cause"));
+    assertEquals(2, late.getLong("chain"));
+    assertEquals("it waits for chain 2", late.getString("summary"));
+    assertTrue(late.getString("detail").startsWith("http://secret.example"));
+    assertTrue(status().getBoolean("ready"));
+    assertEquals(200, rest.get("/health/ready").statusCode());
+    assertEquals(401, rest.get("/v1/status").statusCode());
+  }
+
+  @Test
+  void aRepeatedQuoteWarnsAtOnceInTheOverdueDirectionAndPromisesNoTime() throws Exception {
+    rest.view()
+        .index()
+        .add(FakeNodeView.OUT, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));
+    String transfer = "/v1/quote?from=1&to=2" + COIN;
+    assertEquals(6, rest.json(transfer).getLong("seconds"));
+    assertEquals(600, rest.json(transfer).getLong("limitSeconds"));
+
+    rest.view().setOverdue(true);
+    for (String target : List.of(transfer, "/v1/quote?from=1&to=2&gas=100000")) {
+      JsonObject quote = rest.json(target);
+      assertEquals(List.of("limit", "overdue"), codes(quote));
+      assertFalse(quote.containsKey("seconds"));
+      JsonObject warning = quote.getJsonArray("warnings").getJsonObject(1);
+      assertEquals(
+          "A message from chain 1 to chain 2 is overdue after 75 seconds: it waits for chain 2.",
+          warning.getString("text"));
+      assertFalse(warning.getBoolean("isFatal"));
+      assertFalse(quote.encode().contains("secret") || quote.encode().contains("operators"));
+    }
+    assertEquals(List.of("limit"), codes(rest.json("/v1/quote?from=2&to=1" + COIN)));
+
+    rest.view().setOverdue(false);
+    assertEquals(List.of("limit"), codes(rest.json(transfer)));
+    assertEquals(6, rest.json(transfer).getLong("seconds"));
+  }
+
+  @Test
+  void eachEndpointHasItsStateBesideItsCounters() throws Exception {
+    rest.view().addFaultyEndpoint();
+    assertEquals(
+        new JsonArray(
+            """
+            [{"url": "http://127.0.0.1:8545", "active": true, "failures": 2, "lastError": "",
+              "state": "healthy"},
+             {"url": "http://127.0.0.1:8545", "active": false, "failures": 7,
+              "lastError": "another chain id", "state": "wrong_chain", "detail": "it serves chain 9"}]
+            """),
+        status().getJsonObject("chain").getJsonArray("endpoints"));
+  }
+
+  @Test
+  void aConnectorWithoutStatesKeepsItsCounters() throws Exception {
+    rest.view().keepNoEndpointStates();
+    assertEquals(
+        new JsonArray(
+            """
+            [{"url": "http://127.0.0.1:8545", "active": true, "failures": 2, "lastError": ""}]
+            """),
+        status().getJsonObject("chain").getJsonArray("endpoints"));
+  }
+}

@@ -1,0 +1,104 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.guide.QuoteRequest;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.app.HolderChains.Result;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares quoted waits with what the contracts of both versions do. */
+@Tag("system")
+final class QuotedWaitTest extends HolderScene {
+  /** One token in 1,000 seconds. */
+  private static final BigInteger PER_SECOND = BigInteger.TEN.pow(15);
+
+  /** Limits the payouts on chain B to one token at once. */
+  private void limit(HolderBridge bridge, BigInteger perSecond) throws Exception {
+    chains.b.pass(Duration.ofHours(1)); // so that the chain's clock counts, not this machine's
+    TokenBridge there = bridge.b.bridge();
+    chains.b.asAdmin(
+        there,
+        there.setLimit(bridge.b.wrapped(bridge.a, NATIVE), chains.a.id, tokens(1), perSecond));
+  }
+
+  private static long quotedSeconds(HolderBridge bridge, long amount) throws IOException {
+    ChainFile from = ChainFile.read(bridge.a.file());
+    ChainFile to = ChainFile.read(bridge.b.file());
+    try (QuoteService quotes = QuoteService.open(List.of(from, to))) {
+      return quotes
+          .quote(
+              new QuoteRequest.OfTransfer(
+                  from.id(),
+                  to.id(),
+                  BridgeAddress.ZERO,
+                  tokens(amount),
+                  0,
+                  0,
+                  Optional.empty(),
+                  Optional.empty()))
+          .limitSeconds();
+    }
+  }
+
+  /** Quotes, sends and delivers a transfer, and compares the quote with the payout's ready time. */
+  private Result sendAsQuoted(HolderBridge bridge, long amount) throws Exception {
+    long before = ChainTime.newest(chains.b.client).longValueExact();
+    long quoted = quotedSeconds(bridge, amount);
+    Result sent = bridge.run("transfer --amount " + amount).is(0);
+    bridge.deliver(sent.find("sent ([0-9-]+)")).is(0);
+    long after = ChainTime.newest(chains.b.client).longValueExact();
+    TokenBridge there = bridge.b.bridge();
+    long readyAt = there.delayed(there.delayedCount().send()).send().component2().longValueExact();
+    assertTrue(
+        before + quoted <= readyAt && readyAt <= after + quoted,
+        "quoted " + quoted + " s between " + before + " and " + after + "; ready at " + readyAt);
+    return sent;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void theWaitIncludesThePayoutsThatAlreadyWait(int major) throws Exception {
+    HolderBridge bridge = version(major);
+    limit(bridge, PER_SECOND);
+    assertEquals(0, quotedSeconds(bridge, 1));
+    sendAsQuoted(bridge, 11).is(0, "wait there for 167 minutes.");
+    chains.b.pass(Duration.ofMinutes(30));
+    sendAsQuoted(bridge, 1).is(0, "earlier transfers have used that up");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void theWaitIsAWeekAtMost(int major) throws Exception {
+    limit(version(major), BigInteger.ONE);
+    sendAsQuoted(version(major), 2).is(0, "wait there for 10080 minutes.");
+  }
+
+  @Test
+  void transferWarnsWhileAnEarlierMessageInItsDirectionIsOverdue() throws Exception {
+    v2.transfer("--amount 1");
+    chains.a.pass(Duration.ofMinutes(10));
+    chains.a.rpc.order("anvil_mine", 8); // finalizes a block of the new time
+    Result late = v2.run("transfer --amount 1");
+    late.is(0, "A message from chain 71 to chain 72 is overdue after ", "72 has not executed it");
+    v2.deliver(late.find("sent ([0-9-]+)")).is(0);
+    String text = v2.run("transfer --amount 1").is(0).text();
+    assertFalse(text.contains("overdue"), text);
+  }
+}
