@@ -24,6 +24,7 @@ import type {
   NativeToken,
   Peers,
   Quote,
+  QuoteWarning,
   SendStep,
   Status,
   Token,
@@ -63,6 +64,8 @@ export interface ConnectOptions {
 export interface SendOptions {
   /** Hears what happens until the message is in a block. */
   onStep?: (step: SendStep) => void;
+  /** Receives each warning that does not block, such as `overdue`, before the wallet signs. Throw to send nothing. */
+  onWarning?: (warning: QuoteWarning) => void | Promise<void>;
 }
 
 export interface TransferOptions extends SendOptions {
@@ -158,11 +161,12 @@ export class Mallard {
 
   /** Sends tokens, after approving exactly their amount if need be. Resolves when the transaction is in a block. */
   async transfer(request: TransferRequest, options: TransferOptions = {}): Promise<SentMessage> {
-    checkFields('second argument', options, ['onStep', 'toContract']);
+    checkFields('second argument', options, ['onStep', 'onWarning', 'toContract']);
     const transfer = readTransfer(request);
     const sender = await this.#open(transfer.from);
     const { wallet, chain, account } = sender;
-    const { allowance, value = 0 } = checkWarnings(await this.quote(request, account), !!options.toContract);
+    const { allowance, value = 0, warnings } = checkWarnings(await this.quote(request, account), !!options.toContract);
+    for (const warning of warnings) await options.onWarning?.(warning);
     await wallet.comeHere();
     const approvals =
       allowance === undefined ? [] : await wallet.approvals(account, transfer.token, BigInt(allowance), transfer.amount);
@@ -172,11 +176,12 @@ export class Mallard {
 
   /** Sends a message to a contract. Resolves when the transaction is in a block. */
   async send(request: MessageRequest, options: SendOptions = {}): Promise<SentMessage> {
-    checkFields('second argument', options, ['onStep']);
+    checkFields('second argument', options, ['onStep', 'onWarning']);
     const message = readMessage(request);
     const sender = await this.#open(message.from);
     const { wallet, chain, account } = sender;
-    const { value = 0 } = checkWarnings(await this.quoteMessage(request, account));
+    const { value = 0, warnings } = checkWarnings(await this.quoteMessage(request, account));
+    for (const warning of warnings) await options.onWarning?.(warning);
     await wallet.comeHere();
     const call = messageCall(this.deployment, chain, account, message, BigInt(value));
     return this.#send(sender, [], call, account, options);

@@ -6,6 +6,8 @@ type Schemas = components['schemas'];
 export type Status = Schemas['Status'];
 export type Stream = Schemas['Stream'];
 export type Health = Schemas['Health'];
+export type Overdue = Schemas['Overdue'];
+export type Endpoint = Schemas['Chain']['endpoints'][number];
 export type Peers = Schemas['Peers'];
 export type Governance = Schemas['Governance'];
 export type GovernanceNotice = Schemas['Notice'];
@@ -16,6 +18,7 @@ export type NativeToken = Schemas['NativeToken'];
 export type Chain = Schemas['DeployedChain'];
 export type Token = Schemas['Token'];
 export type Quote = Schemas['Quote'];
+export type QuoteWarning = Schemas['Warning'];
 
 /** Chains, contracts and tokens of a bridge. */
 export type Deployment = Omit<Schemas['Deployment'], 'abi'> & { abi: Record<'outbox' | 'inbox' | 'bridge', Abi> };

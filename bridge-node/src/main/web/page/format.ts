@@ -41,7 +41,8 @@ export function duration(millis: number): string {
 export function roughly(seconds: number): string {
   if (seconds < 1.5) return 'about a second';
   if (seconds < 90) return `about ${Math.round(seconds)} seconds`;
-  return `about ${Math.round(seconds / 60)} minutes`;
+  if (seconds < 7_200) return `about ${Math.round(seconds / 60)} minutes`;
+  return `about ${Math.round(seconds / 3_600)} hours`;
 }
 
 /** "1 bundle", "1,204 bundles". */

@@ -1,8 +1,10 @@
-import { type Deployment, type Health, nativeTokenOf, type Peers, type Status, type Stream } from '../client/index.js';
+import type { Deployment, Health, Overdue, Peers, Status, Stream } from '../client/index.js';
+import { nativeTokenOf } from '../client/index.js';
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import { coinsOf, count, duration, nameOf, percent, sentence, shorten } from './format.js';
 import { Trouble, useNow, Waiting } from './parts.js';
+import { describeState, findWarnings } from './warnings.js';
 
 const VALIDATORS_SHOWN = 12;
 
@@ -32,17 +34,19 @@ export function Network() {
   const { status, peers } = value;
   const { deployment } = mallard;
   const problems = findProblems(deployment, status, peers);
+  const warnings = findWarnings(deployment, status);
+  const calm = status.overdue?.length ? 'Messages are overdue' : warnings.length ? 'An RPC is faulty' : 'All is well';
   const needs = problems.length === 1 ? 'One thing needs you' : `${problems.length} things need you`;
   return (
     <section class="network" aria-labelledby="title">
-      <h1 id="title">{error ? 'Out of reach' : problems.length ? needs : 'All is well'}</h1>
+      <h1 id="title">{error ? 'Out of reach' : problems.length ? needs : calm}</h1>
       {error && <p class="lead">What you see is how it was when the node answered last.</p>}
-      {problems.length > 0 && (
+      {problems.length + warnings.length > 0 && (
         <ul class="problems">
-          {problems.map(({ component, detail, remedy }) => (
-            <li key={component + detail}>
+          {[...problems, ...warnings].map(({ component, ok, detail, remedy }) => (
+            <li key={component + detail} class={ok ? 'waits' : 'bad'}>
               <strong>{sentence(detail)}</strong>
-              <p>{sentence(remedy)}</p>
+              {remedy && <p>{sentence(remedy)}</p>}
               <small>{component}</small>
             </li>
           ))}
@@ -56,7 +60,12 @@ export function Network() {
       <h2>Ways between them</h2>
       <ul class="streams">
         {status.streams.map((stream) => (
-          <StreamRow key={stream.id} stream={stream} deployment={deployment} />
+          <StreamRow
+            key={stream.id}
+            stream={stream}
+            overdue={status.overdue?.find((late) => late.stream === stream.id)}
+            deployment={deployment}
+          />
         ))}
       </ul>
       <NodePanel status={status} deployment={deployment} />
@@ -151,20 +160,21 @@ function ChainPanel(props: { side: Peers['sides'][number]; status: Status; peers
   );
 }
 
-function StreamRow({ stream, deployment }: { stream: Stream; deployment: Deployment }) {
+function StreamRow(props: { stream: Stream; overdue: Overdue | undefined; deployment: Deployment }) {
+  const { stream, overdue, deployment } = props;
   const { source, destination, lagBundles, waitsOn, halted, sourceSide, destinationSide } = stream;
   const entries = sourceSide?.entries ?? destinationSide?.executedEntries ?? 0;
-  const mood = halted ? 'bad' : lagBundles > 0 ? 'waits' : 'good';
+  const mood = halted ? 'bad' : overdue || lagBundles > 0 ? 'waits' : 'good';
+  const progress = lagBundles > 0 ? `${count(lagBundles, 'bundle')} behind` : 'Up to date';
+  const cause = halted || overdue?.summary || (lagBundles > 0 && waitsOn);
   return (
     <li>
       <b>
         {nameOf(deployment, source)} <span aria-label="to">→</span> {nameOf(deployment, destination)}
       </b>
-      <span class={`mood ${mood}`}>
-        {halted ? 'Halted' : lagBundles > 0 ? `${count(lagBundles, 'bundle')} behind` : 'Up to date'}
-      </span>
+      <span class={`mood ${mood}`}>{halted ? 'Halted' : overdue ? 'Overdue' : progress}</span>
       <span class="soft">{count(entries, 'message')}</span>
-      {(halted || (lagBundles > 0 && waitsOn)) && <p>{sentence(halted || waitsOn)}</p>}
+      {cause && <p>{sentence(cause)}</p>}
     </li>
   );
 }
@@ -199,11 +209,12 @@ function NodePanel({ status, deployment }: { status: Status; deployment: Deploym
             </dd>
           </div>
         )}
-        {chain.endpoints.map(({ url, active, failures, lastError }) => (
-          <div key={url}>
+        {chain.endpoints.map(({ url, active, failures, lastError, state }, index) => (
+          <div key={index}>
             <dt>{active ? 'Reads its chain at' : 'Could read it at'}</dt>
             <dd>
               {url}
+              {state && ` (${describeState(state)})`}
               {failures > 0 && `, ${count(failures, 'failure')}${lastError ? `, the last: ${lastError}` : ''}`}
             </dd>
           </div>

@@ -245,7 +245,7 @@ function Form({ deployment }: { deployment: Deployment }) {
           </div>
           <div>
             <dt>Takes</dt>
-            <dd>{quote?.seconds ? roughly(quote.seconds) : quote ? 'some seconds after its block is final' : '…'}</dd>
+            <dd>{quote ? tellTime(quote) : '…'}</dd>
           </div>
         </dl>
       </fieldset>
@@ -296,6 +296,13 @@ function useLook(changes: number, isFilled: boolean): { isSeen: boolean; isChang
     return () => clearTimeout(timer);
   }, [changes]);
   return { isSeen: seen === changes, isChanged };
+}
+
+function tellTime({ seconds, limitSeconds, warnings }: Quote): string {
+  if (warnings.some(({ code }) => code === 'overdue')) return 'an unknown time: earlier messages are overdue';
+  if (warnings.some(({ code }) => code === 'paused')) return 'an unknown time: the bridge is paused';
+  if (limitSeconds) return `${roughly(limitSeconds + (seconds ?? 0))}, because of the rate limit`;
+  return seconds ? roughly(seconds) : 'some seconds after its block is final';
 }
 
 function tellStep(step: SendStep | 'asking', token: NativeToken | undefined): string {

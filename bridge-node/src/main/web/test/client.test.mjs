@@ -166,6 +166,27 @@ test('a transaction that was sped up is followed, one that was cancelled is told
   await assert.rejects(cancelled, { kind: 'replaced', remedy: /try again/ });
 });
 
+test('a wallet that fails while it sends may have sent', async () => {
+  const timeOut = () => Promise.reject(new Error('the request timed out'));
+  const atomic = { wallet_getCapabilities: () => ({ '0x0': { atomic: { status: 'supported' } } }) };
+  for (const answers of [{ eth_sendTransaction: timeOut }, { ...atomic, wallet_sendCalls: timeOut }]) {
+    const sending = (await connect(answers)).transfer(TRANSFER);
+    await assert.rejects(sending, { kind: 'unknown', message: /timed out/, remedy: /before you repeat/ });
+  }
+});
+
+test('a warning of an overdue message reaches the caller before the wallet is asked', async (t) => {
+  node.settings.isOverdue = true;
+  t.after(() => (node.settings.isOverdue = false));
+  const heard = [];
+  const options = { onWarning: ({ code }) => void heard.push(code), onStep: ({ step }) => heard.push(step) };
+  await (await connect()).transfer(TRANSFER, options);
+  assert.deepEqual(heard, ['overdue', 'confirm', 'sent']);
+  const mallard = await connect({ eth_sendTransaction: () => assert.fail('the wallet was asked') });
+  const onWarning = () => Promise.reject(new Error('too slow'));
+  await assert.rejects(mallard.transfer(TRANSFER, { onWarning }), { message: /too slow/ });
+});
+
 test('what contracts refuse is said before the wallet is asked', async () => {
   const mallard = await connect({ eth_sendTransaction: () => assert.fail('the wallet was asked') });
   const { bridge } = mallard.deployment.chains[0];

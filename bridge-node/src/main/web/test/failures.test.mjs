@@ -74,6 +74,53 @@ test('a transaction’s view shows its own failure and the node’s, and no othe
   await close(page);
 });
 
+test('a transfer whose outcome cannot be found is not called unsent', async () => {
+  const signer = client.fromKey(KEY)(chains);
+  const [from] = await signer.request({ method: 'eth_accounts' });
+  const answers = {
+    eth_sendTransaction: zeroHash,
+    eth_getTransactionByHash: { hash: zeroHash, from, nonce: '0x0', to: from, input: '0x12' },
+    eth_getTransactionCount: '0x1',
+    eth_blockNumber: '0x1',
+  };
+  const page = await open('#/transfer?amount=2', { request: (one) => answers[one.method] ?? signer.request(one) });
+  await page.getByRole('button', { name: /^Send 2/ }).click(PATIENCE);
+  await page.getByRole('heading', { name: 'Outcome unknown' }).waitFor(PATIENCE);
+  assert.match(await page.getByRole('alert').innerText(), /Look it up before you repeat it/);
+  await close(page);
+});
+
+test('the network view shows an overdue message and each endpoint’s state', async () => {
+  const page = await open('#/network');
+  await page.getByRole('heading', { name: 'All is well' }).waitFor(PATIENCE);
+  const status = await (await fetch(`${node.url}/v1/status`)).json();
+  await page.route(/\/v1\/status/, (route) => route.fulfill({ json: status }));
+
+  status.chain.endpoints[0].state = 'healthy';
+  const faulty = { url: 'http://spare.example/', state: 'wrong_chain', detail: '<b>chain 9</b>' };
+  status.chain.endpoints.push({ ...faulty, active: false, failures: 0, lastError: '' });
+  await page.getByRole('heading', { name: 'An RPC is faulty' }).waitFor(PATIENCE);
+  await page.getByText('is in state “wrong chain”: <b>chain 9</b>').waitFor(PATIENCE);
+  await page.getByText('http://127.0.0.1:8545/ (healthy)').waitFor(PATIENCE);
+
+  const cause = { cause: 'remote_chain', chain: 31338, summary: 'it waits for chain 31338', detail: '', remedy: '' };
+  status.overdue = [{ stream: '31337-31338', waitedSeconds: 75, ...cause }];
+  await page.getByRole('heading', { name: 'Messages are overdue' }).waitFor(PATIENCE);
+  await page.getByText('A message from Northchain to Southchain has waited for 75 s').waitFor(PATIENCE);
+  assert.deepEqual(await page.locator('.streams .mood').allInnerTexts(), ['Overdue', 'Up to date']);
+  await close(page);
+});
+
+test('the form promises no time while a message is overdue, and adds a rate limit’s wait', async (t) => {
+  t.after(() => (node.settings.isOverdue = false));
+  const page = await open('#/transfer?amount=1200');
+  await page.getByText('about 13 seconds, because of the rate limit').waitFor(PATIENCE);
+  node.settings.isOverdue = true;
+  await page.getByText('A message is overdue after 75 seconds').waitFor(PATIENCE);
+  assert.match(await page.locator('dt:text-is("Takes") + dd').innerText(), /^an unknown time/);
+  await close(page);
+});
+
 test('a transfer to another account is listed once the wallet is on its chain', async () => {
   const wallet = client.fromKey(KEY)(chains);
   const mallard = await client.connect(node.url, { wallet });

@@ -37,10 +37,13 @@ export function quoteOf(query, { chains, tokens, settings, balanceOf }) {
       'Nothing gets lost. If you are in a hurry, try later.',
       false,
     );
+  if (settings.isOverdue)
+    warn('overdue', 'A message is overdue after 75 seconds: it waits for chain 31338.', 'Yours would wait.', false);
   return {
     fee: `${fee}`,
     value: `${fee + (token === zeroAddress ? amount : 0n)}`,
-    seconds: 3,
+    ...(!settings.isOverdue && { seconds: 3 }),
+    ...(warnings.some(({ code }) => code === 'limit') && { limitSeconds: 10 }),
     arrives: known && { chain: to.id, token: known.at.find(({ chain }) => chain === to.id).address },
     ...(account && { balance: `${balance}`, balanceThere: `${balanceOf(to, known?.home.address, recipient)}` }),
     ...(account &&
