@@ -66,16 +66,16 @@ final class ChainProbe {
     GasPrice price = GasPrice.read(endpoint, List.of(latest, ask(GasPrice.calls().getLast())));
     finality(header, head.ref().number());
     fees(price, header);
-    gasLimit(price, evmVersion());
+    String client =
+        optional(new RpcCall("web3_clientVersion", List.of()))
+            .map(name -> JsonRpcWire.quotable(name.asString("")))
+            .orElse("");
+    gasLimit(price, evmVersion(), client);
     emptyBlocks(header, head, now);
     requirements(head);
     if (withRpcLimits) {
       rpcLimits(head.ref().number());
     }
-    String client =
-        optional(new RpcCall("web3_clientVersion", List.of()))
-            .map(name -> JsonRpcWire.quotable(name.asString("")))
-            .orElse("");
     sizeLimit(client);
     return new ProbeReport(client, profile, evidence, price.total(), problems, warnings);
   }
@@ -176,19 +176,32 @@ final class ChainProbe {
   }
 
   /** An override only lowers it: bundles that are cut for a wrong limit block their stream. */
-  private void gasLimit(GasPrice price, EvmVersion version) throws EndpointFaultException {
-    boolean isCapped =
-        price.blockGasMax() > OSAKA_TRANSACTION_GAS_MAX
-            && version == EvmVersion.CANCUN
-            && EvmTrial.isOsaka(endpoint);
-    long limit = isCapped ? OSAKA_TRANSACTION_GAS_MAX : price.blockGasMax();
+  private void gasLimit(GasPrice price, EvmVersion version, String client)
+      throws EndpointFaultException {
+    long limit = price.blockGasMax();
+    String how = "the block gas limit";
+    Optional<Long> ofSonic = optional(SonicRules.CALL).flatMap(SonicRules::transactionGasMax);
+    if (ofSonic.isPresent()) { // under Osaka's rules it replaces the cap of EIP-7825
+      if (ofSonic.get() < limit) {
+        limit = ofSonic.get();
+        how = "Sonic's event gas limit, from eth_getRules";
+      }
+    } else if (limit > OSAKA_TRANSACTION_GAS_MAX
+        && version == EvmVersion.CANCUN
+        && EvmTrial.isOsaka(endpoint)) {
+      limit = OSAKA_TRANSACTION_GAS_MAX;
+      how = "Osaka's cap, EIP-7825";
+    }
+    if (ofSonic.isEmpty()
+        && SonicRules.isClient(client)
+        && !overrides.has(ProfileKey.TRANSACTION_GAS_MAX)) {
+      warnings.add(
+          "Sonic limits a transaction to less gas than a block, and this RPC does not serve eth_getRules: set transaction-gas-max");
+    }
     if (ProfileKey.TRANSACTION_GAS_MAX.parse(Long.toString(limit)).isEmpty()) {
       problems.add("blocks hold only " + limit + " gas: raise the block gas limit");
     } else if (limit <= overrides.transactionGasMax()) {
-      set(
-          ProfileKey.TRANSACTION_GAS_MAX,
-          limit,
-          isCapped ? "Osaka's cap, EIP-7825" : "the block gas limit");
+      set(ProfileKey.TRANSACTION_GAS_MAX, limit, how);
     }
   }
 
