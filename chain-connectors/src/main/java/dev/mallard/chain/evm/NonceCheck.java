@@ -4,56 +4,82 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds out whose transaction used a nonce. A missing receipt does not tell: an index may lag, and
- * a gateway may ask another backend each time. The block in which the nonce rose does.
+ * Finds out which transaction used one nonce of an account. A missing receipt does not tell: an
+ * index may lag, and a gateway may ask another backend each time. The finalized blocks do.
+ *
+ * <p>It searches the blocks' transactions and needs no historical state. geth keeps the state of
+ * 128 blocks, and Ethereum's finalized block is already 64 to 95 blocks old. Not thread-safe.
  */
-record NonceCheck(RpcPool pool) {
-  /** Chain nodes keep the state of at least so many blocks. */
-  private static final int DEPTH_MAX = 64;
+final class NonceCheck {
+  /** The most blocks that one search reads. Ethereum finalizes 32 at a time. */
+  private static final int BLOCKS_MAX = 128;
+
+  private final RpcPool pool;
+  private final BridgeAddress account;
+  private final long nonce;
+
+  /** Blocks up to this one are not read again. */
+  private long searchedUpTo;
+
+  /** The finalized transaction with the nonce, once it is found. */
+  private Optional<Hash32> finalized = Optional.empty();
+
+  NonceCheck(RpcPool pool, BridgeAddress account, long nonce) {
+    this.pool = pool;
+    this.account = account;
+    this.nonce = nonce;
+  }
 
   /**
-   * True if a recent finalized block used the nonce, and holds none of {@code own}. A reorg may
-   * replace any newer block by one that holds one of them.
+   * True if a recent finalized block holds a transaction with the nonce that is none of {@code
+   * own}. A reorg may replace any newer block by one that holds one of them.
    */
-  boolean isTakenByAnother(BridgeAddress account, long nonce, Set<Hash32> own)
-      throws ChainUnavailableException {
-    return pool.read("who used a nonce", endpoint -> isTaken(endpoint, account, nonce, own));
+  boolean isTakenByAnother(Set<Hash32> own) throws ChainUnavailableException {
+    if (finalized.isEmpty()) {
+      finalized = pool.read("who used a nonce", this::search);
+    }
+    return finalized.filter(hash -> !own.contains(hash)).isPresent();
   }
 
-  private static boolean isTaken(
-      RpcEndpoint endpoint, BridgeAddress account, long nonce, Set<Hash32> own)
-      throws EndpointFaultException {
-    long used = endpoint.ask(RpcCall.block("finalized")).object("block finalized").number("number");
-    long unused = Math.max(0, used - DEPTH_MAX);
-    if (count(endpoint, account, used) <= nonce || count(endpoint, account, unused) > nonce) {
-      return false;
+  private Optional<Hash32> search(RpcEndpoint endpoint) throws EndpointFaultException {
+    long newest =
+        endpoint.ask(RpcCall.block("finalized")).object("block finalized").number("number");
+    if (newest <= searchedUpTo || !mayBeUsed(endpoint, newest)) {
+      return Optional.empty();
     }
-    while (used - unused > 1) {
-      long middle = unused + (used - unused) / 2;
-      if (count(endpoint, account, middle) > nonce) {
-        used = middle;
-      } else {
-        unused = middle;
+    for (long block = newest; block > Math.max(searchedUpTo, newest - BLOCKS_MAX); block--) {
+      Optional<Hash32> found = find(endpoint, block);
+      if (found.isPresent()) {
+        return found;
       }
     }
-    List<RpcObject> transactions =
-        endpoint.ask(RpcCall.block(used)).object("block " + used).field("transactions").elements();
-    for (RpcObject transaction : transactions) {
-      if (own.contains(transaction.asHash())) {
-        return false;
-      }
-    }
-    return !transactions.isEmpty();
+    searchedUpTo = newest;
+    return Optional.empty();
   }
 
-  private static long count(RpcEndpoint endpoint, BridgeAddress account, long block)
-      throws EndpointFaultException {
-    return endpoint
-        .ask(RpcCall.nonce(account, RpcCall.quantity(block)))
-        .object("the nonce")
-        .asNumber();
+  /** Saves a search that would find nothing. If the block's state is pruned, the newest decides. */
+  private boolean mayBeUsed(RpcEndpoint endpoint, long block) throws EndpointFaultException {
+    RpcAnswer count = endpoint.ask(RpcCall.nonce(account, RpcCall.quantity(block)));
+    if (count instanceof RpcAnswer.Failure) {
+      count = endpoint.ask(RpcCall.nonce(account, "latest"));
+    }
+    return count.object("the nonce").asNumber() > nonce;
+  }
+
+  private Optional<Hash32> find(RpcEndpoint endpoint, long block) throws EndpointFaultException {
+    RpcCall withTransactions =
+        new RpcCall("eth_getBlockByNumber", List.of(RpcCall.quantity(block), true));
+    for (RpcObject transaction :
+        endpoint.ask(withTransactions).object("block " + block).field("transactions").elements()) {
+      if (transaction.field("from").asAddress().equals(account)
+          && transaction.number("nonce") == nonce) {
+        return Optional.of(transaction.hash("hash"));
+      }
+    }
+    return Optional.empty();
   }
 }

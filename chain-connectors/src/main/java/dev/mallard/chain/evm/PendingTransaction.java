@@ -87,7 +87,7 @@ final class PendingTransaction {
         if (rejection.isPresent() && !sight.isPooled()) {
           throw rejection.get();
         }
-        if (nonceRefusal != null && nonces.isTakenByAnother(account.address(), nonce, hashes)) {
+        if (nonceRefusal != null && nonces.isTakenByAnother(hashes)) {
           throw new NonceTakenException(nonceRefusal);
         }
       } catch (ChainUnavailableException unreachable) {
@@ -97,15 +97,32 @@ final class PendingTransaction {
     if (hashes.isEmpty()) {
       throw new IOException(status);
     }
-    throw new UnconfirmedException(
-        hashes.stream().map(Hash32::toHex).collect(Collectors.joining(" or ")), status);
+    throw new UnconfirmedException(names(hashes), status);
+  }
+
+  /**
+   * The exception for a refused broadcast: an {@link UnconfirmedException} unless the refusal is
+   * final. A refusal of the last version says nothing about earlier ones.
+   *
+   * @param versions the hashes of all versions that were offered
+   */
+  static IOException refusal(TransactionSender.Broadcast sent, Set<Hash32> versions) {
+    if (versions.size() == 1 && SendVerdict.isFinalRejection(sent.response())) {
+      return new IOException(sent.refusal());
+    }
+    return new UnconfirmedException(
+        names(versions), sent.refusal() + ". Some chain nodes retry a refused transaction");
+  }
+
+  private static String names(Set<Hash32> versions) {
+    return versions.stream().map(Hash32::toHex).collect(Collectors.joining(" or "));
   }
 
   private boolean isWorthWaiting() {
     return state == State.ACCEPTED || nonceRefusal != null || refusals < REFUSALS_MAX;
   }
 
-  /** Returns the refusal if it is the response to the first broadcast, and leaves no doubt. */
+  /** Returns the refusal if the pool rejects the first broadcast, so that waiting is useless. */
   private Optional<IOException> broadcast() {
     boolean isFirst = state == State.UNSENT;
     try {
@@ -126,7 +143,7 @@ final class PendingTransaction {
         nonceRefusal = sent.refusal();
       }
       return isFirst && sent.verdict().isRejection()
-          ? Optional.of(new IOException(sent.refusal()))
+          ? Optional.of(refusal(sent, hashes))
           : Optional.empty();
     } catch (ChainUnavailableException noResponse) {
       status = String.valueOf(noResponse.getMessage());

@@ -12,11 +12,12 @@ import java.util.regex.Pattern;
 enum SendVerdict {
   /** It is in the pool, or was already. */
   ACCEPTED(
-      "already known|already imported|(?<!un)known transaction|already in mempool|already exists in"),
+      "already known|already imported|(?<!un)known transaction|already in mempool|already exists in"
+          + "|existing txn? with same hash"),
   /** A block holds a transaction with that nonce, perhaps this one. */
-  NONCE_USED("nonce too low|old nonce|invalid nonce"),
+  NONCE_USED("nonce too low|old nonce|invalid nonce|internal error mined$"),
   /** Another transaction with that nonce pays nearly as much, or more. */
-  OUTBID("replacement"),
+  OUTBID("replacement|could not replace existing|replaced by transaction"),
   /** The pool asks for a higher fee. */
   UNDERPRICED(
       "underpriced|less than block base fee|fee too low|price too low|insufficient fee"
@@ -27,13 +28,21 @@ enum SendVerdict {
   OVER_FEE_CAP("exceeds the configured cap|fee cap exceeded"),
   /** More gas or bytes than one transaction may have. */
   TOO_LARGE(
-      "exceeds block gas limit|gas limit (reached|exceeded|too high|cap exceeded)"
-          + "|exceeds max transaction gas|oversized data|(transaction|tx) too large|max tx size"),
+      "exceeds block gas limit|gas limit (reached|exceeded|too high|is too high|cap exceeded)"
+          + "|exceeds max transaction gas|oversized data|(transaction|tx) too large|max tx size"
+          + "|rlp too long|initcode too large|max initcode size"),
   /** The chain has no EIP-1559 transactions. */
   WRONG_TYPE(
-      "transaction type not supported|(unsupported|invalid) transaction type|not supported tx type"),
+      "transaction type not supported|(unsupported|invalid) transaction type|not supported tx type"
+          + "|transaction type is not activated"),
   /** Anything else, including trouble behind which the pool may have taken it. */
   UNKNOWN("");
+
+  /** The refusals of geth's pool that end when a balance, a price or the chain's rules change. */
+  private static final Pattern TEMPORARY_IN_GETH =
+      Pattern.compile(
+          "insufficientfunds|underpriced|gaspricebelowminimum|exceedsblockgaslimit"
+              + "|transactiontypenotsupported");
 
   private final Pattern phrases;
 
@@ -45,14 +54,32 @@ enum SendVerdict {
     if (!(answer instanceof RpcAnswer.Failure failure)) {
       return ACCEPTED;
     }
-    String text = failure.message().toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+    String text = letters(failure);
     return Arrays.stream(values())
         .filter(verdict -> verdict.phrases.matcher(text).find())
         .findFirst()
         .orElseThrow();
   }
 
-  /** Whether the pool refused it for a property of its own, and so does not hold it. */
+  /**
+   * Whether the response proves that the transaction is never mined. Not every rejection does: geth
+   * 1.15.0 to 1.15.3 keep a transaction that their pool refuses, and offer it to the pool again
+   * every minute. The words decide, because forks and gateways hide the client's version.
+   */
+  static boolean isFinalRejection(RpcAnswer answer) {
+    return answer instanceof RpcAnswer.Failure failure
+        && of(failure).isRejection()
+        && !TEMPORARY_IN_GETH.matcher(letters(failure)).find();
+  }
+
+  private static String letters(RpcAnswer.Failure failure) {
+    return failure.message().toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+  }
+
+  /**
+   * Whether the pool refused it for a property of its own, and so does not hold it now. See {@link
+   * #isFinalRejection} for whether it can still be mined.
+   */
   boolean isRejection() {
     return this != ACCEPTED && this != NONCE_USED && this != OUTBID && this != UNKNOWN;
   }

@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,14 +45,25 @@ public final class TransactionClient {
     return sender.gasMax(price());
   }
 
-  /** Broadcasts once and returns the hash, for load generators; others use {@link #transact}. */
+  /**
+   * Broadcasts once and returns the hash, for load generators; others use {@link #transact}.
+   *
+   * @throws UnconfirmedException if it was refused, but may still be mined
+   */
   public Hash32 send(TransactionSigner signer, long nonce, TransactionTemplate template)
       throws IOException {
     GasPrice now = price();
+    Set<Hash32> versions = new LinkedHashSet<>();
     TransactionSender.Broadcast sent =
-        sender.send(account(signer), template, nonce, sender.suggest(now), now, signed -> {});
+        sender.send(
+            account(signer),
+            template,
+            nonce,
+            sender.suggest(now),
+            now,
+            signed -> versions.add(signed.hash()));
     if (sent.verdict() != SendVerdict.ACCEPTED) {
-      throw new IOException(sent.refusal());
+      throw PendingTransaction.refusal(sent, versions);
     }
     return sent.signed().hash();
   }
@@ -75,8 +88,9 @@ public final class TransactionClient {
     if (bound.isPresent()) {
       throw new IOException(bound.get().detail() + ": " + bound.get().remedy());
     }
-    return new PendingTransaction(sender, account(signer), nonce, template, now, beforeSending)
-        .await(new TransactionLookup(pool), new NonceCheck(pool), wait);
+    SenderAccount account = account(signer);
+    return new PendingTransaction(sender, account, nonce, template, now, beforeSending)
+        .await(new TransactionLookup(pool), new NonceCheck(pool, account.address(), nonce), wait);
   }
 
   private SenderAccount account(TransactionSigner signer) {

@@ -229,6 +229,62 @@ final class PoolRefusalsTest {
     assertThrows(NonceTakenException.class, this::pay);
   }
 
+  /** geth keeps the state of 128 blocks, and a finalized block may be older than that. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 8})
+  void aTakenNonceIsFoundWithoutOldState(int statesKept) {
+    anvil.mine(20);
+    useNonceZero();
+    anvil.mine(40);
+    long oldest = Long.decode(anvil.rpc("eth_blockNumber").stringValue()) - statesKept;
+    proxy.with((method, params, answer) -> {
+      if (method.equals("eth_getTransactionCount")
+          && params.get(1).stringValue().startsWith("0x")
+          && Long.decode(params.get(1).stringValue()) < oldest) {
+        answer.remove("result");
+        answer.putObject("error").put("code", -32000).put("message", "missing trie node");
+      }
+    });
+    assertThrows(NonceTakenException.class, this::pay);
+  }
+
+  /** geth 1.15.0 to 1.15.3 offer such a transaction to their pool again every minute. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "insufficient funds for gas * price + value: balance 0, tx cost 1, overshot 1",
+        "transaction underpriced: gas tip cap 1, minimum needed 2",
+        "exceeds block gas limit",
+        "transaction type not supported"
+      })
+  void aRefusedTransactionMayStillBeMined(String refusal) {
+    proxy.refuse(any -> true, refusal);
+    String told = assertThrows(UnconfirmedException.class, this::pay).getMessage();
+    assertTrue(told.contains(refusal), told);
+    printed.forEach(hash -> assertTrue(told.contains(hash.toHex()), told));
+    TransactionClient client = new EvmNode(proxy.url()).transactions(chain.rsm());
+    assertThrows(
+        UnconfirmedException.class,
+        () -> client.send(new CredentialsSigner(TestBridge.KEY), 0, PAYMENT));
+  }
+
+  @Test
+  void aFinalRefusalOfTheLastVersionLeavesEarlierOnesInDoubt() {
+    proxy.with((method, params, answer) -> {
+      if (method.equals("eth_getTransactionByHash")) {
+        answer.putNull("result");
+      } else if (method.equals("eth_sendRawTransaction")) {
+        answer
+            .putObject("error")
+            .put(
+                "message",
+                printed.size() == 1 ? "transaction underpriced" : "Transaction fee cap exceeded");
+      }
+    });
+    assertThrows(UnconfirmedException.class, this::pay);
+    assertEquals("0x1", anvil.rpc("eth_getBalance", PAYMENT.to(), "latest").stringValue());
+  }
+
   /** Another backend of a gateway may have accepted it. */
   @Test
   void anOutbidTransactionMayStillBeMined() {

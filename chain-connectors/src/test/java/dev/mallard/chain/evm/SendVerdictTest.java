@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The words of geth, bor, subnet-evm, reth, Besu and Nethermind. */
+/** The words of geth, bor, subnet-evm, reth, Besu, Nethermind and Erigon. */
 final class SendVerdictTest {
   @ParameterizedTest
   @CsvSource(
@@ -35,6 +35,25 @@ final class SendVerdictTest {
           TOO_LARGE    | transaction too large
           WRONG_TYPE   | transaction type not supported: type 2 rejected, pool not yet in London
           WRONG_TYPE   | Invalid transaction type
+          ACCEPTED     | ALREADY_EXISTS: already known
+          ACCEPTED     | INTERNAL_ERROR: existing tx with same hash
+          ACCEPTED     | INTERNAL_ERROR: existing txn with same hash
+          NONCE_USED   | STALE: nonce too low
+          NONCE_USED   | INTERNAL_ERROR: mined
+          OUTBID       | INTERNAL_ERROR: could not replace existing tx
+          OUTBID       | INTERNAL_ERROR: replaced by transaction with higher tip
+          OUTBID       | FEE_TOO_LOW: replacement transaction underpriced
+          UNDERPRICED  | FEE_TOO_LOW: underpriced
+          UNDERPRICED  | FEE_TOO_LOW: fee too low
+          CANNOT_PAY   | INTERNAL_ERROR: insufficient funds
+          TOO_LARGE    | INTERNAL_ERROR: gas limit is too high
+          TOO_LARGE    | INVALID: RLPTooLong
+          TOO_LARGE    | INVALID: initcode too large
+          TOO_LARGE    | max initcode size exceeded: code size 50000, limit 49152
+          WRONG_TYPE   | INVALID: fork supporting this transaction type is not activated yet
+          UNKNOWN      | INTERNAL_ERROR: pending sub-pool is full
+          UNKNOWN      | INTERNAL_ERROR: spammer
+          UNKNOWN      | the sender could not be determined
           UNKNOWN      | unknown transaction
           UNKNOWN      | txpool is full
           UNKNOWN      | Sender account not authorized to send transactions
