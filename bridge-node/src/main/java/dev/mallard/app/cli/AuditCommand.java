@@ -3,9 +3,12 @@ package dev.mallard.app.cli;
 import dev.mallard.evm.audit.Audit;
 import dev.mallard.evm.audit.AuditReport;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -17,6 +20,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Needs no key and no bridge node; it trusts the RPC in each file.",
+      "A stream that a node of --node or --config reports as halted is a mismatch.",
       "Exits with 1 on a mismatch, and with 69 if a file or a chain cannot be read."
     })
 public final class AuditCommand extends BaseCommand {
@@ -28,12 +32,14 @@ public final class AuditCommand extends BaseCommand {
   private List<Path> files = List.of();
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private NodeUrlOptions nodes = new NodeUrlOptions();
   @Mixin private JsonOption json = new JsonOption();
 
   @Override
   public Integer call() {
 
     AuditReport report;
+    List<RsmId> unasked;
     try {
       List<ChainFile> chains = chains();
       ChainFile first = chains.getFirst();
@@ -41,13 +47,21 @@ public final class AuditCommand extends BaseCommand {
       require(
           !first.id().equals(second.id()),
           "both files describe chain " + first.id() + ": give the other chain's too");
-      report = Audit.run(first, second);
+      StreamId stream = new StreamId(first.id(), second.id());
+      Path folder = files.isEmpty() ? bridge.folder() : Path.of("");
+      HaltReports halts = HaltReports.read(nodes, folder, stream);
+      report = Audit.run(first, second).with(halts.faults(), halts.failures());
+      unasked =
+          Stream.of(stream, stream.reverse())
+              .filter(way -> !halts.sources().contains(way))
+              .map(StreamId::source)
+              .toList();
     } catch (IOException unread) {
       err().println("mallard: nothing was audited: " + unread.getMessage());
       return ExitCode.UNAVAILABLE;
     }
-    AuditText.lines(report).forEach(json::printText);
-    json.print(AuditJson.of(report));
+    AuditText.lines(report, unasked).forEach(json::printText);
+    json.print(AuditJson.of(report, unasked));
     return report.mismatches().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
   }
 

@@ -18,7 +18,8 @@ record AuditJson(
     List<String> warnings,
     List<Chain> chains,
     List<StreamProgress> streams,
-    List<Token> tokens) {
+    List<Token> tokens,
+    List<RsmId> chainsWithoutNodeStatus) {
 
   record Chain(
       RsmId chain,
@@ -41,14 +42,15 @@ record AuditJson(
       Map<AuditReport.InFlight, BigInteger> inFlight,
       BigInteger difference) {}
 
-  static AuditJson of(AuditReport report) {
+  static AuditJson of(AuditReport report, List<RsmId> unasked) {
     return new AuditJson(
         report.mismatches().isEmpty(),
         report.mismatches(),
         report.warnings(),
         report.chains().stream().map(AuditJson::chain).toList(),
         report.streams(),
-        report.tokens().stream().map(AuditJson::token).toList());
+        report.tokens().stream().map(AuditJson::token).toList(),
+        unasked);
   }
 
   private static Chain chain(AuditReport.Chain chain) {

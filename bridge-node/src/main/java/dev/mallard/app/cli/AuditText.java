@@ -21,11 +21,13 @@ final class AuditText {
 
   private AuditText() {}
 
-  static List<String> lines(AuditReport report) {
+  /** {@code unasked} lists the chains of which no bridge node gave its status. */
+  static List<String> lines(AuditReport report, List<RsmId> unasked) {
     AuditText text = new AuditText();
     report.chains().forEach(text::chain);
     text.streams(report.streams());
     report.tokens().forEach(text::token);
+    unasked.forEach(text::unasked);
     text.verdict(report);
     return text.lines;
   }
@@ -140,6 +142,12 @@ final class AuditText {
                         + token.format(set.room())
                         + " available")
                 .orElse("none"));
+  }
+
+  private void unasked(RsmId chain) {
+    lines.add(
+        ("Not checked: whether the bridge nodes of chain " + chain + " have halted its stream.")
+            + " Name one with --node.");
   }
 
   private void verdict(AuditReport report) {

@@ -32,14 +32,7 @@ public final class DeliverCommand extends BaseCommand {
   @Parameters(paramLabel = "ID", description = "SOURCE-DESTINATION-INDEX, as in 31337-31338-7.")
   private String text = "";
 
-  @Option(
-      names = "--node",
-      paramLabel = "URL",
-      converter = Converters.Url.class,
-      description = "REST address of a node of either chain; repeat it for several.")
-  private List<URI> urls = List.of();
-
-  @Mixin private NodeOptions configured = new NodeOptions();
+  @Mixin private NodeUrlOptions asked = new NodeUrlOptions();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
@@ -51,7 +44,7 @@ public final class DeliverCommand extends BaseCommand {
     Optional<ChainFile> source = ChainFile.find(chains, id.stream().source());
     try (HttpClient http = NodeApi.newHttpClient();
         ChainClient chain = ChainClient.connect(destination)) {
-      List<NodeApi> nodes = nodes(http);
+      List<NodeApi> nodes = asked.nodes(bridge.folder(), http);
       Wallet payer = Wallet.open(chain, options.open(bridge.user()));
       SelfDelivery delivery = new SelfDelivery(new ChainEnd(destination, chain, payer), id, nodes);
       boolean wasDone = delivery.isDone();
@@ -77,21 +70,6 @@ public final class DeliverCommand extends BaseCommand {
                       + reply));
       return ExitCode.OK;
     }
-  }
-
-  private List<NodeApi> nodes(HttpClient http) throws IOException {
-    if (urls.isEmpty()) {
-      return List.copyOf(configured.nodes(bridge.folder(), http).values());
-    }
-    warnOfUnused("with --node", "--config");
-    List<NodeApi> nodes = new ArrayList<>();
-    for (URI url : urls) {
-      require(
-          url.getRawQuery() == null && url.getRawUserInfo() == null,
-          "--node takes a URL without user, password and query: http://HOST:PORT");
-      nodes.add(new NodeApi(url.toString().replaceAll("/+$", ""), http));
-    }
-    return nodes;
   }
 
   /** A delivery does not need the source chain: if that is unreachable, the nodes decide. */

@@ -9,6 +9,7 @@ import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.transfer.BridgeSuccession;
 import dev.mallard.evm.transfer.Migration;
 import dev.mallard.evm.transfer.MigratorContract;
+import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -195,7 +196,9 @@ public final class MigrateCommand extends BaseCommand {
             + " for "
             + to.toHex()
             + ".");
-    if (!TransferCommand.show(migration.warnings(), out())) {
+    List<Quote.Warning> warnings = new ArrayList<>(migration.warnings());
+    warnings.addAll(streamWarnings(bridges));
+    if (!TransferCommand.show(warnings, out())) {
       return ExitCode.FAILED;
     }
     println(
@@ -222,6 +225,21 @@ public final class MigrateCommand extends BaseCommand {
               + contract.address().toHex());
     }
     return !wait || hasArrived(migration, bridges) ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  /** The tokens return through the old bridge, and are then deposited into its successor. */
+  private static List<Quote.Warning> streamWarnings(BridgeSuccession bridges) throws IOException {
+    List<Quote.Warning> warnings = new ArrayList<>();
+    warnings.addAll(
+        StreamWarnings.read(
+            bridges.holder().file(),
+            bridges.origin().file(),
+            /* isDeposit= */ false,
+            HaltReports.NONE));
+    warnings.addAll(
+        StreamWarnings.read(
+            bridges.newOrigin(), bridges.newHolder(), /* isDeposit= */ true, HaltReports.NONE));
+    return warnings;
   }
 
   private boolean hasArrived(Migration migration, BridgeSuccession bridges) throws IOException {

@@ -19,6 +19,7 @@ import dev.mallard.evm.transfer.TransferSent;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Option;
     name = "transfer",
     description = {
       "Send native or ERC-20 tokens to another chain. With --wait, exit with 0 only if the recipient has them.",
+      "Refuses if the chains show a reorg or a forgery, or a node (--node, --config) reports a halted stream.",
       "For a Safe or another smart account, --sender prints the calls, and --follow finds the transfer."
     })
 public final class TransferCommand extends BaseCommand {
@@ -129,6 +131,7 @@ public final class TransferCommand extends BaseCommand {
 
   @Mixin private JsonOption output = new JsonOption();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private NodeUrlOptions nodes = new NodeUrlOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
   @Override
@@ -186,6 +189,7 @@ public final class TransferCommand extends BaseCommand {
   private boolean follow(String hash, TransferReport report) throws IOException {
     refuse(OF_A_KEY, "--follow");
     refuse(OF_A_NEW_TRANSFER, "--follow");
+    refuse(NodeUrlOptions.NAMES, "--follow");
     require(
         hash.matches("(?i)0x[0-9a-f]{64}"),
         "--follow '" + hash + "' is no transaction hash: it has 0x and 64 hex digits");
@@ -242,16 +246,15 @@ public final class TransferCommand extends BaseCommand {
   }
 
   /** Shows the fee and what the transfer would meet; its calls, or none if it would fail. */
-  private static List<Call> plan(
+  private List<Call> plan(
       List<ChainFile> chains,
       ChainClient source,
       TransferRequest request,
       BridgeAddress account,
       TransferReport report)
       throws IOException {
-    TransferCalls calls =
-        new TransferCalls(
-            new DeployedChain(chains.getFirst(), source), chains.getLast(), request, account);
+    DeployedChain here = new DeployedChain(chains.getFirst(), source);
+    TransferCalls calls = new TransferCalls(here, chains.getLast(), request, account);
     report.fee(chains.getFirst(), calls.fee());
     List<Quote.Warning> warnings;
     try (QuoteService guide = QuoteService.open(chains)) {
@@ -264,9 +267,21 @@ public final class TransferCommand extends BaseCommand {
       report.out().println("  " + away.getMessage() + ": what waits for it there is not known.");
       warnings = calls.localWarnings();
     }
-    List<Call> planned = report.warnings(warnings) ? calls.list() : List.of();
+    boolean isPossible = report.warnings(warnings);
+    isPossible &= report.warnings(streamWarnings(here, chains.getLast(), request.token()));
+    List<Call> planned = isPossible ? calls.list() : List.of();
     report.calls(planned);
     return planned;
+  }
+
+  private List<Quote.Warning> streamWarnings(
+      DeployedChain source, ChainFile destination, BridgeAddress sent) throws IOException {
+    StreamId stream = new StreamId(source.id(), destination.id());
+    return StreamWarnings.read(
+        source.file(),
+        destination,
+        !source.isWrappedFrom(destination, sent),
+        HaltReports.read(nodes, bridge.folder(), stream));
   }
 
   /** Prints warnings; whether none of them is fatal. */

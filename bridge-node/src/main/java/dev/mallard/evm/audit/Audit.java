@@ -68,7 +68,8 @@ public final class Audit {
         List.of(summary(cut.first(), cut.second()), summary(cut.second(), cut.first()));
     Obligations obligations = Obligations.read(cut, ofA, ofB);
     List<StreamProgress> streams = obligations.streams();
-    streams.stream().filter(stream -> !stream.isGenuine()).forEach(this::noteForgery);
+    checkStream(streams.getFirst(), cut.first(), cut.second());
+    checkStream(streams.getLast(), cut.second(), cut.first());
     addTokens(new TokenAudit(cut.first(), cut.second(), obligations), ofA, ofB);
     addTokens(new TokenAudit(cut.second(), cut.first(), obligations), ofB, ofA);
     ConnectionComparison.compareBindings(a, b).forEach(this::note);
@@ -94,17 +95,20 @@ public final class Audit {
     }
   }
 
-  private void noteForgery(StreamProgress stream) {
-    mismatches.add(
-        "the first "
-            + stream.executed()
-            + " entries that chain "
-            + stream.destination()
-            + " executed are not those that chain "
-            + stream.source()
-            + " sent: a forgery"
-            + (stream.executed() > stream.sent() ? ", unless the source's RPC is out of sync" : "")
-            + "; see the runbook in docs/SECURITY.md");
+  private void checkStream(StreamProgress stream, PinnedChain source, PinnedChain destination) {
+    if (!stream.isGenuine()) {
+      mismatches.add(StreamFault.ofEntries(stream).text());
+      return;
+    }
+    try {
+      new CertifiedBlock(source, destination)
+          .fault()
+          .ifPresent(fault -> mismatches.add(fault.text()));
+    } catch (IOException unread) {
+      warnings.add(
+          ("the block hashes of chain " + source.id() + " were not checked for a reorg: ")
+              + unread.getMessage());
+    }
   }
 
   private void note(Finding finding) {

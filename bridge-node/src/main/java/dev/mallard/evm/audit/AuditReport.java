@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The solvency and governance of one connection. Amounts are in each token's smallest unit.
@@ -30,6 +31,16 @@ public record AuditReport(
     tokens = List.copyOf(tokens);
     mismatches = List.copyOf(mismatches);
     warnings = List.copyOf(warnings);
+  }
+
+  /** The same report with findings from another source than the chains. */
+  public AuditReport with(List<StreamFault> faults, List<String> moreWarnings) {
+    return new AuditReport(
+        chains,
+        streams,
+        tokens,
+        Stream.concat(mismatches.stream(), faults.stream().map(StreamFault::text)).toList(),
+        Stream.concat(warnings.stream(), moreWarnings.stream()).toList());
   }
 
   /**

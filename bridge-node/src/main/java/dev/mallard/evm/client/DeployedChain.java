@@ -167,6 +167,11 @@ public sealed class DeployedChain implements AutoCloseable permits ChainEnd, Pin
         .filter(address -> !address.equals(BridgeAddress.ZERO));
   }
 
+  /** Whether a token of this chain is the wrapped form of another chain's token. */
+  public boolean isWrappedFrom(ChainFile origin, BridgeAddress token) throws IOException {
+    return ask(bridge.homeOf(token.toHex())).component1().equals(origin.number());
+  }
+
   /** How many entries the Outbox has sent to a chain. */
   public long sentTo(DeployedChain destination) throws IOException {
     return ask(outbox.stream(destination.number())).component1().longValueExact();

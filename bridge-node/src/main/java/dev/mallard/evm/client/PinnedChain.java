@@ -1,7 +1,9 @@
 package dev.mallard.evm.client;
 
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.stake.Hash32;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Instant;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
@@ -51,6 +53,12 @@ public final class PinnedChain extends DeployedChain {
   public boolean isCanonical() throws IOException {
     var number = DefaultBlockParameter.valueOf(header.getNumber());
     return header(chain(), number).getHash().equals(header.getHash());
+  }
+
+  /** The hash of the block that the chain has at a height now. */
+  public Hash32 hashOf(long block) throws IOException {
+    var number = DefaultBlockParameter.valueOf(BigInteger.valueOf(block));
+    return Hash32.fromHex(header(chain(), number).getHash());
   }
 
   private static EthBlock.Block header(ChainClient chain, DefaultBlockParameter which)

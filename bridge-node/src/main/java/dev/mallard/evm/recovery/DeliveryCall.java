@@ -34,7 +34,8 @@ public final class DeliveryCall {
 
   private final byte[] data;
 
-  DeliveryCall(byte[] data) {
+  /** Reads the input of a transaction that called the Inbox. */
+  public DeliveryCall(byte[] data) {
     this.data = data.clone();
   }
 
@@ -76,12 +77,12 @@ public final class DeliveryCall {
   }
 
   /** The certificate's epoch. */
-  BigInteger epoch() {
+  public BigInteger epoch() {
     return number(certificate());
   }
 
   /** The certificate's header hash. */
-  byte[] header() {
+  public byte[] header() {
     return copy(plus(certificate(), 2), WORD);
   }
 

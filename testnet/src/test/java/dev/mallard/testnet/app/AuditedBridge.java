@@ -1,11 +1,14 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.bundle.BundleHeaderHash;
+import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import io.vertx.core.json.JsonObject;
@@ -111,6 +114,54 @@ final class AuditedBridge implements AutoCloseable {
     deliver(from, all.subList(executed, all.size()));
   }
 
+  /**
+   * Delivers all that a chain has sent, under a certificate that names the last bundle's header.
+   *
+   * @param entries of that bundle; all are in one block
+   */
+  void relayAsNodesDo(SetupChain from, int entries) throws Exception {
+    BigInteger epoch = other(from).inbox().stream(from.id).send().component3();
+    relayAsNodesDo(from, entries, new Epoch(epoch.longValueExact()));
+  }
+
+  /** The same for a bundle of an earlier epoch, which the current validator signs again. */
+  void relayAsNodesDo(SetupChain from, int entries, Epoch built) throws Exception {
+    var logs = from.client.logs(from.file().outbox().toHex(), Outbox.SENT_EVENT, 0);
+    var state = other(from).inbox().stream(from.id).send();
+    int before = logs.size() - entries;
+    BundleHeader header =
+        new BundleHeader(
+            new StreamId(from.file().id(), other(from).file().id()),
+            state.component2().longValueExact() + 1,
+            built,
+            logs.getLast().getBlockNumber().longValueExact(),
+            Hash32.fromHex(logs.getLast().getBlockHash()),
+            before + 1,
+            logs.size(),
+            before == 0
+                ? Hash32.ZERO
+                : Hash32.of(Outbox.getSentEventFromLog(logs.get(before - 1)).acc),
+            Hash32.of(Outbox.getSentEventFromLog(logs.getLast()).acc));
+    List<Inbox.Entry> undelivered =
+        sent(from).subList(state.component1().intValueExact(), logs.size());
+    deliver(from, undelivered, BundleHeaderHash.of(header).toBytes());
+  }
+
+  /** Chain A sends so many messages in one block. */
+  void sendInOneBlock(int messages) throws Exception {
+    BigInteger zero = BigInteger.ZERO;
+    BigInteger wei = BigInteger.TEN.pow(17);
+    var call =
+        a.outbox().send(b.id, HOLDER, BigInteger.valueOf(50_000), zero, zero, new byte[0], wei);
+    Wallet payer = a.admin();
+    a.rpc.order("evm_setAutomine", false);
+    for (int i = 0; i < messages; i++) {
+      a.client.send(payer, a.file().outbox().toHex(), wei, call.encodeFunctionCall(), 500_000);
+    }
+    a.rpc.order("evm_mine");
+    a.rpc.order("evm_setAutomine", true);
+  }
+
   /** A transfer of chain A's native token that was never sent; it asks for an answer of success. */
   Inbox.Entry forged(SetupChain from, long index, long amount) throws IOException {
     Bytes payload =
@@ -133,6 +184,10 @@ final class AuditedBridge implements AutoCloseable {
 
   /** Delivers entries that a chain's validator signs, whether the chain sent them or not. */
   void deliver(SetupChain from, List<Inbox.Entry> entries) throws Exception {
+    deliver(from, entries, Hash32.ZERO.toBytes());
+  }
+
+  private void deliver(SetupChain from, List<Inbox.Entry> entries, byte[] header) throws Exception {
     SetupChain to = other(from);
     var state = to.inbox().stream(from.id).send();
     Hash32 acc = Hash32.of(state.component4());
@@ -141,7 +196,6 @@ final class AuditedBridge implements AutoCloseable {
     }
     BigInteger sequence = state.component2().add(BigInteger.ONE);
     BigInteger epoch = state.component3();
-    byte[] header = Hash32.ZERO.toBytes();
     byte[] digest =
         to.inbox()
             .attestationDigest(

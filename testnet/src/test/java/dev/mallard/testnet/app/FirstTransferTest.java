@@ -2,6 +2,7 @@ package dev.mallard.testnet.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.client.NodeApi;
@@ -46,6 +47,8 @@ final class FirstTransferTest {
       }
       NetworkFolder folder = new NetworkFolder(Path.of(dir));
       Typed.run("audit", folder.chainFile(31337).toString(), folder.chainFile(31338).toString());
+      String audit = Typed.run("audit", "--dir", dir);
+      assertFalse(audit.contains("ot checked"), audit);
       Typed.run("gateway", "status", "--dir", dir);
       assertTheNodeReadsBothChainsGovernance(state.sides().getFirst().nodes().getFirst());
     } finally {

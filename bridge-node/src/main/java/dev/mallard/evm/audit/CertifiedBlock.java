@@ -1,0 +1,144 @@
+package dev.mallard.evm.audit;
+
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.bundle.BundleHeaderHash;
+import dev.mallard.c3b.stream.BundleHeader;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.evm.recovery.DeliveryCall;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.protocol.core.methods.response.Transaction;
+import org.web3j.utils.Numeric;
+
+/**
+ * Checks that the source chain still has the block from which a stream's last delivery came.
+ *
+ * <p>A delivery's certificate carries the hash of its last bundle's header, which includes the
+ * source block's hash ([CERT-1]). This class rebuilds the header from the source chain and compares
+ * the hashes. That detects a reorg that kept the entries and their accumulator, at this block or
+ * any earlier one.
+ */
+record CertifiedBlock(PinnedChain source, PinnedChain destination) {
+  /** The most entries of a bundle ([OUT-3]). */
+  private static final int BUNDLE_ENTRIES_MAX = 64;
+
+  /** A re-signed bundle keeps the epoch in its header ([EPOCH-8]), so earlier epochs are tried. */
+  private static final int EPOCHS_MAX = 1_024;
+
+  /** The fields of a certificate that name a bundle. */
+  private record Certified(long epoch, long sequence, Hash32 header) {}
+
+  /**
+   * Empty if the block is unchanged, or no certificate names one. The stream's entries must match.
+   *
+   * @throws IOException also if an RPC lacks the logs or the transaction
+   */
+  Optional<StreamFault> fault() throws IOException {
+    var inbox = ask(destination.inbox().stream(source.number()));
+    long count = inbox.component1().longValueExact();
+    if (count == 0) {
+      return Optional.empty();
+    }
+    Log delivery = lastDelivery();
+    if (!Arrays.equals(Inbox.getDeliveredEventFromLog(delivery).acc, inbox.component4())) {
+      return Optional.empty(); // a rewind has voided that delivery ([EPOCH-9])
+    }
+    Certified certified = certificateOf(delivery);
+    if (certified.header().equals(Hash32.ZERO)) {
+      return Optional.empty(); // the Inbox accepts a certificate that names no header
+    }
+    List<Sent> entries = entriesBackFrom(count);
+    Sent last = entries.getFirst();
+    return isRebuilt(certified, entries, source.hashOf(last.block()))
+        ? Optional.empty()
+        : Optional.of(StreamFault.ofBlock(last.stream(), count, last.block()));
+  }
+
+  private Log lastDelivery() throws IOException {
+    return destination
+        .events(destination.inbox(), Inbox.DELIVERED_EVENT, source.number())
+        .newest(log -> log.getBlockNumber().longValueExact() <= destination.block())
+        .orElseThrow(() -> missing(destination, "the log of the last delivery"));
+  }
+
+  /** The Inbox neither stores nor logs the header hash: only the call data has it. */
+  private Certified certificateOf(Log delivery) throws IOException {
+    String hash = delivery.getTransactionHash();
+    Transaction transaction =
+        destination.chain().web3j().ethGetTransactionByHash(hash).send().getResult();
+    if (transaction == null
+        || transaction.getInput() == null
+        || !destination.file().inbox().toHex().equalsIgnoreCase(transaction.getTo())) {
+      throw missing(destination, "a direct call of the Inbox for delivery " + hash);
+    }
+    DeliveryCall call = new DeliveryCall(Numeric.hexStringToByteArray(transaction.getInput()));
+    return new Certified(
+        call.epoch().longValue(),
+        Inbox.getDeliveredEventFromLog(delivery).sequence.longValue(),
+        Hash32.of(call.header()));
+  }
+
+  /** Newest first: the entries that may share a bundle with one entry, and the one before them. */
+  private List<Sent> entriesBackFrom(long index) throws IOException {
+    List<Sent> entries = new ArrayList<>();
+    Optional<Sent> oldest =
+        new SentSearch(source, destination.number())
+            .newest(sent -> {
+              if (sent.entry().index() != index - entries.size()) {
+                return false;
+              }
+              entries.add(sent);
+              return sent.entry().index() == 1
+                  || sent.block() != entries.getFirst().block()
+                  || entries.size() > BUNDLE_ENTRIES_MAX;
+            });
+    if (oldest.isEmpty()) {
+      throw missing(source, "entry " + (index - entries.size()));
+    }
+    return entries;
+  }
+
+  /** A certificate does not say where its bundle begins, so each possible first entry is tried. */
+  private static boolean isRebuilt(Certified certified, List<Sent> entries, Hash32 blockHash) {
+    if (certified.sequence() < 1 || certified.epoch() < 1) {
+      return false;
+    }
+    Sent last = entries.getFirst();
+    StreamId stream = last.stream();
+    long lowest = Math.max(1, certified.epoch() - EPOCHS_MAX);
+    for (long epoch = certified.epoch(); epoch >= lowest; epoch--) {
+      for (int first = 0; first < entries.size(); first++) {
+        BundleHeader header =
+            new BundleHeader(
+                stream,
+                certified.sequence(),
+                new Epoch(epoch),
+                last.block(),
+                blockHash,
+                entries.get(first).entry().index(),
+                last.entry().index(),
+                first + 1 < entries.size() ? entries.get(first + 1).acc() : Hash32.ZERO,
+                last.acc());
+        if (BundleHeaderHash.of(header).equals(certified.header())) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static IOException missing(PinnedChain chain, String what) {
+    return new IOException("the RPC of chain " + chain.id() + " did not return " + what);
+  }
+}

@@ -1,0 +1,35 @@
+package dev.mallard.evm.audit;
+
+import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.stake.StreamId;
+
+/**
+ * A reason why a stream cannot deliver new messages.
+ *
+ * @param text one sentence, without a capital letter or a full stop
+ */
+public record StreamFault(StreamId stream, String text) {
+  private static final String REORG_RUNBOOK =
+      "\"A finalized block was replaced\" in docs/OPERATORS.md";
+
+  /** The Inbox has executed entries that the Outbox does not have. */
+  static StreamFault ofEntries(StreamProgress stream) {
+    return new StreamFault(
+        new StreamId(stream.source(), stream.destination()),
+        ("the first " + stream.executed() + " entries that chain " + stream.destination())
+            + (" executed are not those that chain " + stream.source() + " sent: ")
+            + ("a reorg of finalized blocks on chain " + stream.source() + " or a forgery")
+            + (stream.executed() > stream.sent() ? ", unless the source's RPC is out of sync" : "")
+            + ("; see " + REORG_RUNBOOK + ", and the runbook in docs/SECURITY.md"));
+  }
+
+  /** The entries match, but validators certified them in another block than the source has now. */
+  static StreamFault ofBlock(StreamId stream, long index, long block) {
+    return new StreamFault(
+        stream,
+        ("chain " + stream.source() + " has entry " + index + " in block " + block)
+            + (", but the certificate that chain " + stream.destination() + " accepted for it")
+            + " names another block: a reorg of finalized blocks has halted the stream, or its"
+            + (" validators signed a false header; see " + REORG_RUNBOOK));
+  }
+}

@@ -1,0 +1,222 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
+import static dev.mallard.testnet.app.Typed.assertSays;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.mallard.stake.Epoch;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code audit} and {@code transfer} after a chain with instant finality has replaced blocks. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ReplacedBlocksTest {
+  private static final String OTHER_BLOCK = "names another block";
+  private static final String HALT = "finalized block 9 was replaced";
+
+  private AuditedBridge bridge;
+  private SetupChain a;
+  private SetupChain b;
+  private HttpServer node;
+  private volatile String status = "";
+
+  @BeforeAll
+  void start(@TempDir Path temp) throws Exception {
+    bridge = new AuditedBridge(temp, 2, "--finality=instant");
+    a = bridge.a;
+    b = bridge.b;
+    node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext(
+        "/v1/status",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(status.getBytes(StandardCharsets.UTF_8));
+          }
+        });
+    node.start();
+  }
+
+  @BeforeEach
+  void reset() throws IOException {
+    bridge.reset();
+  }
+
+  @AfterAll
+  void stop() {
+    node.stop(0);
+    bridge.close();
+  }
+
+  /** Chain A sends so many other transfers in place of the two that chain B has executed. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2, 3})
+  void executedEntriesThatTheSourceLost(int others) throws Exception {
+    String fork = a.rpc.ask("evm_snapshot");
+    bridge.transfer(a, 100, HOLDER);
+    bridge.transfer(a, 200, HOLDER);
+    bridge.relayAsNodesDo(a, 1);
+    a.rpc.order("evm_revert", fork);
+    for (int i = 0; i < others; i++) {
+      bridge.transfer(a, 150, HOLDER);
+    }
+
+    assertDepositIsRefused("a reorg of finalized blocks on chain " + a.id);
+    assertSays(Typed.refused(bridge.command()), "DIFFERS", "a reorg of finalized blocks");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void theSameEntriesInOtherBlocks(int blocksLater) throws Exception {
+    replaceTheBlockOfADeliveredTransfer(blocksLater);
+
+    assertDepositIsRefused(OTHER_BLOCK);
+    assertSays(Typed.refused(bridge.command()), "MISMATCH: chain " + a.id, OTHER_BLOCK);
+    assertSays(
+        Typed.refused(transfer(a, "--sender", HOLDER, "--recipient", HOLDER)), OTHER_BLOCK);
+  }
+
+  @Test
+  void aFaultOfTheReverseStreamStopsDepositsButNoReturns() throws Exception {
+    replaceTheBlockOfADeliveredTransfer(0);
+
+    String[] back = transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b));
+    assertSays(Typed.run(back), OTHER_BLOCK, "sent " + b.id + "-" + a.id);
+
+    reset();
+    report(b, HALT);
+    assertDepositIsRefused(HALT, "--node", nodeUrl());
+  }
+
+  @Test
+  void onlyNodesKnowOfAReorgAfterTheLastDelivery() throws Exception {
+    String fork = a.rpc.ask("evm_snapshot");
+    bridge.transfer(a, 100, HOLDER);
+    a.rpc.order("evm_revert", fork);
+    assertSays(Typed.run(bridge.command()), "Not checked: whether the bridge nodes of chain " + a.id);
+
+    report(a, HALT + "\u001b[2J");
+    assertDepositIsRefused(HALT + "?[2J", "--node", nodeUrl());
+    assertSays(Typed.refused(bridge.command("--node", nodeUrl())), "MISMATCH", HALT);
+
+    report(a, "");
+    assertFalse(Typed.run(bridge.command("--node", nodeUrl())).contains("nodes of chain " + a.id));
+    Typed.run(deposit("--node", nodeUrl()));
+
+    status = "<html>";
+    assertSays(Typed.run(deposit("--node", nodeUrl())), "returned no status");
+    assertSays(Typed.run(bridge.command("--node", nodeUrl())), "Warning: the node at");
+  }
+
+  @Test
+  void anyCutOfABlockIsRecognized() throws Exception {
+    bridge.transfer(a, 100, HOLDER);
+    bridge.sendInOneBlock(3);
+    for (int entries = 1; entries <= 3; entries++) {
+      String before = b.rpc.ask("evm_snapshot");
+      bridge.relayAsNodesDo(a, entries);
+      assertFalse(Typed.run(bridge.command()).contains("not checked for a reorg"));
+      b.rpc.order("evm_revert", before);
+    }
+  }
+
+  @Test
+  void aBundleThatALaterValidatorSetSignedIsRecognized() throws Exception {
+    a.endEpoch();
+    bridge.relayAsNodesDo(a, 1);
+    bridge.transfer(a, 100, HOLDER);
+    bridge.relayAsNodesDo(a, 1, Epoch.FIRST);
+
+    assertEquals(2, b.inbox().stream(a.id).send().component3().intValueExact());
+    assertFalse(Typed.run(bridge.command()).contains("not checked for a reorg"));
+  }
+
+  @Test
+  void anRpcThatLacksTheDeliveryIsAWarning(@TempDir Path temp) throws Exception {
+    bridge.transfer(a, 100, HOLDER);
+    bridge.relayAsNodesDo(a, 1);
+    try (DialectProxy proxy = new DialectProxy(b.file().rpc())) {
+      proxy.speak(List.of(DialectRules.lacks("eth_getTransactionByHash")));
+      Path file = temp.resolve("b.toml");
+      Files.writeString(file, b.file().at(URI.create(proxy.url())).toToml());
+
+      assertSays(Typed.run("audit", a.path.toString(), file.toString()), "not checked for a reorg");
+      assertSays(
+          Typed.run("transfer", "--chain=" + a.path, "--chain=" + file, "--key", a.key, "--yes"),
+          "not checked for a reorg");
+    }
+  }
+
+  private void replaceTheBlockOfADeliveredTransfer(int blocksLater) throws Exception {
+    String fork = a.rpc.ask("evm_snapshot");
+    bridge.transfer(a, 100, HOLDER);
+    bridge.relayAsNodesDo(a, 1);
+    Typed.run(bridge.command());
+    var certified = a.rpc.block("latest").orElseThrow();
+
+    a.rpc.order("evm_revert", fork);
+    a.rpc.order("anvil_mine", blocksLater);
+    a.rpc.order("evm_setNextBlockTimestamp", certified.timestampSeconds() + 30);
+    bridge.transfer(a, 100, HOLDER);
+    assertNotEquals(certified.ref().hash(), a.rpc.block("latest").orElseThrow().ref().hash());
+    assertArrayEquals(
+        a.outbox().stream(b.id).send().component2(), b.inbox().stream(a.id).send().component4());
+  }
+
+  private void assertDepositIsRefused(String reason, String... options) throws IOException {
+    long block = a.rpc.blockNumber();
+    assertSays(Typed.refused(deposit(options)), reason);
+    assertEquals(block, a.rpc.blockNumber(), "no transaction was sent");
+  }
+
+  private String[] deposit(String... options) {
+    return transfer(
+        a,
+        Stream.concat(Stream.of("--key", a.key, "--yes"), Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  private String[] transfer(SetupChain from, String... options) {
+    Stream<String> command =
+        Stream.of(
+            "transfer",
+            "--chain=" + a.path,
+            "--chain=" + b.path,
+            "--from=" + from.id,
+            "--amount=0.00000000000000001");
+    return Stream.concat(command, Stream.of(options)).toArray(String[]::new);
+  }
+
+  /** The status of a node of that chain. */
+  private void report(SetupChain source, String halted) {
+    String id = source.id + "-" + bridge.other(source).id;
+    JsonObject stream = JsonObject.of("id", id, "side", "source", "halted", halted);
+    status = JsonObject.of("streams", List.of(stream)).encode();
+  }
+
+  private String nodeUrl() {
+    return "http://127.0.0.1:" + node.getAddress().getPort();
+  }
+}
