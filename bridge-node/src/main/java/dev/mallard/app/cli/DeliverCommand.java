@@ -9,15 +9,12 @@ import dev.mallard.evm.client.Wallet;
 import dev.mallard.evm.message.MessageTracker;
 import dev.mallard.evm.message.SelfDelivery;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code mallard deliver}: a holder does what the destination's validators leave undone. */

@@ -7,8 +7,8 @@ import java.time.Duration;
 
 /**
  * One block of each chain, such that neither has executed an entry that the other has not yet sent.
- * Only a forgery, a reorg of finalized blocks, or an RPC that has stopped following its chain, leaves no such pair: then it is
- * the newest pair.
+ * Only a forgery, a reorg of finalized blocks, or an RPC that has stopped following its chain,
+ * leaves no such pair: then it is the newest pair.
  */
 record ConsistentCut(PinnedChain first, PinnedChain second) {
   private static final int ROUNDS_MAX = 8;
@@ -40,7 +40,9 @@ record ConsistentCut(PinnedChain first, PinnedChain second) {
     throw new IOException("the two RPCs keep overtaking each other: try again");
   }
 
-  /** The source at its newest block, after a short wait if it has sent fewer entries than needed. */
+  /**
+   * The source at its newest block, after a short wait if it has sent fewer entries than needed.
+   */
   static PinnedChain catchUp(PinnedChain source, PinnedChain destination, long needed)
       throws IOException {
     PinnedChain newest = source.advance();

@@ -70,10 +70,12 @@ final class JsonReportsTest {
              'limit': {'capacity': '10', 'perSecond': '1', 'room': '2'}},
            'wrapped': {'chain': 2, 'address': '@', 'supply': '2'},
            'inFlight': {'transfers': '0', 'refunds': '1', 'retries': '0', 'delayed': '0', 'claims': '0'},
-           'difference': '7'}]}
+           'difference': '7'}],
+         'chainsWithoutNodeStatus': [2]}
         """,
         AuditJson.of(
-            new AuditReport(List.of(chain), streams, List.of(token), List.of("m"), List.of())));
+            new AuditReport(List.of(chain), streams, List.of(token), List.of("m"), List.of()),
+            List.of(B)));
   }
 
   @Test

@@ -94,8 +94,7 @@ final class ReplacedBlocksTest {
 
     assertDepositIsRefused(OTHER_BLOCK);
     assertSays(Typed.refused(bridge.command()), "MISMATCH: chain " + a.id, OTHER_BLOCK);
-    assertSays(
-        Typed.refused(transfer(a, "--sender", HOLDER, "--recipient", HOLDER)), OTHER_BLOCK);
+    assertSays(Typed.refused(transfer(a, "--sender", HOLDER, "--recipient", HOLDER)), OTHER_BLOCK);
   }
 
   @Test
@@ -115,7 +114,8 @@ final class ReplacedBlocksTest {
     String fork = a.rpc.ask("evm_snapshot");
     bridge.transfer(a, 100, HOLDER);
     a.rpc.order("evm_revert", fork);
-    assertSays(Typed.run(bridge.command()), "Not checked: whether the bridge nodes of chain " + a.id);
+    assertSays(
+        Typed.run(bridge.command()), "Not checked: whether the bridge nodes of chain " + a.id);
 
     report(a, HALT + "\u001b[2J");
     assertDepositIsRefused(HALT + "?[2J", "--node", nodeUrl());
