@@ -108,10 +108,12 @@ final class CertifyingNode implements NodeView, AutoCloseable {
 
   private static List<BuiltBundle> build(StreamId stream, Side source) {
     Map<Long, List<OutboxEntry>> entries = new TreeMap<>();
+    Map<Long, Hash32> hashes = new TreeMap<>();
     try {
       for (Log log :
           source.chain().client.logs(source.outbox().getContractAddress(), Outbox.SENT_EVENT, 0)) {
         Outbox.SentEventResponse sent = Outbox.getSentEventFromLog(log);
+        hashes.put(log.getBlockNumber().longValueExact(), Hash32.fromHex(log.getBlockHash()));
         entries
             .computeIfAbsent(log.getBlockNumber().longValueExact(), block -> new ArrayList<>())
             .add(
@@ -132,7 +134,10 @@ final class CertifyingNode implements NodeView, AutoCloseable {
     entries.forEach((number, some) ->
         blocks.add(
             new BlockEntries(
-                new BlockHead(new BlockRef(number, Hash32.ZERO), Hash32.ZERO, 0),
+                new BlockHead(
+                    new BlockRef(number, Objects.requireNonNull(hashes.get(number))),
+                    Hash32.ZERO,
+                    0),
                 some,
                 Collections.nCopies(some.size(), Hash32.ZERO))));
     return new BundleBuilder(stream, Epoch.FIRST, BundleLimits.V1, new KeccakAccumulator())
