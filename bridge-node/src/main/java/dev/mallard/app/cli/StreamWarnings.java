@@ -34,9 +34,9 @@ final class StreamWarnings {
   }
 
   /**
-   * Returns a warning for each fault that the chains show or the nodes report. A fault of the
-   * outgoing stream is fatal. A fault of the reverse stream is fatal only for a deposit: holders
-   * may always return tokens to their origin chain.
+   * Returns a warning for each fault that the chains show or the nodes report. Every fault is fatal
+   * for a deposit. A return to the origin chain is refused only if a node has halted the outgoing
+   * stream: the chains may show a forgery, and a return arrives after the recovery from that.
    *
    * @param isDeposit false if the tokens return to their origin chain
    */
@@ -51,7 +51,11 @@ final class StreamWarnings {
     found.await(found.outgoing, forward, deadline);
     found.await(found.outgoing.reverse(), reverse, deadline);
     for (StreamFault halt : halts.faults()) {
-      found.add("stream-halted", halt, "If only this node is at fault, name others with --node.");
+      found.add(
+          "stream-halted",
+          halt,
+          "If only this node is at fault, name others with --node.",
+          isDeposit || halt.stream().equals(found.outgoing));
     }
     for (String failure : halts.failures()) {
       found.warnings.add(
@@ -71,7 +75,8 @@ final class StreamWarnings {
     try {
       check
           .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
-          .ifPresent(fault -> add("stream-diverged", fault, "`mallard audit` shows the details."));
+          .ifPresent(fault ->
+              add("stream-diverged", fault, "`mallard audit` shows the details.", isDeposit));
     } catch (TimeoutException slow) {
       unchecked(stream, "the RPCs took over " + CHAINS_TIMEOUT.toSeconds() + " s");
     } catch (ExecutionException failed) {
@@ -87,12 +92,12 @@ final class StreamWarnings {
     }
   }
 
-  private void add(String code, StreamFault fault, String advice) {
+  private void add(String code, StreamFault fault, String advice, boolean isFatal) {
     boolean isOutgoing = fault.stream().equals(outgoing);
     String effect =
         isOutgoing ? "The tokens may never arrive. " : "Tokens and refunds may never come back. ";
     warnings.add(
-        new Warning(code, sentence(fault.text()), effect + advice, isOutgoing || isDeposit));
+        new Warning(code, sentence(fault.text()), effect + advice, isFatal));
   }
 
   private void unchecked(StreamId stream, String why) {

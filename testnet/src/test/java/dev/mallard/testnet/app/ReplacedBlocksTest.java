@@ -98,14 +98,18 @@ final class ReplacedBlocksTest {
   }
 
   @Test
-  void aFaultOfTheReverseStreamStopsDepositsButNoReturns() throws Exception {
+  void onlyAHaltOfItsOwnStreamStopsAReturn() throws Exception {
     replaceTheBlockOfADeliveredTransfer(0);
 
     String[] back = transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b));
     assertSays(Typed.run(back), OTHER_BLOCK, "sent " + b.id + "-" + a.id);
+    report(b, HALT);
+    assertSays(
+        Typed.refused(
+            transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b), "--node", nodeUrl())),
+        HALT);
 
     reset();
-    report(b, HALT);
     assertDepositIsRefused(HALT, "--node", nodeUrl());
   }
 
