@@ -328,10 +328,12 @@ public final class ChainClient implements AutoCloseable {
   }
 
   private static String reason(Response<?> answer, Function<byte[], String> ofRevertData) {
+    return revertData(answer).map(ofRevertData).orElse(answer.getError().getMessage());
+  }
+
+  private static Optional<byte[]> revertData(Response<?> answer) {
     Matcher data = REVERT_DATA.matcher(String.valueOf(answer.getError().getData()));
-    return data.find()
-        ? ofRevertData.apply(HexFormat.of().parseHex(data.group(1)))
-        : answer.getError().getMessage();
+    return data.find() ? Optional.of(HexFormat.of().parseHex(data.group(1))) : Optional.empty();
   }
 
   /** The name of the error with which a transaction reverted, or else the chain node's text. */
@@ -374,14 +376,14 @@ public final class ChainClient implements AutoCloseable {
   private String view(Transaction call, DefaultBlockParameter block) throws IOException {
     EthCall answer = web3j.ethCall(call, block).send();
     if (answer.hasError() && isRefusal(answer)) {
-      throw new RefusedException(reason(answer));
+      throw new RefusedException(reason(answer), revertData(answer).orElse(new byte[0]));
     }
     return ok(answer).getValue();
   }
 
   /** Whether the contract said no. Otherwise the node could not answer: too busy, for example. */
   private static boolean isRefusal(Response<?> answer) {
-    return REVERT_DATA.matcher(String.valueOf(answer.getError().getData())).find()
+    return revertData(answer).isPresent()
         || REFUSED.matcher(String.valueOf(answer.getError().getMessage())).find();
   }
 

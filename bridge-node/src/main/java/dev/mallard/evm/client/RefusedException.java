@@ -6,7 +6,15 @@ import java.io.IOException;
 public final class RefusedException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  RefusedException(String why) {
+  private final byte[] revertData;
+
+  RefusedException(String why, byte[] revertData) {
     super(why);
+    this.revertData = revertData.clone();
+  }
+
+  /** The ABI-encoded error; empty if the RPC gave none. */
+  public byte[] revertData() {
+    return revertData.clone();
   }
 }

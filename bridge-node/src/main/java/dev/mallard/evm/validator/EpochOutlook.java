@@ -145,12 +145,13 @@ public record EpochOutlook(
     ContractsVersion version =
         ContractsVersion.read(chain.web3j(), rules.outbox().getContractAddress());
     BigInteger total = present.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
+    Instant startedAt = time(ask(contract.epochs(epoch)).component2()).orElseThrow();
     return new EpochOutlook(
         chain.chainId(),
         epoch.longValueExact(),
-        time(ask(contract.epochs(epoch)).component2()).orElseThrow(),
+        startedAt,
         now,
-        chain.refusal(registry.toHex(), contract.endEpoch().encodeFunctionCall()),
+        EpochObstacle.find(contract, chain, members, startedAt, now, version.has(STAKE_LIMITS)),
         isNonZero(ask(contract.stakeModule())),
         isKnownEverywhere(rules.outbox(), epoch),
         members,
@@ -263,7 +264,7 @@ public record EpochOutlook(
   }
 
   /** A validator without a recent heartbeat gains no stake. */
-  private static BigInteger kept(Member member) {
+  static BigInteger kept(Member member) {
     return member.bonded().min(member.stakeBehind());
   }
 

@@ -233,7 +233,7 @@ final class KnownErrors {
     add(StakeRegistry.NOTHINGCHANGED_ERROR, "too little has changed to end it before {0 time}");
     add(
         StakeRegistry.NOTENOUGHAWAKE_ERROR,
-        "too few nodes say that they run: those with a stake of {0} wei do, and {1} are needed");
+        "the next validator set has {0} wei of stake with a heartbeat, and {1} are needed: nodes are offline, or too much stake is leaving");
     add(
         StakeRegistry.BONDTOOFAST_ERROR,
         "a bond of {0} wei is more than the {1} that may be added now: bond less, and the rest later");

@@ -202,6 +202,27 @@ final class ValidatorRulesTest {
   }
 
   @Test
+  void statusTellsALargeLeaverFromNodesThatAreOffline() throws Exception {
+    for (int version : List.of(1, 2)) {
+      BareDeployment contracts = deploy(version);
+      List<Home> nodes = activate(contracts, 60, 40);
+      long began = contracts.registry.epochs(BigInteger.ONE).send().component2().longValueExact();
+      Instant latest = Instant.ofEpochSecond(began).plus(Duration.ofDays(7));
+      on(nodes.get(1), "leave");
+      contracts.pass(Duration.ofHours(7));
+      assertSays(status(nodes.get(1)), "have sent no heartbeat", "after that time too");
+      awake(contracts, nodes.get(0));
+      assertSays(status(nodes.get(1)), "too much stake is leaving, and until " + latest);
+
+      contracts.pass(Duration.ofDays(7));
+      assertSays(
+          status(nodes.get(1)), "It can't end now: too few validators have sent a heartbeat");
+      awake(contracts, nodes.get(0));
+      assertSays(status(nodes.get(1)), "It can end now");
+    }
+  }
+
+  @Test
   void statusSaysWhenTheEpochCanEndWithoutASilentThird() throws Exception {
     BareDeployment contracts = deploy(2);
     Home stays = activate(contracts, 60, 40).getFirst();

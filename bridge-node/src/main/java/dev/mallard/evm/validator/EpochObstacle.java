@@ -1,0 +1,108 @@
+package dev.mallard.evm.validator;
+
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.chain.evm.ContractErrors;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.RefusedException;
+import dev.mallard.evm.validator.EpochOutlook.Member;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Explains why an epoch cannot end. The registry reverts with {@code NotEnoughAwake} for two
+ * causes: validators send no heartbeats, or so much stake leaves that the epoch must run its full
+ * length.
+ *
+ * @param offline the stake of validators that stay, but have no recent heartbeat
+ * @param excluded the part of it that no longer counts, after a long silence
+ * @param latestEnd from then on, stake that leaves no longer holds the epoch
+ */
+record EpochObstacle(BigInteger offline, BigInteger excluded, Instant latestEnd) {
+  private static final int SELECTOR_BYTES = 4;
+  private static final int WORD_BYTES = 32;
+
+  /**
+   * Simulates {@code endEpoch}; empty if it would succeed.
+   *
+   * @param excludesSilent whether this version of the contracts stops counting silent validators
+   */
+  static Optional<String> find(
+      StakeRegistry registry,
+      ChainClient chain,
+      List<Member> members,
+      Instant startedAt,
+      Instant now,
+      boolean excludesSilent)
+      throws IOException {
+    try {
+      String _ =
+          chain.call(
+              BridgeAddress.ZERO.toHex(),
+              registry.getContractAddress(),
+              registry.endEpoch().encodeFunctionCall());
+      return Optional.empty();
+    } catch (RefusedException refused) {
+      byte[] data = refused.revertData();
+      if (data.length < SELECTOR_BYTES + 2 * WORD_BYTES
+          || !new ContractErrors()
+              .nameOf(data)
+              .equals(StakeRegistry.NOTENOUGHAWAKE_ERROR.getName())) {
+        return Optional.of(String.valueOf(refused.getMessage()));
+      }
+      List<Member> offline =
+          members.stream().filter(member -> member.isListed() && !member.isAwake()).toList();
+      List<Member> excluded =
+          offline.stream().filter(one -> excludesSilent && now.isAfter(one.silentAfter())).toList();
+      Instant latestEnd = startedAt.plusSeconds(ask(registry.epochSecondsMax()).longValueExact());
+      return Optional.of(
+          new EpochObstacle(kept(offline), kept(excluded), latestEnd)
+              .explain(argument(data, 0), argument(data, 1)));
+    }
+  }
+
+  /** Explains {@code NotEnoughAwake(awake, needed)}. */
+  String explain(BigInteger awake, BigInteger needed) {
+    BigInteger neededOfRemaining = needed(awake.add(offline));
+    if (needed.compareTo(neededOfRemaining) <= 0) {
+      return ("too few validators have sent a heartbeat in the last day: they have " + awake)
+          + (" wei of stake, and " + needed + " are needed");
+    }
+    String leaving =
+        ("stake is leaving, and until " + latestEnd + " the next validator set needs " + needed)
+            + (" wei of stake with a heartbeat, but has " + awake);
+    String silent = "; validators with " + offline + " wei have sent no heartbeat in the last day";
+    if (awake.compareTo(neededOfRemaining) < 0) {
+      return leaving + silent + ", which holds the epoch after that time too";
+    }
+    return awake.add(offline).compareTo(needed) >= 0
+        ? leaving + silent + ": start their nodes, or wait until that time"
+        : "too much " + leaving + ": bond more stake, or wait until that time";
+  }
+
+  /** As in {@code endEpoch}: over 2/3 of the stake that counts, and over half of all stake. */
+  private BigInteger needed(BigInteger total) {
+    return moreThanTwoThirds(total.subtract(excluded)).max(moreThanHalf(total));
+  }
+
+  private static BigInteger moreThanTwoThirds(BigInteger stake) {
+    return stake.shiftLeft(1).divide(BigInteger.valueOf(3)).add(BigInteger.ONE).min(stake);
+  }
+
+  private static BigInteger moreThanHalf(BigInteger stake) {
+    return stake.shiftRight(1).add(BigInteger.ONE).min(stake);
+  }
+
+  private static BigInteger kept(List<Member> members) {
+    return members.stream().map(EpochOutlook::kept).reduce(BigInteger.ZERO, BigInteger::add);
+  }
+
+  private static BigInteger argument(byte[] data, int index) {
+    return new BigInteger(1, data, SELECTOR_BYTES + index * WORD_BYTES, WORD_BYTES);
+  }
+}
