@@ -2,6 +2,7 @@ package dev.mallard.chain.etcd;
 
 import dev.mallard.chain.TextFile;
 import dev.mallard.chain.generated.etcd.AuthenticateRequest;
+import dev.mallard.chain.http.JavaStores;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,11 +112,13 @@ final class EtcdAccess {
   private Tls readTls() throws IOException {
     try {
       KeyStore trusted = emptyStore();
-      for (Certificate authority : certificates("cacert")) {
+      List<? extends Certificate> authorities =
+          files.containsKey("cacert") ? List.of(certificates("cacert")) : JavaStores.trusted();
+      for (Certificate authority : authorities) {
         trusted.setCertificateEntry("authority-" + trusted.size(), authority);
       }
       TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-      trust.init(files.containsKey("cacert") ? trusted : null);
+      trust.init(trusted);
       KeyStore own = emptyStore();
       Path key = files.get("key");
       if (key != null) {

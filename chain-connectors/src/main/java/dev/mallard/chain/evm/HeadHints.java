@@ -1,7 +1,12 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.chain.http.AddressFailover;
+import dev.mallard.chain.http.ConnectionFailure;
+import dev.mallard.chain.http.HostRoute;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -19,6 +24,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -37,7 +43,7 @@ final class HeadHints implements AutoCloseable {
   private static final int MESSAGE_CHARS_MAX = 1 << 18;
 
   private final URI url;
-  private final HttpClient http;
+  private final AddressFailover addresses;
   private final RpcLimits limits;
   private final Consumer<Optional<Hash32>> onHint;
   private final Thread thread;
@@ -45,7 +51,7 @@ final class HeadHints implements AutoCloseable {
 
   HeadHints(URI url, HttpClient http, RpcLimits limits, Consumer<Optional<Hash32>> onHint) {
     this.url = url;
-    this.http = http;
+    this.addresses = new AddressFailover(url, http, limits.requestTimeout());
     this.limits = limits;
     this.onHint = onHint;
     this.thread = Thread.ofVirtual().name("head-hints").unstarted(this::run);
@@ -63,16 +69,26 @@ final class HeadHints implements AutoCloseable {
 
   private void run() {
     int failuresInARow = 0;
+    boolean hasWarned = false;
     while (!closed) {
-      Session session = new Session();
+      boolean wasSubscribed = false;
       try {
-        listen(session);
-      } catch (InterruptedException e) {
+        Connection connection = addresses.call(this::connect);
+        hasWarned = false;
+        wasSubscribed = listen(connection.socket(), connection.session());
+      } catch (InterruptedException | InterruptedIOException e) {
         return;
-      } catch (ExecutionException | TimeoutException e) {
-        LOG.debug("no head hints from {}: {}", HttpEndpoint.name(url), String.valueOf(e));
+      } catch (IOException e) {
+        Optional<String> why =
+            ConnectionFailure.misconfiguration(e, ConnectionFailure.RPC_CA_SETTING);
+        LOG.atLevel(why.isPresent() && !hasWarned ? Level.WARN : Level.DEBUG)
+            .log(
+                "no new-head notifications from {}: {}",
+                HttpEndpoint.name(url),
+                why.orElse(e.getMessage()));
+        hasWarned |= why.isPresent();
       }
-      failuresInARow = session.subscribed ? 0 : failuresInARow + 1;
+      failuresInARow = wasSubscribed ? 0 : failuresInARow + 1;
       Duration pause = limits.backoff(failuresInARow);
       LOG.debug(
           "head hints from {} ended; connecting again in {} ms, polling goes on",
@@ -86,12 +102,25 @@ final class HeadHints implements AutoCloseable {
     }
   }
 
-  private void listen(Session session)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    WebSocket.Builder opening = http.newWebSocketBuilder().connectTimeout(limits.connectTimeout());
+  private record Connection(WebSocket socket, Session session) {}
+
+  private Connection connect(HostRoute route) throws IOException {
+    WebSocket.Builder opening = route.webSocket(url).connectTimeout(limits.connectTimeout());
     HttpEndpoint.authorization(url)
         .ifPresent(value -> opening.header(HttpEndpoint.AUTHORIZATION, value));
-    WebSocket socket = await(opening.buildAsync(url, session));
+    Session session = new Session();
+    try {
+      return new Connection(await(opening.buildAsync(route.uri(url), session)), session);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
+  }
+
+  /** Listens until the connection ends, and returns whether the subscription was confirmed. */
+  private boolean listen(WebSocket socket, Session session) throws InterruptedException {
     try {
       RpcCall subscribe = new RpcCall("eth_subscribe", List.of("newHeads"));
       byte[] text = new JsonRpcWire().encode(List.of(subscribe));
@@ -99,9 +128,12 @@ final class HeadHints implements AutoCloseable {
       while (!closed && session.isAlive(socket)) {
         LOG.trace("the connection to {} stands", HttpEndpoint.name(url));
       }
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.debug("no head hints from {}: {}", HttpEndpoint.name(url), String.valueOf(e));
     } finally {
       socket.abort();
     }
+    return session.subscribed;
   }
 
   private <T> T await(CompletableFuture<T> sending)

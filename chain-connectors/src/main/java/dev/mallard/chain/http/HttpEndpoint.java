@@ -21,6 +21,10 @@ import java.util.concurrent.TimeoutException;
  * A node's HTTP address. User and password in it ({@code https://user:password@host}) are sent as
  * basic authentication; time and size of an answer are bounded ([G-4]). Its exceptions say what
  * went wrong, and {@link #name} where. Thread-safe.
+ *
+ * <p>To reach every address of a host name, this class adds {@code host} to the system property
+ * {@code jdk.httpclient.allowRestrictedHeaders}. A program that uses the JDK's HTTP client earlier
+ * must set that itself; otherwise only the first address is tried.
  */
 public final class HttpEndpoint {
   /** The header that credentials go in. */
@@ -30,6 +34,10 @@ public final class HttpEndpoint {
   private static final int HTTP_OK = 200;
   private static final int KEY_CHARS_MIN = 6;
 
+  static {
+    HostRoute.allowHostHeader();
+  }
+
   /** Made on first use, because it is slow to start. */
   private static final class Shared {
     /** For all that bring none of their own: each has a thread. */
@@ -38,7 +46,7 @@ public final class HttpEndpoint {
 
   private final String name;
   private final HttpRequest template;
-  private final HttpClient http;
+  private final AddressFailover addresses;
   private final Duration answerTimeout;
   private final int answerBytesMax;
 
@@ -49,7 +57,7 @@ public final class HttpEndpoint {
    */
   public HttpEndpoint(URI url, HttpClient http, Duration answerTimeout, int answerBytesMax) {
     this.name = name(url);
-    this.http = http;
+    this.addresses = new AddressFailover(url, http, answerTimeout);
     this.answerTimeout = answerTimeout;
     this.answerBytesMax = answerBytesMax;
     HttpRequest.Builder request =
@@ -65,11 +73,12 @@ public final class HttpEndpoint {
     this(url, Shared.CLIENT, answerTimeout, answerBytesMax);
   }
 
-  /** A client as nodes are asked with. */
+  /** Returns a client for RPCs, which trusts the CAs of {@link ServerTrust#addRpcCas}. */
   public static HttpClient.Builder client(Duration connectTimeout) {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
         .connectTimeout(connectTimeout)
+        .sslContext(ServerTrust.forRpcs())
         .followRedirects(HttpClient.Redirect.NEVER);
   }
 
@@ -125,12 +134,14 @@ public final class HttpEndpoint {
             .header("content-type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofByteArray(json))
             .build();
-    HttpResponse<byte[]> response;
-    try {
-      response = exchange(request);
-    } catch (DroppedException first) {
-      response = exchange(request);
-    }
+    HttpResponse<byte[]> response =
+        addresses.call(route -> {
+          try {
+            return exchange(route, request);
+          } catch (DroppedException first) {
+            return exchange(route, request);
+          }
+        });
     if (response.statusCode() != HTTP_OK) {
       throw new HttpStatusException(response);
     }
@@ -139,7 +150,8 @@ public final class HttpEndpoint {
 
   /** What it answers at a path below the address, with whatever status. */
   public byte[] get(String path) throws IOException {
-    return exchange(HttpRequest.newBuilder(template, (k, v) -> true).uri(at(path)).build()).body();
+    HttpRequest request = HttpRequest.newBuilder(template, (k, v) -> true).uri(at(path)).build();
+    return addresses.call(route -> exchange(route, request)).body();
   }
 
   private URI at(String path) {
@@ -151,12 +163,14 @@ public final class HttpEndpoint {
   }
 
   /** The request's own time-out ends with the headers, this one with the last byte. */
-  private HttpResponse<byte[]> exchange(HttpRequest request) throws IOException {
+  private HttpResponse<byte[]> exchange(HostRoute route, HttpRequest request) throws IOException {
     CompletableFuture<HttpResponse<byte[]>> exchange =
-        http.sendAsync(
-            request,
-            HttpResponse.BodyHandlers.limiting(
-                HttpResponse.BodyHandlers.ofByteArray(), answerBytesMax));
+        route
+            .client()
+            .sendAsync(
+                route.request(request),
+                HttpResponse.BodyHandlers.limiting(
+                    HttpResponse.BodyHandlers.ofByteArray(), answerBytesMax));
     try {
       return exchange.get(answerTimeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
@@ -173,9 +187,14 @@ public final class HttpEndpoint {
   }
 
   private IOException failed(Throwable cause) {
+    Optional<String> misconfiguration =
+        ConnectionFailure.misconfiguration(cause, ConnectionFailure.RPC_CA_SETTING);
+    if (misconfiguration.isPresent()) {
+      return new IOException(misconfiguration.get(), cause);
+    }
     String why = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     return switch (cause) {
-      case ConnectException e -> new IOException("nothing listens there", e);
+      case ConnectException e -> new IOException(ConnectionFailure.notConnected(e), e);
       case HttpTimeoutException e -> new IOException("unreachable: " + why, e);
       case IOException e when why.contains("exceed") -> new TooLongException(answerBytesMax);
       case IOException e -> new DroppedException("unreachable: " + why, e);

@@ -1,0 +1,181 @@
+package dev.mallard.chain.http;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tries the IP addresses of a URL's host name in turn, and stays with the one that responds.
+ * Thread-safe.
+ */
+public final class AddressFailover {
+  private static final int ADDRESSES_MAX = 16;
+  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(1);
+
+  /** How long an address is used before the name is resolved again; the JDK caches as long. */
+  private static final Duration ADDRESS_LIFETIME = Duration.ofSeconds(30);
+
+  private final URI url;
+  private final HttpClient base;
+  private final Duration budget;
+
+  /** Null while the first address is in use, which the client finds by name. */
+  private volatile @Nullable Preferred preferred;
+
+  /** Made on first use. The JDK closes it once it is unreachable. */
+  private @Nullable HttpClient addressClient;
+
+  private record Preferred(InetAddress address, long resolvedNanos) {}
+
+  /** One try on one route. It must be safe to repeat. */
+  @FunctionalInterface
+  public interface Attempt<T> {
+    /** Throws only if no response came. */
+    T on(HostRoute route) throws IOException;
+  }
+
+  /**
+   * Resolves nothing yet.
+   *
+   * @param budget a call begins no further attempt after this time; the next call continues with
+   *     the next address
+   */
+  public AddressFailover(URI url, HttpClient client, Duration budget) {
+    this.url = url;
+    this.base = client;
+    this.budget = budget;
+  }
+
+  /**
+   * Returns the result of the first attempt that succeeds.
+   *
+   * @throws IOException if none does: that of a server which accepted the connection, if any did
+   */
+  public <T> T call(Attempt<T> attempt) throws IOException {
+    long start = System.nanoTime();
+    Optional<InetAddress> first = preferredAddress();
+    try {
+      return attempt.on(route(first));
+    } catch (IOException failure) {
+      if (!mayDependOnAddress(failure) || !canChooseAddress()) {
+        throw failure;
+      }
+      return callOthers(attempt, first, failure, start);
+    }
+  }
+
+  private <T> T callOthers(
+      Attempt<T> attempt, Optional<InetAddress> tried, IOException firstFailure, long start)
+      throws IOException {
+    List<InetAddress> all = resolve();
+    int triedAt = tried.map(all::indexOf).orElse(0);
+    IOException failure = firstFailure;
+    preferred = null;
+    for (int step = 1; step <= all.size(); step++) {
+      int next = (triedAt + step) % all.size();
+      Optional<InetAddress> address = next == 0 ? Optional.empty() : Optional.of(all.get(next));
+      preferred = address.map(one -> new Preferred(one, System.nanoTime())).orElse(null);
+      if (next == triedAt || System.nanoTime() - start >= budget.toNanos()) {
+        break;
+      }
+      try {
+        return attempt.on(route(address));
+      } catch (IOException another) {
+        if (!mayDependOnAddress(another)) {
+          throw another;
+        }
+        if (ConnectionFailure.isNotConnected(failure)
+            && !ConnectionFailure.isNotConnected(another)) {
+          failure = another;
+        }
+      }
+    }
+    throw failure;
+  }
+
+  private Optional<InetAddress> preferredAddress() throws InterruptedIOException {
+    Preferred last = preferred;
+    if (last == null || base.isTerminated()) {
+      return Optional.empty();
+    }
+    if (System.nanoTime() - last.resolvedNanos() >= ADDRESS_LIFETIME.toNanos()) {
+      if (!resolve().contains(last.address())) {
+        preferred = null;
+        return Optional.empty();
+      }
+      preferred = new Preferred(last.address(), System.nanoTime());
+    }
+    return Optional.of(last.address());
+  }
+
+  private static boolean mayDependOnAddress(IOException failure) {
+    return !(failure instanceof HttpEndpoint.TooLongException)
+        && !Thread.currentThread().isInterrupted()
+        && !ConnectionFailure.isUnresolved(failure);
+  }
+
+  private boolean canChooseAddress() {
+    return isName(url.getHost())
+        && !base.isTerminated()
+        && !isProxied()
+        && HostRoute.isHostHeaderAllowed();
+  }
+
+  private static boolean isName(String host) {
+    try {
+      InetAddress _ = InetAddress.ofLiteral(host);
+      return false;
+    } catch (IllegalArgumentException notAnAddress) {
+      return true;
+    }
+  }
+
+  /** A proxy resolves the name itself, and must not be bypassed. */
+  private boolean isProxied() {
+    URI asHttp = URI.create(url.toString().replaceFirst("(?i)^ws", "http"));
+    return base.proxy().or(() -> Optional.ofNullable(ProxySelector.getDefault())).stream()
+        .flatMap(selector -> selector.select(asHttp).stream())
+        .anyMatch(proxy -> proxy.type() != Proxy.Type.DIRECT);
+  }
+
+  /** Empty if that fails. It has its own thread, because a lookup cannot be interrupted. */
+  private List<InetAddress> resolve() throws InterruptedIOException {
+    FutureTask<List<InetAddress>> lookup =
+        new FutureTask<>(() -> List.of(InetAddress.getAllByName(url.getHost())));
+    Thread.ofPlatform().daemon().name("host-lookup").start(lookup);
+    try {
+      return lookup.get(LOOKUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).stream()
+          .distinct()
+          .limit(ADDRESSES_MAX)
+          .toList();
+    } catch (ExecutionException | TimeoutException unresolved) {
+      return List.of();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
+  }
+
+  private HostRoute route(Optional<InetAddress> address) {
+    return new HostRoute(address.isEmpty() ? base : addressClient(), address);
+  }
+
+  private synchronized HttpClient addressClient() {
+    if (addressClient == null) {
+      addressClient = HostRoute.clientFor(url.getHost(), base);
+    }
+    return addressClient;
+  }
+}
