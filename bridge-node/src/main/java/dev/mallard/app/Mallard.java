@@ -29,9 +29,11 @@ import dev.mallard.app.cli.RecoverCommand;
 import dev.mallard.app.cli.ReleaseCommand;
 import dev.mallard.app.cli.ResumeCommand;
 import dev.mallard.app.cli.RetryCommand;
+import dev.mallard.app.cli.RpcCaOption;
 import dev.mallard.app.cli.StatusCommand;
 import dev.mallard.app.cli.TokenCommand;
 import dev.mallard.app.cli.TransferCommand;
+import dev.mallard.app.cli.UserPath;
 import dev.mallard.app.cli.ValidatorCommand;
 import dev.mallard.certify.SignerAwayException;
 import dev.mallard.chain.Printable;
@@ -46,6 +48,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -110,9 +113,13 @@ public final class Mallard extends CommandGroup {
     }
     mallard.getSubcommands().values().stream()
         .filter(one -> !List.of(more).contains(one.<Object>getCommand()))
-        .forEach(Mallard::shareHelp);
+        .forEach(one -> {
+          shareHelp(one);
+          RpcCaOption.addTo(one);
+        });
     shareVersion(mallard);
     return mallard
+        .registerConverter(Path.class, new UserPath())
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionStrategy(parsed -> execute(parsed, more))
         .setParameterExceptionHandler(Mallard::onWrongArgument)
@@ -151,6 +158,7 @@ public final class Mallard extends CommandGroup {
       command.setErr(PrintableWriter.over(command.getErr()));
     }
     warnOfFileUrls(named.getLast());
+    RpcCaOption.apply(named.getLast(), System.getenv());
     return new CommandLine.RunLast().execute(parsed);
   }
 

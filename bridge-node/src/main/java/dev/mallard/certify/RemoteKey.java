@@ -6,7 +6,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -43,8 +42,15 @@ public final class RemoteKey implements BridgeSigner {
   private final HttpRequest.Builder request;
   private final BridgeAddress address;
   private final SignatureScheme scheme;
-  private final HttpClient http;
+  private final Transport http;
   private volatile Outlook outlook = new Outlook(Optional.empty(), 0, System.nanoTime());
+
+  /** Sends requests to the signer. */
+  public interface Transport {
+    /** Returns the response, with any status. An interrupt fails it, and stays set. */
+    HttpResponse<byte[]> send(HttpRequest request, HttpResponse.BodyHandler<byte[]> body)
+        throws IOException;
+  }
 
   /**
    * What the last call has shown.
@@ -60,15 +66,12 @@ public final class RemoteKey implements BridgeSigner {
    * @param publicKey 64 bytes, by which the signer knows the key
    * @param answerMax how long a signature may take
    */
-  public RemoteKey(URI signer, Bytes publicKey, SignatureScheme scheme, Duration answerMax) {
+  public RemoteKey(
+      URI signer, Bytes publicKey, SignatureScheme scheme, Duration answerMax, Transport http) {
     this.signer = signer;
     this.scheme = scheme;
     this.address = BridgeAddress.of(KeccakAccumulator.keccak(publicKey.toArray()).toBytes(), 12);
-    this.http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(answerMax)
-            .build();
+    this.http = http;
     String base = signer.toString().replaceFirst("/+$", "");
     this.request =
         HttpRequest.newBuilder(URI.create(base + "/api/v1/eth1/sign/" + publicKey.toHexString()))
@@ -93,10 +96,9 @@ public final class RemoteKey implements BridgeSigner {
       outlook = new Outlook(Optional.empty(), 0, System.nanoTime());
       return signature;
     } catch (IOException failed) {
-      throw onFailed(failed);
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-      throw new SignerAwayException("nothing is signed any more", new IOException(stopped));
+      throw Thread.currentThread().isInterrupted()
+          ? new SignerAwayException("nothing is signed any more", failed)
+          : onFailed(failed);
     }
   }
 

@@ -6,6 +6,10 @@ import dev.mallard.api.json.PeersJson;
 import dev.mallard.api.json.StatusJson;
 import dev.mallard.bundle.BundlePage;
 import dev.mallard.bundle.BundleSource;
+import dev.mallard.chain.http.AddressFailover;
+import dev.mallard.chain.http.ConnectionFailure;
+import dev.mallard.chain.http.HostRoute;
+import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.config.ApiToken;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.stake.StreamId;
@@ -93,10 +97,7 @@ public final class NodeApi implements BundleSource {
 
   /** A client that suits many nodes on this machine. */
   public static HttpClient newHttpClient() {
-    return HttpClient.newBuilder()
-        .connectTimeout(TIMEOUT)
-        .version(HttpClient.Version.HTTP_1_1)
-        .build();
+    return HttpEndpoint.client(TIMEOUT).build();
   }
 
   /** {@code /v1/status}. */
@@ -209,15 +210,24 @@ public final class NodeApi implements BundleSource {
   }
 
   private HttpResponse<String> getBounded(String path) throws IOException {
+    return new AddressFailover(URI.create(url), http, BUNDLES_TIMEOUT)
+        .call(route -> getBounded(route, path));
+  }
+
+  private HttpResponse<String> getBounded(HostRoute route, String path) throws IOException {
     CompletableFuture<HttpResponse<String>> answer =
-        http.sendAsync(request(path, ANY_JSON), text(BUNDLES_BYTES_MAX));
+        route.client().sendAsync(route.request(request(path, ANY_JSON)), text(BUNDLES_BYTES_MAX));
     try {
       return answer.get(BUNDLES_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException failed) {
-      throw new IOException(
+      String otherwise =
           failed.getCause() instanceof ConnectException
               ? "does not answer"
-              : "sends no complete response within the limits of time and size",
+              : "sends no complete response within the limits of time and size";
+      throw new IOException(
+          ConnectionFailure.misconfiguration(failed, "--rpc-ca-file")
+              .map(why -> "cannot be used: " + why)
+              .orElse(otherwise),
           failed);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package dev.mallard.config;
 
+import dev.mallard.chain.http.CaFile;
 import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.chain.spi.ConnectorProvider;
 import dev.mallard.stake.RsmId;
@@ -27,9 +28,11 @@ record ChainReader(TomlFields fields, Map<String, ConnectorProvider> families) {
               + pollMillis
               + " ms: else the node is unhealthy between two polls");
     }
+    Optional<CaFile> rpcCa = fields.caFile(ConfigKey.CHAIN_RPC_CA_FILE);
     Optional<ConfiguredChain> place = provider().flatMap(this::configure);
     return id.isPresent() && place.isPresent()
-        ? Optional.of(new NodeConfig.Chain(id.get(), place.get(), pollMillis, headAgeSecondsMax))
+        ? Optional.of(
+            new NodeConfig.Chain(id.get(), place.get(), pollMillis, headAgeSecondsMax, rpcCa))
         : Optional.empty();
   }
 

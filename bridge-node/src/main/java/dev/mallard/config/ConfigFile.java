@@ -17,7 +17,7 @@ import java.util.function.Function;
 /**
  * Reads a node's configuration: a TOML file, over it environment variables ({@code
  * MALLARD_NET_PORT} for {@code net.port}), over both flags. Relative paths start at the file's
- * folder, whichever layer names them.
+ * folder, whichever layer names them; {@link UserPaths} expands a leading {@code ~}.
  */
 public final class ConfigFile {
   /** Largest file read, in bytes. */
@@ -53,16 +53,16 @@ public final class ConfigFile {
     layers.addFlags(flags);
     Path base = Optional.ofNullable(file.toAbsolutePath().getParent()).orElseThrow();
     layers.addContactsOfValidatorsFiles(base);
-    TomlFields fields = new TomlFields(layers.settings(), echo, "", base, mistakes);
+    List<String> warnings = new ArrayList<>(layers.warnings());
+    TomlFields fields = new TomlFields(layers.settings(), echo, "", base, mistakes, warnings);
     List<TomlFields> remotes =
         layers.remotes().stream()
-            .map(settings -> new TomlFields(settings, echo, "", base, mistakes))
+            .map(settings -> new TomlFields(settings, echo, "", base, mistakes, warnings))
             .toList();
     Optional<NodeConfig> config = new ConfigReader(fields, remotes, mistakes).read(families);
     if (!mistakes.isEmpty() || config.isEmpty()) {
       return new ConfigReading.Unsound(mistakes);
     }
-    List<String> warnings = new ArrayList<>(layers.warnings());
     warnings.addAll(config.get().chain().place().warnings());
     return new ConfigReading.Sound(config.get(), warnings);
   }

@@ -19,9 +19,11 @@ final class ConfigKey {
   static final String IDENTITY_PASSWORD_FILE = key("identity.password-file", Echo.NEVER);
   static final String IDENTITY_SIGNER = key("identity.signer", Echo.WITHOUT_CREDENTIALS);
   static final String IDENTITY_SIGNER_KEY = key("identity.signer-key");
+  static final String IDENTITY_SIGNER_CA_FILE = key("identity.signer-ca-file");
 
   static final String CHAIN_ID = key("chain.id");
   static final String CHAIN_FAMILY = key("chain.family");
+  static final String CHAIN_RPC_CA_FILE = key("chain.rpc-ca-file");
   static final String CHAIN_POLL_MILLIS = key("chain.poll-millis");
   static final String CHAIN_HEAD_AGE_SECONDS_MAX = key("chain.head-age-seconds-max");
 

@@ -3,6 +3,7 @@ package dev.mallard.config;
 import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.Protection;
 import dev.mallard.chain.Mistake;
+import dev.mallard.chain.http.CaFile;
 import dev.mallard.chain.spi.ConnectorProvider;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -81,6 +82,9 @@ final class ConfigReader {
   }
 
   private Optional<KeyPlace> keyInKeystore() {
+    if (fields.has(ConfigKey.IDENTITY_SIGNER_CA_FILE)) {
+      fields.note(ConfigKey.IDENTITY_SIGNER_CA_FILE, "remove it, or set identity.signer");
+    }
     Optional<Path> keystore = fields.file(ConfigKey.IDENTITY_KEYSTORE, "the bridge key's keystore");
     Optional<Path> password =
         fields.file(ConfigKey.IDENTITY_PASSWORD_FILE, "the file with the keystore's password");
@@ -97,8 +101,14 @@ final class ConfigReader {
     }
     Optional<URI> signer = fields.url(ConfigKey.IDENTITY_SIGNER, Urls.HTTP);
     Optional<Bytes> publicKey = fields.publicKey(ConfigKey.IDENTITY_SIGNER_KEY);
+    Optional<CaFile> ca = fields.caFile(ConfigKey.IDENTITY_SIGNER_CA_FILE);
+    if (ca.isPresent()
+        && signer.filter(url -> !"https".equalsIgnoreCase(url.getScheme())).isPresent()) {
+      fields.note(
+          ConfigKey.IDENTITY_SIGNER_CA_FILE, "remove it, or make identity.signer an https URL");
+    }
     return signer.isPresent() && publicKey.isPresent()
-        ? Optional.of(new KeyPlace.Signer(signer.get(), publicKey.get()))
+        ? Optional.of(new KeyPlace.Signer(signer.get(), publicKey.get(), ca))
         : Optional.empty();
   }
 

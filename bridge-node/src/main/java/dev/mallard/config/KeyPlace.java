@@ -4,9 +4,12 @@ import dev.mallard.certify.BridgeKeystore;
 import dev.mallard.certify.BridgeSigner;
 import dev.mallard.certify.RemoteKey;
 import dev.mallard.certify.SignatureScheme;
+import dev.mallard.chain.http.CaFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Where a validator's bridge key is kept. */
@@ -26,11 +29,26 @@ public sealed interface KeyPlace {
     }
   }
 
-  /** At an HTTP signer, which knows it by its public key. */
-  record Signer(URI url, Bytes publicKey) implements KeyPlace {
+  /**
+   * At an HTTP signer, which knows it by its public key.
+   *
+   * @param ca the only CAs that may certify the signer; empty for those that the JVM trusts
+   */
+  record Signer(URI url, Bytes publicKey, Optional<CaFile> ca) implements KeyPlace {
+    /** Without a private CA. */
+    public Signer(URI url, Bytes publicKey) {
+      this(url, publicKey, Optional.empty());
+    }
+
     @Override
     public BridgeSigner open(SignatureScheme scheme) {
-      return new RemoteKey(url, publicKey, scheme, RemoteKey.ANSWER_MAX);
+      return open(scheme, RemoteKey.ANSWER_MAX);
+    }
+
+    /** Returns the key, with a timeout for each signature. */
+    public RemoteKey open(SignatureScheme scheme, Duration answerMax) {
+      return new RemoteKey(
+          url, publicKey, scheme, answerMax, new SignerTransport(url, ca, answerMax));
     }
   }
 }

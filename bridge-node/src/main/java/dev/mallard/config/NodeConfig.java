@@ -4,6 +4,7 @@ import dev.mallard.c3b.base.C3bParameters;
 import dev.mallard.certify.Introduction;
 import dev.mallard.certify.Protection;
 import dev.mallard.certify.SigningDomain;
+import dev.mallard.chain.http.CaFile;
 import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -71,8 +72,19 @@ public record NodeConfig(
    *
    * @param pollMillis between looks at the chain when no hint comes
    * @param headAgeSecondsMax an older newest block makes the node unhealthy
+   * @param rpcCa private CAs of all RPCs that the node calls, including those of remote chains
    */
-  public record Chain(RsmId id, ConfiguredChain place, int pollMillis, int headAgeSecondsMax) {
+  public record Chain(
+      RsmId id,
+      ConfiguredChain place,
+      int pollMillis,
+      int headAgeSecondsMax,
+      Optional<CaFile> rpcCa) {
+    /** Without a private CA. */
+    public Chain(RsmId id, ConfiguredChain place, int pollMillis, int headAgeSecondsMax) {
+      this(id, place, pollMillis, headAgeSecondsMax, Optional.empty());
+    }
+
     /** What certificates for this chain are bound to. */
     public BridgeAddress inbox() {
       return place.inbox(id);

@@ -1,13 +1,16 @@
 package dev.mallard.config;
 
 import dev.mallard.chain.Mistake;
+import dev.mallard.chain.http.CaFile;
 import dev.mallard.chain.spi.ChainSettings;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +45,7 @@ public final class TomlFields implements ChainSettings {
   private final String prefix;
   private final Path base;
   private final List<Mistake> mistakes;
+  private final List<String> warnings;
 
   /**
    * The fields of one table of a file that has no layers.
@@ -50,7 +54,13 @@ public final class TomlFields implements ChainSettings {
    * @param mistakes where mistakes are noted
    */
   public TomlFields(TomlTable table, String prefix, List<Mistake> mistakes) {
-    this(new TreeMap<>(), _ -> ConfigKey.Echo.WITHOUT_URLS, prefix, Path.of(""), mistakes);
+    this(
+        new TreeMap<>(),
+        _ -> ConfigKey.Echo.WITHOUT_URLS,
+        prefix,
+        Path.of(""),
+        mistakes,
+        new ArrayList<>());
     table.keySet().forEach(key -> settings.put(prefix + key, Setting.at(table, List.of(key))));
   }
 
@@ -60,17 +70,19 @@ public final class TomlFields implements ChainSettings {
       Function<String, ConfigKey.Echo> echo,
       String prefix,
       Path base,
-      List<Mistake> mistakes) {
+      List<Mistake> mistakes,
+      List<String> warnings) {
     this.settings = settings;
     this.echo = echo;
     this.prefix = prefix;
     this.base = base;
     this.mistakes = mistakes;
+    this.warnings = warnings;
   }
 
   /** The same settings, by their keys within a table. */
   TomlFields section(String name) {
-    return new TomlFields(settings, echo, prefix + name + ".", base, mistakes);
+    return new TomlFields(settings, echo, prefix + name + ".", base, mistakes, warnings);
   }
 
   boolean hasMistakes() {
@@ -164,7 +176,9 @@ public final class TomlFields implements ChainSettings {
 
   /** A path that need not exist yet, absolute. */
   Optional<Path> path(String key, String what) {
-    return text(key, "write the path of " + what, this::absolute);
+    String remedy = "write the path of " + what;
+    return text(key, remedy, text -> Optional.of(text).filter(any -> !text.isBlank()))
+        .flatMap(_ -> parsed(key, remedy, text -> absolute(key, text)));
   }
 
   @Override
@@ -182,11 +196,26 @@ public final class TomlFields implements ChainSettings {
     return path;
   }
 
-  private Optional<Path> absolute(String text) {
+  /** The certificates of a PEM file, if one is named. */
+  Optional<CaFile> caFile(String key) {
+    String what = "a PEM file with CA certificates";
+    Optional<Path> path = has(key) ? file(key, what) : Optional.empty();
     try {
-      return text.isBlank() ? Optional.empty() : Optional.of(base.resolve(text).normalize());
-    } catch (InvalidPathException noPath) {
+      return path.isPresent() ? Optional.of(CaFile.read(path.get())) : Optional.empty();
+    } catch (IOException unusable) {
+      note(key, "name " + what + ": " + unusable.getMessage());
       return Optional.empty();
+    }
+  }
+
+  /** Throws IllegalArgumentException with a reason that does not quote the text. */
+  private Path absolute(String key, String text) {
+    try {
+      Path path = UserPaths.resolve(base, text).normalize();
+      UserPaths.warning(base, text).ifPresent(why -> warnings.add(prefix + key + " " + why));
+      return path;
+    } catch (InvalidPathException noPath) {
+      throw new IllegalArgumentException(noPath.getReason(), noPath);
     }
   }
 
@@ -241,7 +270,7 @@ public final class TomlFields implements ChainSettings {
         key,
         max,
         what + " that this user may read; relative paths start at " + base,
-        text -> absolute(text).filter(TomlFields::isReadable));
+        text -> Optional.of(absolute(key, text)).filter(TomlFields::isReadable));
   }
 
   private static boolean isReadable(Path path) {

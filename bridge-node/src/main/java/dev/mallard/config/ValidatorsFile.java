@@ -1,7 +1,6 @@
 package dev.mallard.config;
 
 import dev.mallard.chain.Mistake;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +31,11 @@ final class ValidatorsFile {
   private static List<String> endpoints(String path, Path base) {
     List<Mistake> unreadable = new ArrayList<>();
     try {
-      return ConfigFile.text(base.resolve(path), unreadable)
+      return ConfigFile.text(UserPaths.resolve(base, path), unreadable)
           .flatMap(text -> TomlText.parse(text, unreadable, UnaryOperator.identity()))
           .map(ValidatorsFile::endpoints)
           .orElse(List.of());
-    } catch (InvalidPathException noPath) {
+    } catch (IllegalArgumentException noPath) {
       return List.of();
     }
   }

@@ -17,6 +17,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
@@ -82,6 +83,8 @@ public final class PeerProbe {
         }
         return answer(socket);
       }
+    } catch (UnknownHostException unknown) {
+      throw new IOException("its host name does not resolve", unknown);
     } catch (EOFException ended) {
       throw new IOException(
           "it listens, and does not answer this node: does it know its bridge key as a validator's?",

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,6 +74,22 @@ public final class NodeFolder {
       Endpoint endpoint,
       String listenHost,
       int apiPort) {
+    return configOf(local, remotes, data, endpoint, listenHost, apiPort, Optional.empty());
+  }
+
+  /** The same, with a PEM file of the RPCs' private CAs if there is one. */
+  public static String configOf(
+      ChainFile local,
+      List<ChainFile> remotes,
+      Path data,
+      Endpoint endpoint,
+      String listenHost,
+      int apiPort,
+      Optional<Path> rpcCaFile) {
+    String ca =
+        rpcCaFile
+            .map(file -> "rpc-ca-file = " + TomlText.quoted(file.toString()) + "\n")
+            .orElse("");
     return String.format(
             Locale.ROOT,
             """
@@ -115,7 +132,7 @@ public final class NodeFolder {
             apiPort,
             TomlText.quoted(data.toString()),
             local.bridge().toHex(),
-            local.profile().toToml())
+            ca + local.profile().toToml())
         + (remotes.isEmpty() ? "" : chainFilesOf(local, remotes))
         + remotes.stream().map(NodeFolder::remoteOf).collect(Collectors.joining());
   }

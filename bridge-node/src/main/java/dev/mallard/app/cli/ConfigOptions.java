@@ -1,6 +1,7 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.chain.Mistake;
+import dev.mallard.chain.http.ServerTrust;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
 import dev.mallard.config.NodeConfig;
@@ -48,11 +49,12 @@ final class ConfigOptions extends CommandSupport {
     return mistakes.isEmpty() ? reading : new ConfigReading.Unsound(mistakes);
   }
 
-  /** Prints its warnings or its mistakes; empty if it has mistakes. */
+  /** Prints its warnings and trusts its RPCs' CAs; or prints its errors and returns empty. */
   Optional<NodeConfig> report(ConfigReading reading) {
     return switch (reading) {
       case ConfigReading.Sound sound -> {
         sound.warnings().forEach(this::warn);
+        sound.config().chain().rpcCa().ifPresent(ServerTrust::addRpcCas);
         yield Optional.of(sound.config());
       }
       case ConfigReading.Unsound unsound -> {

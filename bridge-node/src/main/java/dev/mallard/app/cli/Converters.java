@@ -100,7 +100,7 @@ final class Converters {
   static final class SecretPath implements ITypeConverter<Path> {
     @Override
     public Path convert(String text) {
-      Path file = read(text, Path::of, "");
+      Path file = new UserPath().convert(text);
       if (PrivateKeys.isLikeOne(text) && Files.notExists(file)) {
         throw new TypeConversionException(
             "it takes a file, and this looks like a private key; see `mallard key import`, and clear your shell's history");

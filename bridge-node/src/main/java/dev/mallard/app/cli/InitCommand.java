@@ -92,7 +92,8 @@ public final class InitCommand extends BaseCommand {
                     data == null ? Path.of("data") : data.toAbsolutePath(),
                     reached,
                     listen.host(),
-                    listen.apiPort())
+                    listen.apiPort(),
+                    RpcCaOption.file(command(), System.getenv()))
                 + ledgers);
     println("The bridge key is " + key.address().toHex() + ". Back up its keystore and password.");
     println(
@@ -102,6 +103,7 @@ public final class InitCommand extends BaseCommand {
                 + (rpc == null ? "; set chain.rpc-urls to your own chain node." : ".")
             : node.config() + " was there already and stays as it is.");
     if (!isNew) {
+      warnOfUnused("on an existing node.toml: set chain.rpc-ca-file there", "--rpc-ca-file");
       tellMissing(node, others);
     }
     println("Next: mallard validator join --bond AMOUNT --key OWNER.json");

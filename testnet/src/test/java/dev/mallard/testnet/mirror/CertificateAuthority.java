@@ -14,6 +14,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -29,7 +30,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** Issues certificates for 127.0.0.1 as kubeadm writes them: PEM files with RSA keys in PKCS#1. */
-final class CertificateAuthority {
+public final class CertificateAuthority {
   private final Path folder;
   private final X500Name name;
   private final KeyPair keys = newKeys();
@@ -38,11 +39,11 @@ final class CertificateAuthority {
   private long serial;
 
   /** A certificate with its key, and their files. */
-  record Identity(
+  public record Identity(
       X509Certificate certificate, PrivateKey key, Path certificateFile, Path keyFile) {}
 
   /** A new one, which keeps its files in a new folder and is named after it. */
-  CertificateAuthority(Path folder) throws IOException, GeneralSecurityException {
+  public CertificateAuthority(Path folder) throws IOException, GeneralSecurityException {
     this.folder = Files.createDirectories(folder);
     this.name = new X500Name("CN=" + folder.getFileName());
     this.root = sign(name, keys);
@@ -50,14 +51,15 @@ final class CertificateAuthority {
   }
 
   /** The authority's own certificate. */
-  Path file() {
+  public Path file() {
     return rootFile;
   }
 
-  /** Issues one that is valid for servers and clients. */
-  Identity issue(String fileName, String subject) throws IOException, GeneralSecurityException {
+  /** Issues one that is valid for servers and clients, and also for these host names. */
+  public Identity issue(String fileName, String subject, String... hosts)
+      throws IOException, GeneralSecurityException {
     KeyPair pair = newKeys();
-    X509Certificate certificate = sign(new X500Name(subject), pair);
+    X509Certificate certificate = sign(new X500Name(subject), pair, hosts);
     return new Identity(
         certificate,
         pair.getPrivate(),
@@ -66,7 +68,7 @@ final class CertificateAuthority {
   }
 
   /** For a client that presents an identity and trusts only this authority. */
-  SSLContext context(Identity client) throws IOException, GeneralSecurityException {
+  public SSLContext context(Identity client) throws IOException, GeneralSecurityException {
     char[] password = "unused".toCharArray();
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
@@ -81,9 +83,14 @@ final class CertificateAuthority {
     return context;
   }
 
-  private X509Certificate sign(X500Name subject, KeyPair pair)
+  private X509Certificate sign(X500Name subject, KeyPair pair, String... hosts)
       throws IOException, GeneralSecurityException {
     Instant now = Instant.now();
+    GeneralName[] names =
+        Stream.concat(
+                Stream.of(new GeneralName(GeneralName.iPAddress, "127.0.0.1")),
+                Stream.of(hosts).map(host -> new GeneralName(GeneralName.dNSName, host)))
+            .toArray(GeneralName[]::new);
     try {
       return new JcaX509CertificateConverter()
           .getCertificate(
@@ -96,10 +103,7 @@ final class CertificateAuthority {
                       pair.getPublic())
                   .addExtension(
                       Extension.basicConstraints, true, new BasicConstraints(subject.equals(name)))
-                  .addExtension(
-                      Extension.subjectAlternativeName,
-                      false,
-                      new GeneralNames(new GeneralName(GeneralName.iPAddress, "127.0.0.1")))
+                  .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names))
                   .build(new JcaContentSignerBuilder("SHA256withRSA").build(keys.getPrivate())));
     } catch (OperatorCreationException e) {
       throw new GeneralSecurityException(e);

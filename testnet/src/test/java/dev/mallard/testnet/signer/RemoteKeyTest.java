@@ -9,6 +9,7 @@ import dev.mallard.certify.RemoteKey;
 import dev.mallard.certify.SignatureScheme;
 import dev.mallard.certify.SignatureSchemes;
 import dev.mallard.certify.SignerAwayException;
+import dev.mallard.config.KeyPlace;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
@@ -45,7 +46,8 @@ final class RemoteKeyTest {
   }
 
   private RemoteKey key(URI url, Duration answerMax) {
-    return new RemoteKey(url, Bytes.fromHexString(signer.publicKey()), scheme, answerMax);
+    return new KeyPlace.Signer(url, Bytes.fromHexString(signer.publicKey()))
+        .open(scheme, answerMax);
   }
 
   private static String refusal(RemoteKey key) {
@@ -100,7 +102,7 @@ final class RemoteKeyTest {
   @Test
   void aKeyThatTheSignerDoesNotHaveIsNamed() {
     Bytes other = Bytes.fromHexString(signer.publicKey()).not();
-    String refusal = refusal(new RemoteKey(signer.url(), other, scheme, PATIENCE));
+    String refusal = refusal(new KeyPlace.Signer(signer.url(), other).open(scheme, PATIENCE));
     assertTrue(refusal.contains("identity.signer-key"), refusal);
   }
 }

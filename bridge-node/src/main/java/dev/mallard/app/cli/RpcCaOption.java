@@ -1,0 +1,76 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.chain.http.CaFile;
+import dev.mallard.chain.http.ServerTrust;
+import dev.mallard.config.UserPaths;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/** {@code --rpc-ca-file}, which every command that may call an RPC has. */
+public final class RpcCaOption {
+  private static final String NAME = "--rpc-ca-file";
+  private static final String VARIABLE = "MALLARD_RPC_CA_FILE";
+
+  /** Commands, with their subcommands, that call no RPC. */
+  private static final Set<String> WITHOUT_RPC =
+      Set.of("new", "import", "doctor", "ledger", "mirror", "reconcile", "help", "completion");
+
+  private RpcCaOption() {}
+
+  /** Adds the option to a command, or to those of its subcommands that need it. */
+  public static void addTo(CommandLine command) {
+    CommandSpec spec = command.getCommandSpec();
+    if (WITHOUT_RPC.contains(spec.name()) || spec.findOption(NAME) != null) {
+      return;
+    }
+    command.getSubcommands().values().forEach(RpcCaOption::addTo);
+    if (command.getSubcommands().isEmpty()) {
+      spec.addOption(
+          OptionSpec.builder(NAME)
+              .paramLabel("FILE")
+              .type(String.class)
+              .description("PEM file with private CAs of https RPCs (default: " + VARIABLE + ").")
+              .build());
+    }
+  }
+
+  /** Trusts the CAs that the option or its variable names; an unusable file is a usage error. */
+  public static void apply(CommandLine command, Map<String, String> environment) {
+    Optional<String> named = named(command, environment);
+    if (named.isEmpty() || command.getCommandSpec().findOption(NAME) == null) {
+      return;
+    }
+    try {
+      ServerTrust.addRpcCas(CaFile.read(path(named.get())));
+    } catch (IOException | IllegalArgumentException unusable) {
+      throw new ParameterException(
+          command, (flag(command).isPresent() ? NAME : VARIABLE) + ": " + unusable.getMessage());
+    }
+  }
+
+  /** The absolute path of the file that the option or its variable names. */
+  static Optional<Path> file(CommandLine command, Map<String, String> environment) {
+    return named(command, environment).map(RpcCaOption::path);
+  }
+
+  private static Optional<String> named(CommandLine command, Map<String, String> environment) {
+    return flag(command)
+        .or(() -> Optional.ofNullable(environment.get(VARIABLE)).filter(one -> !one.isEmpty()));
+  }
+
+  private static Optional<String> flag(CommandLine command) {
+    return Optional.ofNullable(command.getParseResult().matchedOption(NAME))
+        .map(OptionSpec::<String>getValue);
+  }
+
+  private static Path path(String text) {
+    return UserPaths.resolve(Path.of(""), text).toAbsolutePath();
+  }
+}

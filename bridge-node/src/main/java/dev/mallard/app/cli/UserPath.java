@@ -1,0 +1,18 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.config.UserPaths;
+import java.nio.file.Path;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads every path argument. Shells do not expand the {@code ~} in {@code --dir=~/node}. */
+public final class UserPath implements ITypeConverter<Path> {
+  @Override
+  public Path convert(String text) {
+    try {
+      return UserPaths.resolve(Path.of(""), text);
+    } catch (IllegalArgumentException wrong) {
+      throw new TypeConversionException(wrong.getMessage());
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package dev.mallard.config;
+
+import static dev.mallard.config.ConfigFolder.mistakes;
+import static dev.mallard.config.ConfigFolder.sound;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Paths that a shell would expand. Nothing is read or written in the real home folder. */
+final class PathSettingsTest {
+  private static final Path HOME = Path.of(System.getProperty("user.home"));
+
+  @TempDir private Path folder = Path.of("");
+
+  private ConfigReading withData(String value) throws IOException {
+    return new ConfigFolder(folder).with("data-folder", "data-folder = \"" + value + '"').read();
+  }
+
+  private static List<String> warnings(ConfigReading reading) {
+    return ((ConfigReading.Sound) reading).warnings();
+  }
+
+  @Test
+  void aLeadingTildeIsTheHomeFolder() throws IOException {
+    assertEquals(HOME.resolve("x"), sound(withData("~/x")).dataFolder());
+    assertEquals(HOME.resolve("x"), sound(withData("~//x")).dataFolder());
+    assertEquals(HOME, sound(withData("~")).dataFolder());
+    assertEquals(folder.resolve("~/x"), sound(withData("./~/x")).dataFolder());
+    assertEquals(folder.resolve("a/~"), sound(withData("a/~")).dataFolder());
+  }
+
+  @Test
+  void itIsExpandedInEveryPathAndLayer() throws IOException {
+    String here = "~/" + HOME.relativize(folder) + "/";
+    NodeConfig config =
+        sound(
+            new ConfigFolder(folder)
+                .with("keystore", "keystore = \"" + here + "bridge-key.json\"")
+                .read(
+                    Map.of("MALLARD_IDENTITY_PASSWORD_FILE", here + "bridge-key.password"),
+                    Map.of(
+                        "api.token-file", here + "api.token",
+                        "api.chain-files", here + "node.toml")));
+    assertEquals(
+        new KeyPlace.Keystore(
+            folder.resolve("bridge-key.json"), folder.resolve("bridge-key.password")),
+        config.identity().key());
+    assertEquals(folder.resolve("api.token"), config.api().tokenFile().orElseThrow());
+    assertEquals(List.of(folder.resolve("node.toml")), config.api().chainFiles());
+  }
+
+  @Test
+  void otherShellSyntaxIsRefused() throws IOException {
+    for (String value : List.of("~ann/x", "$HOME/x", "${HOME}/x")) {
+      String error = String.join("\n", mistakes(withData(value)));
+      assertTrue(error.contains("data-folder") && error.contains("not expanded"), error);
+    }
+  }
+
+  @Test
+  void aStoreInAFolderOfThatNameStaysInUseWithAWarning() throws IOException {
+    for (String value : List.of("~/x", "~ann/x", "$HOME/x")) {
+      Files.createDirectories(folder.resolve(value).resolve("journal"));
+      ConfigReading reading = withData(value);
+      assertEquals(folder.resolve(value), sound(reading).dataFolder());
+      String warning = String.join("\n", warnings(reading));
+      assertTrue(
+          warning.startsWith("data-folder is taken literally, because " + folder.resolve(value)),
+          warning);
+      assertEquals(List.of(), warnings(withData("./" + value)));
+    }
+  }
+
+  @Test
+  void aFolderThatTheStoreWasMovedOutOfDoesNotCount() throws IOException {
+    Files.createDirectories(folder.resolve("~/x"));
+    assertEquals(HOME.resolve("x"), sound(withData("~/x")).dataFolder());
+  }
+}

@@ -1,0 +1,256 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.Typed.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.app.Mallard;
+import dev.mallard.chain.http.CaFile;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.testnet.localnet.FreePorts;
+import dev.mallard.testnet.mirror.CertificateAuthority;
+import dev.mallard.testnet.signer.FakeSigner;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Private CAs and host names of RPCs and signers. Each command has its own JVM, because trust and
+ * name resolution are settings of a process. Names come from a hosts file, and nothing listens on
+ * 127.0.0.2, the first address of each.
+ */
+@Tag("system")
+final class RpcConnectionsTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final String CA = " --rpc-ca-file ca/ca.crt";
+  private static final String TRUST_STORE = "-Djavax.net.ssl.trustStore";
+
+  @TempDir private static Path folder = Path.of("");
+  private static SetupChain chain;
+  private static URI plain = URI.create("");
+  private static CertificateAuthority ca;
+  private static TlsFront rpc;
+
+  @BeforeAll
+  static void start() throws Exception {
+    StringBuilder hosts = new StringBuilder();
+    for (String name : List.of("rpc", "ws", "signer", "other")) {
+      hosts.append("127.0.0.2 " + name + ".test\n127.0.0.1 " + name + ".test\n");
+    }
+    Files.writeString(folder.resolve("hosts"), hosts);
+    chain = new SetupChain(folder, 31441, 0);
+    Typed.run(chain.deployCommand());
+    plain = chain.file().rpc();
+    ca = new CertificateAuthority(folder.resolve("ca"));
+    rpc = new TlsFront(ca, "rpc.test", plain);
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    rpc.close();
+    chain.close();
+  }
+
+  private static ProcessBuilder mallard(String arguments, Path log, String... jvmOptions) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    command.addAll(List.of("-Djdk.net.hosts.file=hosts", "-Duser.home=" + folder));
+    command.addAll(List.of(jvmOptions));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Mallard.class.getName()));
+    command.addAll(List.of(arguments.split(" ", -1)));
+    return new ProcessBuilder(command)
+        .directory(folder.toFile())
+        .redirectErrorStream(true)
+        .redirectOutput(log.toFile());
+  }
+
+  private static String run(int code, String arguments, String... jvmOptions) throws Exception {
+    return run(code, arguments, Map.of(), jvmOptions);
+  }
+
+  private static String run(
+      int code, String arguments, Map<String, String> environment, String... jvmOptions)
+      throws Exception {
+    Path log = Files.createTempFile(folder, "command", ".log");
+    ProcessBuilder command = mallard(arguments, log, jvmOptions);
+    command.environment().putAll(environment);
+    Process process = command.start();
+    try {
+      assertTrue(process.waitFor(TIMEOUT), arguments);
+    } finally {
+      process.destroyForcibly();
+    }
+    String output = Files.readString(log);
+    assertEquals(code, process.exitValue(), output);
+    assertFalse(output.contains("\tat "), output);
+    return output;
+  }
+
+  private static String probe(String host) {
+    return "probe --rpc https://" + rpc.at(host);
+  }
+
+  @Test
+  void aCommandTrustsTheCaOfItsFlagOrVariable() throws Exception {
+    assertSays(run(1, probe("127.0.0.1")), "not trusted", "chain.rpc-ca-file or --rpc-ca-file");
+    run(0, probe("127.0.0.1") + " --rpc-ca-file=~/ca/ca.crt");
+    run(0, probe("127.0.0.1"), Map.of("MALLARD_RPC_CA_FILE", "ca/ca.crt"));
+    assertSays(run(2, probe("127.0.0.1") + " --rpc-ca-file none.pem"), "none.pem does not exist");
+  }
+
+  @Test
+  void theSecondAddressOfANameServes() throws Exception {
+    run(0, "probe --rpc http://rpc.test:" + plain.getPort());
+    try (TlsFront front = new TlsFront(ca, "rpc.test", plain)) {
+      run(0, "probe --rpc https://" + front.at("rpc.test") + CA);
+      assertEquals(Set.of("rpc.test"), front.serverNames);
+      assertEquals(
+          List.of("host: " + front.at("rpc.test")),
+          front.headers.stream().filter(line -> line.startsWith("host:")).toList());
+    }
+    assertSays(run(1, probe("rpc.test")), "not trusted");
+  }
+
+  @Test
+  void theNameIsVerifiedEvenIfTheCertificateHasTheAddress() throws Exception {
+    assertSays(run(1, probe("other.test") + CA), "is for another host", "other.test");
+  }
+
+  @Test
+  void anUnknownNameDoesNotResolve() throws Exception {
+    assertSays(run(1, probe("none.test")), "its host name does not resolve");
+  }
+
+  @Test
+  void javasTrustStoreIsAPemFileOrAKeyStore() throws Exception {
+    KeyStore store = emptyStore();
+    store.setCertificateEntry("ca", CaFile.read(ca.file()).certificates().getFirst());
+    save(store, "trust.p12");
+    String probe = probe("127.0.0.1");
+    run(0, probe, TRUST_STORE + "=ca/ca.crt");
+    run(0, probe, TRUST_STORE + "=trust.p12", TRUST_STORE + "Password=secret");
+    assertSays(run(1, probe, TRUST_STORE + "=trust.p12"), "needs javax.net.ssl.trustStorePassword");
+    assertSays(run(1, probe, TRUST_STORE + "=hosts"), "hosts is neither a PEM file nor a store");
+    assertSays(run(1, probe, TRUST_STORE + "=none"), "none is not a readable file");
+    run(0, "probe --rpc " + plain, TRUST_STORE + "=hosts");
+  }
+
+  @Test
+  void aClientCertificateIsStillSent() throws Exception {
+    CertificateAuthority.Identity client = ca.issue("client", "CN=client");
+    KeyStore store = emptyStore();
+    store.setKeyEntry(
+        "client", client.key(), "secret".toCharArray(), new Certificate[] {client.certificate()});
+    save(store, "client.p12");
+    try (TlsFront front = new TlsFront(ca, "rpc.test", plain)) {
+      front.requireClientCertificate();
+      String probe = "probe --rpc https://" + front.at("127.0.0.1") + CA;
+      run(1, probe);
+      run(
+          0,
+          probe,
+          "-Djavax.net.ssl.keyStore=client.p12",
+          "-Djavax.net.ssl.keyStorePassword=secret");
+    }
+  }
+
+  private static KeyStore emptyStore() throws Exception {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    return store;
+  }
+
+  private static void save(KeyStore store, String name) throws Exception {
+    try (OutputStream out = Files.newOutputStream(folder.resolve(name))) {
+      store.store(out, "secret".toCharArray());
+    }
+  }
+
+  /** Runs {@code init}, and returns the configuration. The remote chain's RPC is this chain's. */
+  private static Path init(String name) throws Exception {
+    String url = "https://" + rpc.at("rpc.test");
+    String own = chain.file().at(URI.create(url)).toToml();
+    Files.writeString(folder.resolve("own.toml"), own);
+    Files.writeString(folder.resolve("remote.toml"), own.replace("id = 31441", "id = 31442"));
+    List<Integer> ports = FreePorts.pick(2);
+    run(
+        0,
+        ("init --chain own.toml --remote remote.toml --listen-host 127.0.0.1 --dir=~/" + name)
+            + (" --endpoint 127.0.0.1:" + ports.get(0) + " --api-port " + ports.get(1) + CA));
+    return folder.resolve(name).resolve("node.toml");
+  }
+
+  @Test
+  void aNodeTrustsTheCaThatInitWasGiven() throws Exception {
+    Path config = init("node");
+    assertSays(run(0, "validator status --config " + config), "Chain 31441");
+    Path log = folder.resolve("node.log");
+    try (TlsFront socket = new TlsFront(ca, "ws.test", plain)) {
+      String arguments = "run --config " + config + " --set chain.web-socket-url=wss://";
+      runUntil(
+          arguments + socket.at("ws.test"),
+          log,
+          () -> socket.headers.contains("upgrade: websocket"));
+      assertTrue(socket.headers.contains("host: " + socket.at("ws.test")));
+      runUntil(
+          arguments + socket.at("other.test"),
+          log,
+          () -> Files.readString(log).contains("its TLS certificate is for another host"));
+    }
+  }
+
+  private static void runUntil(String arguments, Path log, Callable<Boolean> condition)
+      throws Exception {
+    Process node = mallard(arguments, log).start();
+    try {
+      long deadline = System.nanoTime() + TIMEOUT.toNanos();
+      while (!condition.call()) {
+        boolean hasEnded = node.waitFor(100, TimeUnit.MILLISECONDS);
+        assertFalse(hasEnded || System.nanoTime() > deadline, Files.readString(log));
+      }
+    } finally {
+      node.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  void aSignerHasItsOwnCa() throws Exception {
+    Path config = init("signed");
+    CertificateAuthority signerCa = new CertificateAuthority(folder.resolve("signer-ca"));
+    try (FakeSigner signer = new FakeSigner(Wallet.testKey(2), 0);
+        TlsFront front = new TlsFront(signerCa, "signer.test", signer.url());
+        TlsFront byRpcCa = new TlsFront(ca, "signer.test", signer.url())) {
+      Files.writeString(
+          config,
+          Files.readString(config)
+              .replaceFirst(
+                  "keystore = .*\npassword-file = .*",
+                  "signer-key = \"" + signer.publicKey() + '"'));
+      String check = "check --live --config " + config + " --set identity.signer=https://";
+      assertSays(
+          run(1, check + byRpcCa.at("signer.test")), "not trusted", "identity.signer-ca-file");
+      assertEquals(0, signer.signatures());
+      String own = " --set identity.signer-ca-file=" + signerCa.file();
+      assertSays(run(1, check + front.at("signer.test") + own), "ok    bridge key");
+      assertTrue(signer.signatures() > 0);
+    }
+  }
+}
