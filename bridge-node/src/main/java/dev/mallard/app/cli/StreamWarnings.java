@@ -96,8 +96,7 @@ final class StreamWarnings {
     boolean isOutgoing = fault.stream().equals(outgoing);
     String effect =
         isOutgoing ? "The tokens may never arrive. " : "Tokens and refunds may never come back. ";
-    warnings.add(
-        new Warning(code, sentence(fault.text()), effect + advice, isFatal));
+    warnings.add(new Warning(code, sentence(fault.text()), effect + advice, isFatal));
   }
 
   private void unchecked(StreamId stream, String why) {
