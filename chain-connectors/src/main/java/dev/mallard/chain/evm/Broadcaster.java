@@ -121,7 +121,7 @@ final class Broadcaster {
     if (accepted.isEmpty()) {
       RpcAnswer clearest =
           responses.values().stream()
-              .min(Comparator.comparing(response -> rank(SendVerdict.of(response))))
+              .min(Comparator.comparingInt(response -> rank(SendVerdict.of(response))))
               .orElseThrow();
       return new Outcome(clearest, false);
     }
