@@ -5,6 +5,7 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Continuity;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
@@ -93,6 +94,9 @@ public final class LinkFollower {
    * reported after the Outbox was read.
    */
   void read(ChainHeads now) throws ChainUnavailableException {
+    if (chain.continuity() instanceof Continuity.Replaced(BlockRef expected, BlockRef found)) {
+      breakFinality(expected, found); // also while the send window is full, and nothing is read
+    }
     @Nullable ChainUnavailableException inboxAway = null;
     if (told == null || !told.latest().ref().equals(now.latest().ref()) || isFinalizedNew(now)) {
       try {
@@ -146,7 +150,11 @@ public final class LinkFollower {
       recovery.onRead();
     }
     if (from.block().number() > finalized.ref().number()) {
-      listener.onBehind(from.block());
+      if (isCursorInitial) {
+        cursor = null; // the endpoint that named it may have been wrong
+      } else {
+        listener.onBehind(from.block());
+      }
     }
     while (isReadPossible(from, finalized.ref())) {
       switch (chain.readOutbox(outgoing, from, finalized, READ_BLOCKS_MAX)) {
@@ -177,7 +185,9 @@ public final class LinkFollower {
   private boolean isReadPossible(OutboxCursor from, BlockRef finalized) {
     long ahead = finalized.number() - from.block().number();
     boolean isDue = ahead > 0 || (ahead == 0 && (isRereadDue || finalityBroken));
-    return isDue && (!finalityBroken || chain.isFinalityRestored()) && listener.isReadWanted();
+    return isDue
+        && (!finalityBroken || chain.continuity() instanceof Continuity.Confirmed)
+        && listener.isReadWanted();
   }
 
   private void onConsistent() {
@@ -202,7 +212,7 @@ public final class LinkFollower {
     finalityBroken = true;
     LOG.error(
         "stream {}: finalized block {} was replaced by {}. The stream halts: nothing is signed or skipped. If the"
-            + " RPC was wrong, the stream resumes once chain.rpc-urls leads to the right chain. Never empty the data"
+            + " RPC was wrong, correct it; restart if the stream does not resume then. Never empty the data"
             + " folder: it keeps this replica from signing twice",
         outgoing,
         expected,
@@ -279,7 +289,7 @@ public final class LinkFollower {
    * executed it need not fetch ([GC-3]), and former validators may say anything.
    */
   private void readEpoch(InboxState finalized) throws ChainUnavailableException {
-    if (!finalized.epoch().equals(epoch)) {
+    if (!finalized.epoch().equals(epoch) && !chain.continuity().isInDoubt()) {
       listener.onInboxEpoch(chain.believed(outgoing.destination(), finalized));
       epoch = finalized.epoch();
     }

@@ -14,6 +14,8 @@ import dev.mallard.status.Overdue.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +36,8 @@ final class ChainStatus {
   /** The head age may exceed its limit by this part, so that blocks at that very interval pass. */
   private static final int HEAD_AGE_GRACE_PART = 6;
 
+  private static final int FINALITY_LAGS_MAX = 9;
+
   /** With each new epoch there is more left. */
   static final Duration BELIEF_LEFT_MIN = Duration.ofDays(7);
 
@@ -50,7 +54,11 @@ final class ChainStatus {
   private volatile long seenWallMillis;
   private volatile boolean hasSeenBlockArrive;
   private volatile long finalizedMillis;
-  private volatile long finalityLagSecondsMin = Long.MAX_VALUE;
+
+  /** How far the newest block was ahead when the last few blocks became final, in seconds. */
+  private final Deque<Long> finalityLags = new ArrayDeque<>();
+
+  private volatile long usualLagSeconds;
   private final LastingFault unavailable = new LastingFault();
 
   /** For each stream, its readings that were inconsistent. */
@@ -99,8 +107,14 @@ final class ChainStatus {
     if (before == null || !before.finalized().equals(now.finalized()) || isIdle(before)) {
       finalizedMillis = nowMillis;
     }
-    long lag = now.latest().timestampSeconds() - now.finalized().timestampSeconds();
-    finalityLagSecondsMin = Math.clamp(lag, 0, finalityLagSecondsMin);
+    if (before == null || !before.finalized().equals(now.finalized())) {
+      finalityLags.addLast(now.latest().timestampSeconds() - now.finalized().timestampSeconds());
+      if (finalityLags.size() > FINALITY_LAGS_MAX) {
+        finalityLags.removeFirst();
+      }
+      usualLagSeconds = finalityLags.stream().sorted().toList().get((finalityLags.size() - 1) / 2);
+    }
+
     heads = now;
   }
 
@@ -109,7 +123,7 @@ final class ChainStatus {
    * lag.
    */
   long finalityMillisMax() {
-    return 2_000 * Math.min(finalityLagSecondsMin, waitSecondsMax);
+    return 2_000 * (long) Math.clamp(usualLagSeconds, 0, waitSecondsMax);
   }
 
   /** What the submitting account has. Once short, it takes more to count as well. */
@@ -329,7 +343,7 @@ final class ChainStatus {
   }
 
   private boolean isHeadOld(long nowMillis) {
-    long secondsMax = headAgeSecondsMax + headAgeSecondsMax / HEAD_AGE_GRACE_PART;
+    long secondsMax = (long) headAgeSecondsMax + headAgeSecondsMax / HEAD_AGE_GRACE_PART;
     return (nowMillis - seenMillis) / 1000 > secondsMax && hasEmptyBlocks.getAsBoolean();
   }
 

@@ -160,7 +160,7 @@ final class LinkHealth {
 
   static String haltRemedy(String halted) {
     return halted.startsWith(SourceStatus.REORG)
-        ? "compare that block with other validators' chain nodes. If the RPC is wrong, correct it, and the stream resumes; keep the data folder"
+        ? "compare that block with other validators' chain nodes. If the RPC is wrong, correct it; on an EVM chain the stream then resumes, elsewhere restart. Keep the data folder"
         : "see the log for the cause and fix it, then restart; keep the data folder";
   }
 }

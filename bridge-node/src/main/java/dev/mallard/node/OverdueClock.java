@@ -7,8 +7,8 @@ import java.util.OptionalLong;
 
 /**
  * Tells when the oldest message in one stage of a stream has waited a minute longer than is usual
- * there. The usual wait is the shortest of the last few, so that an outage does not raise it.
- * Thread-safe.
+ * there. The usual wait follows from the shortest of the last few, so that an outage does not raise
+ * it. Thread-safe.
  */
 final class OverdueClock {
 
@@ -45,7 +45,8 @@ final class OverdueClock {
       timed = known > done ? known : 0;
       timedSinceMillis = nowMillis;
     }
-    long usual = samples.size() < SAMPLES_MIN ? 0 : Collections.min(samples);
+    // Where finality moves in steps, as on Ethereum, the longest normal wait is half as long again.
+    long usual = samples.size() < SAMPLES_MIN ? 0 : Collections.min(samples) * 3 / 2;
     long waited = clock.waited(known, done, nowMillis);
     return waited > usual + OVERDUE_MILLIS ? OptionalLong.of(waited) : OptionalLong.empty();
   }

@@ -3,6 +3,7 @@ package dev.mallard.node;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Continuity;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.Epoch;
@@ -37,6 +38,9 @@ final class StartupState {
 
   /** The local chain's validators. */
   Registry local() throws IOException {
+    if (isChainInDoubt()) {
+      return storedOnly(stored.registry());
+    }
     try {
       Registry local = registry.read();
       stored.saveRegistry(local);
@@ -51,6 +55,9 @@ final class StartupState {
 
   /** What was fixed when the stream to {@code remote} was connected. */
   FinalizedState.Origin origin(RsmId remote) throws IOException {
+    if (isChainInDoubt()) {
+      return storedOnly(stored.origin(remote));
+    }
     StreamId outgoing = new StreamId(chain.rsm(), remote);
     try {
       FinalizedState.Origin origin =
@@ -69,6 +76,9 @@ final class StartupState {
   BelievedTable trusted(RsmId remote) throws IOException {
     StreamId incoming = new StreamId(remote, chain.rsm());
     ChainHeads heads = chain.heads();
+    if (chain.continuity().isInDoubt()) {
+      return storedOnly(stored.trusted(remote));
+    }
     try {
       BelievedTable trusted =
           chain.believed(remote, chain.inbox(incoming, heads.finalized().ref()));
@@ -85,6 +95,23 @@ final class StartupState {
       }
       return trusted;
     }
+  }
+
+  /** Whether the RPCs may be on another chain than the store, whose copies must then be kept. */
+  private boolean isChainInDoubt() throws ChainUnavailableException {
+    if (chain.continuity() instanceof Continuity.Untracked) {
+      return false;
+    }
+    ChainHeads _ = chain.heads();
+    return chain.continuity().isInDoubt();
+  }
+
+  private <T> T storedOnly(Optional<T> copy) throws ChainUnavailableException {
+    return copy.orElseThrow(() ->
+        new ChainUnavailableException(
+            "chain "
+                + chain.rsm()
+                + ": no RPC has the finalized block that this node has stored. Wait if the chain node is syncing, or correct chain.rpc-urls"));
   }
 
   private <T> T fallBack(Optional<T> copy, ChainUnavailableException cause)

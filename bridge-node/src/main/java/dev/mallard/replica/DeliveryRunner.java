@@ -165,7 +165,7 @@ final class DeliveryRunner {
     if (nowMillis - checkedAtMillis >= WATCH_MILLIS_MAX) {
       checkFirst();
     }
-    if (!unable().isEmpty() && nowMillis >= recheckAtMillis) {
+    if (unsent > 0 && nowMillis >= recheckAtMillis) {
       recheck();
     }
   }
@@ -408,6 +408,7 @@ final class DeliveryRunner {
 
   private void failUnsent(String reason) {
     unsent++;
+    recheckAtMillis = Math.max(recheckAtMillis, loop.nowMillis() + RECHECK_MILLIS);
     unsentReason = reason;
     // Perhaps the chain node could not simulate so much in time.
     bundlesMax = Math.max(1, Math.min(bundlesMax, bundlesTried) / 2);

@@ -51,6 +51,9 @@ public final class Rewinds {
     long applied = stored.replaced(remote).recovery().replacements();
     try {
       BlockRef finalized = chain.heads().finalized().ref();
+      if (chain.continuity().isInDoubt()) {
+        return Optional.empty();
+      }
       InboxRecovery recovery = chain.recovery(incoming, finalized);
       return recovery.replacements() == applied
           ? Optional.empty()

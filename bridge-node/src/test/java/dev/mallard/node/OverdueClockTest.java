@@ -32,8 +32,8 @@ final class OverdueClockTest {
     for (int i = 0; i < 3; i++) {
       waitFor(800);
     }
-    assertEquals(OptionalLong.empty(), waitFor(860));
-    assertEquals(OptionalLong.of(861_000), waitFor(861));
+    assertEquals(OptionalLong.empty(), waitFor(1_260), "finality came in its latest step");
+    assertEquals(OptionalLong.of(1_261_000), waitFor(1_261));
   }
 
   @Test

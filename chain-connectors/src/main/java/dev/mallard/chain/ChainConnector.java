@@ -36,12 +36,12 @@ public interface ChainConnector extends AutoCloseable {
   default void expectFinalized(BlockRef stored) {}
 
   /**
-   * After {@link OutboxRead.FinalityBroken}, whether the last {@link #heads} were on the chain that
-   * this node knows again. The stream resumes once {@link #readOutbox} confirms its cursor too.
-   * Never blocks.
+   * How the last {@link #heads} relate to the finalized blocks that this node knows. A stream that
+   * was halted for a reorg resumes once this is confirmed, and {@link #readOutbox} confirms its
+   * cursor too. Never blocks.
    */
-  default boolean isFinalityRestored() {
-    return false;
+  default Continuity continuity() {
+    return new Continuity.Untracked();
   }
 
   /** Where a stream's reading starts: the Outbox's deployment block with nothing sent. */

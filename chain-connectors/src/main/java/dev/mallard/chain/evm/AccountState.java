@@ -24,7 +24,9 @@ record AccountState(GasPrice price, long mined, long pending, BigInteger balance
           return state;
         };
     AccountState state = tip.fresh(() -> pool.read("the account " + account, reading));
-    tip.raise(state.block());
+    if (pool.quorum() == 1) { // else one endpoint could make all others look stale
+      tip.raise(state.block());
+    }
     return state;
   }
 

@@ -12,6 +12,7 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Continuity;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.FinalityProof;
@@ -169,14 +170,14 @@ public final class EvmConnector implements ChainConnector {
   }
 
   @Override
-  public boolean isFinalityRestored() {
-    return heads.anchor().isAttached();
+  public Continuity continuity() {
+    return heads.anchor().continuity();
   }
 
   @Override
   public OutboxCursor start(StreamId stream) throws ChainUnavailableException {
     requireSource(stream);
-    return new OutboxStart(pool, options.outbox(), options.deploymentBlock()).find(stream);
+    return new OutboxStart(pool, options.outbox(), options.deploymentBlock()).find(stream, heads);
   }
 
   @Override
@@ -217,7 +218,9 @@ public final class EvmConnector implements ChainConnector {
               + heads.anchor().block().orElseThrow().ref()
               + ", which this node has read");
     }
-    return inboxReader.confirm(incoming, finalized);
+    InboxState confirmed = inboxReader.confirm(incoming, finalized);
+    heads.anchor().onServed(confirmed.at());
+    return confirmed;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.mallard.chain.evm;
 
 import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.Continuity;
 import dev.mallard.chain.OutboxRead;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +86,20 @@ final class FinalizedAnchor {
   /** Present while a reorg of a finalized block is suspected. */
   synchronized Optional<OutboxRead.FinalityBroken> fork() {
     return Optional.ofNullable(fork);
+  }
+
+  /** An endpoint has served the state of this block, so its hash was not garbled. */
+  synchronized void onServed(BlockRef ref) {
+    if (block != null && block.proof() == Proof.NAMED && block.ref().equals(ref)) {
+      block = new Block(ref, Proof.SERVED);
+    }
+  }
+
+  synchronized Continuity continuity() {
+    if (fork != null) {
+      return new Continuity.Replaced(fork.expected(), fork.found());
+    }
+    return isDetached ? new Continuity.Unreached() : new Continuity.Confirmed();
   }
 
   /** Whether the heads that were last read follow the block. */

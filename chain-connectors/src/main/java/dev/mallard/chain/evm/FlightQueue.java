@@ -67,6 +67,9 @@ final class FlightQueue {
   /** Whether transactions had to be sent again since the last one was mined. */
   private boolean isStalled;
 
+  /** The gas limit that was offered last; at first that of a plain transfer. */
+  private long offeredGas = 21_000;
+
   private long mined;
   private long stillSinceBlock;
   private Instant stillSince;
@@ -124,9 +127,27 @@ final class FlightQueue {
     return health.problem();
   }
 
-  /** As DeliverySubmitter.hasRecovered. */
-  boolean hasRecovered() throws ChainUnavailableException {
-    return health.hasRecovered(() -> sender.isValidating(account));
+  /**
+   * As DeliverySubmitter.hasRecovered. Offers a transaction with a used nonce, which no chain can
+   * include. A pool that objects to nothing else about it would take a delivery too.
+   */
+  synchronized boolean hasRecovered() throws ChainUnavailableException {
+    AccountState state = look();
+    if (state.mined() == 0) {
+      return false;
+    }
+    long gas = Math.min(offeredGas, gasMax);
+    TransactionTemplate test =
+        new TransactionTemplate(account.address().toHex(), BigInteger.ZERO, "0x", gas);
+    SendVerdict verdict =
+        sender
+            .send(account, test, 0, sender.suggest(state.price()), state.price(), signed -> {})
+            .verdict();
+    boolean isTaken = verdict == SendVerdict.NONCE_USED || verdict == SendVerdict.ACCEPTED;
+    if (isTaken) {
+      health.onAccepted();
+    }
+    return isTaken;
   }
 
   /** The highest gas limit of a transaction; read again wherever the chain's blocks set it. */
@@ -253,6 +274,7 @@ final class FlightQueue {
       GasPrice price,
       Consumer<SenderAccount.Signed> beforeSending)
       throws ChainUnavailableException {
+    offeredGas = parcel.gas();
     @Nullable Offer last = offers.get(nonce);
     TransactionSender.Broadcast sent =
         sender.send(

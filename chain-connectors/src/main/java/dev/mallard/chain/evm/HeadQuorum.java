@@ -13,9 +13,12 @@ import java.util.function.ToLongFunction;
 final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
 
   private final int quorum;
+  private final Optional<BlockHead> previous;
   private final List<HeadView> views = new ArrayList<>();
 
-  HeadQuorum(int quorum) {
+  /** {@code previous} is the newest block of the last poll; it stands while the tips differ. */
+  HeadQuorum(int quorum, Optional<BlockHead> previous) {
+    this.previous = previous;
     this.quorum = quorum;
   }
 
@@ -33,6 +36,7 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
           BlockHead latest =
               highest(ChainHeads::latest, finalized.ref().number() + 1)
                   .map(newest -> newest.heads().latest())
+                  .or(() -> previous.filter(head -> head.ref().number() > finalized.ref().number()))
                   .orElse(finalized);
           return new HeadView(
               view.endpoint(),

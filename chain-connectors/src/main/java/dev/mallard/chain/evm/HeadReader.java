@@ -1,5 +1,6 @@
 package dev.mallard.chain.evm;
 
+import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
@@ -20,7 +21,7 @@ final class HeadReader {
   private final ChainProfile profile;
   private final FinalizedAnchor anchor = new FinalizedAnchor();
   private volatile boolean isAvalanche;
-  private volatile Optional<BlockRef> latest = Optional.empty();
+  private volatile Optional<BlockHead> latestHead = Optional.empty();
 
   HeadReader(
       RpcPool pool,
@@ -50,14 +51,14 @@ final class HeadReader {
           && anchor.onShorterChain())) {
         throw e;
       }
-      HeadView.Known nothing = new HeadView.Known(Optional.empty(), latest, false);
+      HeadView.Known nothing = new HeadView.Known(Optional.empty(), latest(), false);
       return pool.tip().fresh(() -> select(nothing)).heads();
     }
   }
 
   /** What endpoints are compared with at present. */
   HeadView.Known known() {
-    return new HeadView.Known(anchor.block(), latest, anchor.fork().isPresent());
+    return new HeadView.Known(anchor.block(), latest(), anchor.fork().isPresent());
   }
 
   FinalizedAnchor anchor() {
@@ -66,7 +67,7 @@ final class HeadReader {
 
   /** The newest block of the last successful poll. */
   Optional<BlockRef> latest() {
-    return latest;
+    return latestHead.map(BlockHead::ref);
   }
 
   /** As ChainConnector.hasEmptyBlocks. */
@@ -79,7 +80,7 @@ final class HeadReader {
     Optional<HeadStates.Question> expected = isSingle ? states.expected() : Optional.empty();
     List<RpcCall> extras = expected.map(HeadStates.Question::calls).orElse(List.of());
     HeadView view =
-        pool.collect(
+        pool.collectAnywhere(
             "the newest blocks",
             endpoint -> {
               HeadView own = view(endpoint, known, extras);
@@ -88,11 +89,11 @@ final class HeadReader {
               }
               return own;
             },
-            isSingle ? failover.collector() : new HeadQuorum(pool.quorum()));
+            isSingle ? failover.collector() : new HeadQuorum(pool.quorum(), latestHead));
     BlockRef newest = view.heads().latest().ref();
     expected.ifPresent(question -> states.keep(question, newest, view.extras()));
     isAvalanche = view.isAvalanche();
-    latest = Optional.of(newest);
+    latestHead = Optional.of(view.heads().latest());
     return view;
   }
 

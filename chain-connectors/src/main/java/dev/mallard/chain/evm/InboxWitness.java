@@ -21,7 +21,7 @@ final class InboxWitness {
   private static final int FIRST_WINDOW_BLOCKS = 16;
   private static final int WINDOW_GROWTH = 12;
 
-  /** A state whose last delivery is older than this is taken without its log. */
+  /** A state whose last delivery is older than this is taken if two requests agree on it. */
   private static final int SEARCHED_BLOCKS_MAX = 2_000;
 
   private static final int PAGES_MAX = 16;
@@ -68,7 +68,12 @@ final class InboxWitness {
     RpcPool.Reading<Verified> reading =
         endpoint -> {
           try {
-            return new Verified(claimed, check(endpoint, source, claimed, SEARCHED_BLOCKS_MAX));
+            Optional<Delivered> delivery = check(endpoint, source, claimed, SEARCHED_BLOCKS_MAX);
+            if (delivery.isEmpty()
+                && !own.from(endpoint).equals(claimed)) { // no log is recent enough
+              throw disagreement(claimed, "a second request gives another state");
+            }
+            return new Verified(claimed, delivery);
           } catch (EndpointFaultException.Suspect contradiction) {
             InboxState again = own.from(endpoint);
             if (again.equals(claimed)) {

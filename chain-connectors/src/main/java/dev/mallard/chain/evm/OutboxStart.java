@@ -14,8 +14,23 @@ import dev.mallard.stake.StreamId;
  * @param deploymentBlock 0 to search for it, which asks for old state
  */
 record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlock) {
-  OutboxCursor find(StreamId stream) throws ChainUnavailableException {
-    return pool.read("the Outbox's deployment block", endpoint -> find(endpoint, stream));
+  OutboxCursor find(StreamId stream, HeadReader heads) throws ChainUnavailableException {
+    String what = "the Outbox's deployment block";
+    try {
+      return pool.confirmed(what, endpoint -> find(endpoint, stream));
+    } catch (ChainUnavailableException unconfirmed) {
+      if (pool.quorum() == 1) {
+        throw unconfirmed;
+      }
+      // Pruned and unpruned endpoints start at different blocks, but agree on the first entry's.
+      BlockRef finalized = heads.read().finalized().ref();
+      OutboxLogs.Tally none = new OutboxLogs.Tally(0, Hash32.ZERO);
+      return pool.confirmed(
+          what,
+          endpoint ->
+              new OutboxHistory(new OutboxLogs(endpoint, outbox, stream))
+                  .cursorAfter(none, Math.max(1, deploymentBlock), finalized));
+    }
   }
 
   private OutboxCursor find(RpcEndpoint endpoint, StreamId stream) throws EndpointFaultException {

@@ -153,10 +153,25 @@ final class RpcPool {
   /** Runs the reading at one endpoint after the other, until the collector has a result. */
   <T, R> R collect(String what, Reading<T> reading, Collector<T, R> collector)
       throws ChainUnavailableException {
+    return collect(what, reading, collector, groups(false));
+  }
+
+  /**
+   * As {@link #collect}, and as a last resort also at the endpoints that seem to be on another
+   * chain.
+   */
+  <T, R> R collectAnywhere(String what, Reading<T> reading, Collector<T, R> collector)
+      throws ChainUnavailableException {
+    return collect(what, reading, collector, groups(true));
+  }
+
+  private <T, R> R collect(
+      String what, Reading<T> reading, Collector<T, R> collector, List<List<EndpointState>> groups)
+      throws ChainUnavailableException {
     beforeRead.run();
     Responses responses = new Responses();
     try {
-      for (List<EndpointState> group : groups()) {
+      for (List<EndpointState> group : groups) {
         List<EndpointState> open = group;
         for (int round = 1; !open.isEmpty(); round++) {
           Optional<R> result = round(open, reading, collector, responses);
@@ -168,7 +183,10 @@ final class RpcPool {
           open = !open.isEmpty() && round < ROUNDS_MAX && pause(ROUND_PAUSE) ? open : List.of();
         }
       }
-      throw responses.unavailable(what);
+      // With no alternative left, an endpoint that was sound until now gets a second chance.
+      List<EndpointState> silent = groups.getFirst().stream().filter(responses::wasSilent).toList();
+      return round(silent, reading, collector, responses)
+          .orElseThrow(() -> responses.unavailable(what));
     } finally {
       responses.faults.forEach((endpoint, fault) -> onFailure(endpoint, what, fault));
     }
@@ -197,7 +215,7 @@ final class RpcPool {
   }
 
   /** The sound endpoints, then the faulty ones; those of another chain only for lack of others. */
-  private List<List<EndpointState>> groups() {
+  private List<List<EndpointState>> groups(boolean withForeign) {
     List<EndpointState> sound = new ArrayList<>();
     List<EndpointState> faulty = new ArrayList<>();
     List<EndpointState> failedLast = new ArrayList<>();
@@ -212,12 +230,12 @@ final class RpcPool {
       }
     }
     boolean isShort = endpoints.size() - foreign.size() < quorum;
-    return List.of(sound, faulty, failedLast, isShort ? foreign : List.of());
+    return List.of(sound, faulty, failedLast, withForeign || isShort ? foreign : List.of());
   }
 
   /** The endpoints in the order in which a read tries them. */
   List<EndpointState> candidates() {
-    return groups().stream().flatMap(List::stream).toList();
+    return groups(false).stream().flatMap(List::stream).toList();
   }
 
   private void onFailure(EndpointState endpoint, String what, EndpointFaultException fault) {
@@ -238,6 +256,10 @@ final class RpcPool {
     boolean mayPass(EndpointState endpoint) {
       @Nullable EndpointFaultException fault = faults.get(endpoint);
       return fault != null && fault.mayPass();
+    }
+
+    boolean wasSilent(EndpointState endpoint) {
+      return faults.get(endpoint) instanceof EndpointFaultException.Unreachable;
     }
 
     ChainUnavailableException unavailable(String what) {

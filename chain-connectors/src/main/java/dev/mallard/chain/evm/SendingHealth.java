@@ -1,6 +1,5 @@
 package dev.mallard.chain.evm;
 
-import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SendingProblem;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,9 +20,6 @@ final class SendingHealth {
   private Instant lastUntil = Instant.MIN;
   private int refusals;
 
-  /** Whether the last refusal was about the transaction itself, such as its fee or size. */
-  private boolean isRejected;
-
   SendingHealth(InstantSource clock) {
     this.clock = clock;
   }
@@ -40,14 +36,9 @@ final class SendingHealth {
   /** The response to a new transaction. */
   synchronized void onBroadcast(TransactionSender.Broadcast broadcast) {
     switch (broadcast.verdict()) {
-      case ACCEPTED -> {
-        if (refusals > 0) {
-          onProgress();
-        }
-      }
+      case ACCEPTED -> onAccepted();
       case NONCE_USED, OUTBID, CANNOT_PAY -> {} // races, and the balance has its own check
       default -> {
-        isRejected = broadcast.verdict().isRejection();
         refusals = Math.min(REFUSALS_MIN, refusals + 1);
         if (refusals == REFUSALS_MIN) {
           onProblem(
@@ -78,32 +69,15 @@ final class SendingHealth {
     }
   }
 
-  /**
-   * Finds out, without a delivery, whether transactions are taken again.
-   *
-   * @param isValidating tests the endpoints; it cannot repeat a refusal of one transaction's fee or
-   *     size
-   */
-  boolean hasRecovered(ChainTip.Read<Boolean> isValidating) throws ChainUnavailableException {
-    synchronized (this) {
-      if (bound.isPresent() || (isRejected && problem().isPresent())) {
-        return false;
-      }
+  /** A pool takes transactions again. */
+  synchronized void onAccepted() {
+    if (refusals > 0) {
+      onProgress();
     }
-    if (!isValidating.run()) {
-      return false;
-    }
-    synchronized (this) {
-      if (refusals > 0) {
-        onProgress();
-      }
-    }
-    return true;
   }
 
   synchronized void onProgress() {
     refusals = 0;
-    isRejected = false;
     last = Optional.empty();
   }
 

@@ -3,7 +3,6 @@ package dev.mallard.chain.evm;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SendingProblem;
 import java.math.BigInteger;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -157,20 +156,6 @@ final class TransactionSender {
   /** As {@link Broadcaster#offerToRemaining}. */
   boolean offerToRemaining(SenderAccount.Signed signed) {
     return broadcaster.offerToRemaining(signed);
-  }
-
-  /**
-   * Whether an endpoint validates transactions. The test offers one without gas, which no chain can
-   * include, and expects a complaint about its gas, fee or nonce.
-   */
-  boolean isValidating(SenderAccount account) throws ChainUnavailableException {
-    GasPrice price = price();
-    TransactionTemplate empty =
-        new TransactionTemplate(account.address().toHex(), BigInteger.ZERO, "0x", 0);
-    SenderAccount.Signed invalid = account.sign(empty, 0, suggest(price), isLegacy(price));
-    return broadcaster.offer(invalid, false).response() instanceof RpcAnswer.Failure failure
-        && (SendVerdict.of(failure) != SendVerdict.UNKNOWN
-            || failure.message().toLowerCase(Locale.ROOT).contains("gas"));
   }
 
   private Optional<Fees> leaner(Fees refused, GasPrice price) {

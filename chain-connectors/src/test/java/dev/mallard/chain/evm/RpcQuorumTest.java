@@ -60,10 +60,8 @@ final class RpcQuorumTest {
 
   private OutboxCursor read(ChainConnector chain) throws ChainUnavailableException {
     BlockHead finalized = chain.heads().finalized();
-    OutboxCursor start;
-    try (ChainConnector alone = connector(1, honest.url())) {
-      start = alone.start(bridge.outgoing());
-    }
+    OutboxCursor start = chain.start(bridge.outgoing());
+
     OutboxRead read = chain.readOutbox(bridge.outgoing(), start, finalized, 8);
     return assertInstanceOf(OutboxRead.Progress.class, read).next();
   }
@@ -117,6 +115,14 @@ final class RpcQuorumTest {
       });
       assertThrows(
           ChainUnavailableException.class, () -> chain.confirmInbox(bridge.incoming(), invented));
+    }
+  }
+
+  @Test
+  void aForgerCannotChooseWhereANewNodeStarts() throws Exception {
+    try (ChainConnector chain = connector(2, forger.url(), honest.url(), second.url());
+        ChainConnector alone = connector(1, honest.url())) {
+      assertEquals(alone.start(bridge.outgoing()), chain.start(bridge.outgoing()));
     }
   }
 }

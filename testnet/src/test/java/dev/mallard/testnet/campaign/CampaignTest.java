@@ -117,6 +117,15 @@ final class CampaignTest {
   }
 
   @Test
+  @Tag("OUT-2")
+  void aRealReorgHaltsTheStreamAlsoWhileTheBackupIsDown() {
+    Fault down = new Fault(Part.TRANSPORT, Mode.ERROR, 1, 0, 1, 0, 10 * START, 100, 0);
+    Schedule schedule =
+        schedule(Cadence.PERIODIC, 1, 2, 1, fault(Part.REORG, Mode.WRONG, 1, 100, 0));
+    requireClean(schedule.with(List.of(schedule.faults().getFirst(), down)));
+  }
+
+  @Test
   void aLaggingBackendOfALoadBalancerLeavesTheNodeReady() {
     requireClean(schedule(Cadence.PERIODIC, 1, 1, 1, fault(Part.HEAD, Mode.LAG, 200, 33, 6_000)));
   }

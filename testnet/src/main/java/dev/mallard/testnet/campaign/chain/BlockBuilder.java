@@ -53,9 +53,12 @@ final class BlockBuilder {
 
   /** Includes a sender's transactions as far as they are executable and fit. */
   void include(ModelPool pool, int sender, BridgeAddress account) {
-    Optional<ModelTransaction> next;
-    while ((next = pool.executable(sender, nonces.get(sender), rules)).isPresent()
-        && next.get().gas() <= gasLeft) {
+    while (true) {
+      Optional<ModelTransaction> next = pool.executable(sender, nonces.get(sender), rules);
+      if (next.isEmpty() || next.get().gas() > gasLeft) {
+        return;
+      }
+
       ModelTransaction transaction = next.get();
       ModelDelivery delivery = transaction.delivery().orElseThrow();
       boolean isSuccess =

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** The transaction pool that a chain's nodes share, with geth's rules and wording. */
 public final class ModelPool {
 
-  private static final long INTRINSIC_GAS = 21_000;
-
   private final List<NavigableMap<Long, ModelTransaction>> bySender = new ArrayList<>();
 
   ModelPool(int senders) {
@@ -30,9 +28,7 @@ public final class ModelPool {
     if (offered.gas() > Math.min(rules.blockGasMax(), rules.transactionGasMax())) {
       return Optional.of("exceeds block gas limit");
     }
-    if (offered.gas() < INTRINSIC_GAS) {
-      return Optional.of("intrinsic gas too low");
-    }
+
     if (offered.tip() < rules.tipMin()) {
       return Optional.of("transaction underpriced");
     }

@@ -15,9 +15,9 @@ public record ModelState(long sent, Hash32 sentAcc, long unpaid, Inbox inbox, Li
   /** Where the incoming stream stands. */
   public record Inbox(long count, long sequence, Hash32 acc) {}
 
-  /** The state before any message. */
+  /** The state before any message. Each validator has sent one transaction, its heartbeat. */
   public static ModelState empty(int validators) {
     return new ModelState(
-        0, Hash32.ZERO, 0, new Inbox(0, 0, Hash32.ZERO), Collections.nCopies(validators, 0L));
+        0, Hash32.ZERO, 0, new Inbox(0, 0, Hash32.ZERO), Collections.nCopies(validators, 1L));
   }
 }

@@ -26,6 +26,9 @@ public final class CostCheck implements CampaignWorld.Observer {
   /** A validator has at most eight transactions pending, which one fault can all make revert. */
   private static final int REVERTS_PER_FAULT = 8;
 
+  /** A gas limit that was chosen during a fault may be offered again for so long. */
+  private static final long PENDING_MILLIS = 300_000;
+
   private final CampaignWorld world;
   private final FaultHistory faults;
   private final Verdict verdict;
@@ -101,8 +104,8 @@ public final class CostCheck implements CampaignWorld.Observer {
     long needed = delivery.gasNeeded(node.chain().rules().pricePercent());
     boolean isExcused =
         reverts.containsKey(node)
-            || !faults.wereAllSound(node, faults.now())
-            || faults.had(node, faults.now(), Part.GAS_RULES, Part.NOISE);
+            || !faults.wereAllSound(node, PENDING_MILLIS)
+            || faults.had(node, PENDING_MILLIS, Part.GAS_RULES);
     verdict.require(
         isExcused || transaction.gas() <= needed + needed / 2,
         Property.COST,

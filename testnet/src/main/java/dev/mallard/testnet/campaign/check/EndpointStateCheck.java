@@ -10,8 +10,9 @@ import dev.mallard.testnet.campaign.rpc.ModelEndpoint;
 import dev.mallard.testnet.campaign.schedule.Fault;
 import dev.mallard.testnet.campaign.schedule.Fault.Mode;
 import dev.mallard.testnet.campaign.schedule.Fault.Part;
-import dev.mallard.testnet.campaign.schedule.Schedule;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The state of each endpoint names a fault that it has, and shows those that cannot be missed. */
 public final class EndpointStateCheck implements CampaignWorld.Observer {
@@ -19,6 +20,10 @@ public final class EndpointStateCheck implements CampaignWorld.Observer {
   /** How long a state may outlast its cause, or take to show it. */
   private static final long DELAY_MILLIS = 75_000;
 
+  /** After this time the preferred endpoint is in use, apart from single reads. */
+  private static final long RETURN_MILLIS = 50_000;
+
+  private final Map<CampaignNode, Long> preferredAt = new HashMap<>();
   private final CampaignWorld world;
   private final FaultHistory faults;
   private final Verdict verdict;
@@ -59,12 +64,11 @@ public final class EndpointStateCheck implements CampaignWorld.Observer {
           Property.TRUTH,
           () -> name + " has a lasting fault, and is called " + status.state());
     }
+    if (statuses.getFirst().isInUse() || faults.any(RETURN_MILLIS, node::isAffectedBy)) {
+      preferredAt.put(node, faults.now());
+    }
     verdict.require(
-        statuses.getFirst().isInUse()
-            || faults.any(DELAY_MILLIS, node::isAffectedBy)
-            || node.chain().spec().finalityDepth() > 0
-            || node.chain().spec().cadence() != Schedule.Cadence.PERIODIC
-            || node.quorum() > 1,
+        faults.now() - preferredAt.getOrDefault(node, 0L) <= DELAY_MILLIS - RETURN_MILLIS,
         Property.RECOVERY,
         () -> node.name() + " has not returned to its preferred endpoint");
   }

@@ -41,6 +41,7 @@ public final class SafetyCheck implements CampaignWorld.Observer {
   private final Set<CampaignNode> betrayed = new LinkedHashSet<>();
 
   private final Set<Hash32> replaced = new HashSet<>();
+  private final boolean[] hadReorg = new boolean[2];
 
   /** Checks both streams of a world. */
   public SafetyCheck(CampaignWorld world, Verdict verdict) {
@@ -66,7 +67,7 @@ public final class SafetyCheck implements CampaignWorld.Observer {
                 && sent.header().lastIndex() == inbox.count()
                 && sent.header().accAfter().equals(inbox.acc()));
     verdict.require(
-        isGenuine || !replaced.isEmpty(),
+        isGenuine || hadReorg[1 - side],
         Property.SAFETY,
         () -> "an Inbox has executed what its source did not finalize: " + inbox);
   }
@@ -84,7 +85,7 @@ public final class SafetyCheck implements CampaignWorld.Observer {
     } else if (write instanceof StoreWrite.InboundExecuted executed) {
       long finalized = node.chain().finalized().state().inbox().sequence();
       verdict.require(
-          executed.sequence() <= finalized || !replaced.isEmpty(),
+          executed.sequence() <= finalized || hadReorg[node.side()],
           Property.SAFETY,
           () -> node.name() + " forgets bundle " + executed.sequence() + "; final is " + finalized);
     }
@@ -96,6 +97,7 @@ public final class SafetyCheck implements CampaignWorld.Observer {
     for (long number = from; number <= chain.latest().number(); number++) {
       replaced.add(chain.block(number).head().ref().hash());
     }
+    hadReorg[side] = true;
     bundles.set(side, newBundles(chain));
     world.nodes().stream()
         .filter(node -> node.side() == side && attestedBlock.getOrDefault(node, 0L) >= from)
@@ -107,7 +109,7 @@ public final class SafetyCheck implements CampaignWorld.Observer {
     StringWriter stack = new StringWriter();
     cause.printStackTrace(new PrintWriter(stack));
     world.trace(stack.toString());
-    verdict.require(!replaced.isEmpty(), Property.RECOVERY, () -> "a node has crashed: " + cause);
+    verdict.require(false, Property.RECOVERY, () -> "a node has crashed: " + cause);
   }
 
   @Override

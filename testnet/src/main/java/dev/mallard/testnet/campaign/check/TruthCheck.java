@@ -2,6 +2,7 @@ package dev.mallard.testnet.campaign.check;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.replica.BridgeReplica;
+import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeStatus.Health;
 import dev.mallard.status.Overdue;
@@ -83,7 +84,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
               || !faults.wereAllSound(node, LINGER_MILLIS)
               || faults.any(LINGER_MILLIS, fault -> true);
       verdict.require(
-          isWaiting && isPossible(node, warning.cause()),
+          isWaiting && isPossible(node, warning.cause()) && namesRightChain(node, process, warning),
           Property.TRUTH,
           () -> node.name() + " gives a false warning: " + warning);
     }
@@ -172,6 +173,14 @@ public final class TruthCheck implements CampaignWorld.Observer {
     return millis;
   }
 
+  /** A node that has an obvious fault on its own side must name that, and not blame others. */
+  private boolean namesRightChain(CampaignNode node, NodeProcess process, Overdue warning) {
+    boolean isRemote = warning.cause() == Overdue.Cause.REMOTE_CHAIN;
+    StakeTable named = isRemote ? node.chain().remote() : node.chain().validators();
+    boolean blamesOthers = isRemote || warning.cause() == Overdue.Cause.VALIDATORS;
+    return warning.chain().equals(named.rsm()) && !(blamesOthers && mustBeUnready(node, process));
+  }
+
   private boolean isPossible(CampaignNode node, Overdue.Cause cause) {
     boolean isRpcFaulty = !faults.wereAllSound(node, LINGER_MILLIS);
     return switch (cause) {
@@ -182,7 +191,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
       case CLOCK -> faults.had(node, LINGER_MILLIS, Part.CLOCK);
       case TRANSACTIONS ->
           isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT, Part.FEES, Part.GAS_RULES);
-      case VALIDATORS, REMOTE_CHAIN -> true; // these name a chain, and claim no cause
+      case VALIDATORS, REMOTE_CHAIN -> true; // see namesRightChain
     };
   }
 

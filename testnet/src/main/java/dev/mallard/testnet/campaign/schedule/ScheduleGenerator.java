@@ -100,7 +100,7 @@ public final class ScheduleGenerator {
   private void addFault(Part part) {
     int side = random.nextInt(2);
     List<Schedule.Node> nodes = chains.get(side).nodes();
-    Mode mode = Mode.values()[random.nextInt(Mode.values().length)];
+    Mode mode = List.of(Mode.values()).get(random.nextInt(Mode.values().length));
     if (part == Part.CHAIN_ID && mode != Mode.ERROR) {
       mode = Mode.WRONG; // a constant can neither lag nor stall
     }
@@ -136,7 +136,7 @@ public final class ScheduleGenerator {
       long step = random.nextBoolean() ? 40 * DAY_MILLIS : oneOf(90_000, 7_200_000);
       return random.nextBoolean() ? step : -step;
     }
-    return oneOf(3_000, 20_000, 150_000) + random.nextInt(1_000);
+    return oneOf(3_000, 20_000, 150_000) + (long) random.nextInt(1_000);
   }
 
   /** Safety is promised only while fewer endpoints forge than the node's quorum. */
