@@ -45,7 +45,10 @@ public final class DeliveryPlan {
   /** Runs while a delivery is due and the Inbox does not move, whether or not blocks come. */
   private final BlockTimer stall = new BlockTimer();
 
+  /** Stall periods in a row with at most one block; more blocks decide a takeover by themselves. */
   private int stallsOfSubmitter;
+
+  private long stallSinceBlock;
   private Set<ReplicaId> down = Set.of();
 
   private long held;
@@ -184,11 +187,13 @@ public final class DeliveryPlan {
     if (underWay == 0 && !isPreparing) {
       sent = 0;
     }
+    stallsOfSubmitter = block - stallSinceBlock > 1 ? 0 : stallsOfSubmitter + 1;
+    stallSinceBlock = block;
     if (turns.submitter(accepted + 1, 0).equals(self)) {
       takeovers = 0;
       turnSinceBlock = block;
     } else if (hasEmptyBlocks
-        && (++stallsOfSubmitter >= limits.takeoverStalls()
+        && (stallsOfSubmitter >= limits.takeoverStalls()
             || down.contains(submitter(accepted + 1)))) {
       takeOver();
     }
@@ -197,11 +202,13 @@ public final class DeliveryPlan {
   private void resetStall() {
     stall.reset();
     stallsOfSubmitter = 0;
+    stallSinceBlock = block;
   }
 
   private void advance(long sequence, long blockNumber) {
     if (!isInboxSeen()) {
       accepted = sequence;
+      stallSinceBlock = blockNumber;
       state = sequence > 0 ? SubmitterState.JOINING_UNSURE : state;
       turnSinceBlock = blockNumber;
       notBeforeBlock = sequence < sentMost ? blockNumber + limits.takeoverBlocks() : 0;

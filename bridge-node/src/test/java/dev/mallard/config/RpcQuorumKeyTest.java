@@ -29,7 +29,7 @@ final class RpcQuorumKeyTest {
 
   @Test
   void theDefaultIsOne() throws IOException {
-    assertEquals(1, quorum(read("http://one.test", "")));
+    assertEquals(1, quorum(read("http://two.test", "")));
     assertEquals(2, quorum(read("http://two.test", "rpc-quorum = 2")));
   }
 

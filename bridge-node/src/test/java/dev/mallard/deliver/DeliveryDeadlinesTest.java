@@ -63,7 +63,7 @@ final class DeliveryDeadlinesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 1, 36", "false, 2, 72", "true, 1, 60", "true, 2, 121"})
+  @CsvSource({"false, 1, 36", "false, 2, 72", "true, 1, 60", "true, 2, 120"})
   void silentSubmittersAreReplacedOneByOne(boolean hasEmptyBlocks, int silent, int seconds) {
     assertEquals(seconds, secondsToSubmit(due(silent), hasEmptyBlocks, NEVER));
   }

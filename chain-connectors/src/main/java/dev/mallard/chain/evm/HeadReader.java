@@ -100,16 +100,6 @@ final class HeadReader {
   /** Reads and checks one endpoint's heads. */
   HeadView view(RpcEndpoint endpoint, HeadView.Known known, List<RpcCall> extras)
       throws EndpointFaultException {
-    HeadView view = HeadView.read(endpoint, known, extras);
-    Optional<String> objection;
-    try {
-      objection = finality.objection(view.heads().finalized());
-    } catch (ChainUnavailableException e) { // a proof may come a moment later than its block
-      throw new EndpointFaultException.BlockUnknown(String.valueOf(e.getMessage()));
-    }
-    if (objection.isPresent()) {
-      throw new EndpointFaultException.Suspect(objection.get());
-    }
-    return view;
+    return HeadView.read(endpoint, known, finality, extras);
   }
 }

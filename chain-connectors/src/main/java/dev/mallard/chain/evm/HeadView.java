@@ -3,6 +3,8 @@ package dev.mallard.chain.evm;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.evm.FinalizedAnchor.Block;
 import dev.mallard.chain.evm.FinalizedAnchor.Proof;
 import java.util.ArrayList;
@@ -35,7 +37,7 @@ record HeadView(
   record Known(Optional<Block> anchor, Optional<BlockRef> latest, boolean isForkSuspected) {}
 
   /** Takes one request if each head has moved by at most one block, and otherwise two. */
-  static HeadView read(RpcEndpoint endpoint, Known known, List<RpcCall> extras)
+  static HeadView read(RpcEndpoint endpoint, Known known, FinalityProof proof, List<RpcCall> extras)
       throws EndpointFaultException {
     Optional<Block> named = known.anchor().filter(block -> block.proof() == Proof.NAMED);
     List<RpcCall> calls = new ArrayList<>();
@@ -48,6 +50,7 @@ record HeadView(
     BlockHead finalized =
         BlockReader.head(answers.getFirst(), "finalized (does the chain finalize yet?)");
     requireOrder(finalized.ref(), latest.ref(), known.anchor());
+    requireProven(finalized, proof);
 
     Optional<BlockRef> before = known.anchor().map(Block::ref);
     Block next = new Block(finalized.ref(), Proof.SERVED);
@@ -79,6 +82,19 @@ record HeadView(
               + " is behind "
               + anchor.get().ref()
               + ", which was seen already");
+    }
+  }
+
+  private static void requireProven(BlockHead finalized, FinalityProof proof)
+      throws EndpointFaultException {
+    Optional<String> objection;
+    try {
+      objection = proof.objection(finalized);
+    } catch (ChainUnavailableException e) { // a proof may come a moment later than its block
+      throw new EndpointFaultException.BlockUnknown(String.valueOf(e.getMessage()));
+    }
+    if (objection.isPresent()) {
+      throw new EndpointFaultException.Suspect(objection.get());
     }
   }
 

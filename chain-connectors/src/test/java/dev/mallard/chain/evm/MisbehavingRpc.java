@@ -198,6 +198,9 @@ final class MisbehavingRpc implements AutoCloseable {
       lie.tell(request.get("method").stringValue(), request.get("params"), (ObjectNode) answer);
       return answer;
     }
+    if (!answer.isArray()) {
+      return answer; // the chain has refused the whole batch
+    }
     for (JsonNode one : answer) {
       JsonNode call = request.get(one.get("id").intValue());
       lie.tell(call.get("method").stringValue(), call.get("params"), (ObjectNode) one);

@@ -106,7 +106,7 @@ final class OutboxFaultsTest {
     bridge.send(3);
     bridge.send(3);
     anvil.mine(2);
-    for (int dropped = 0; dropped < 3; dropped++) {
+    for (int dropped = 0; dropped < 2; dropped++) {
       int at = dropped;
       requireSuspectUntilHonest((method, params, answer) -> {
         if (isLogs(method) && answer.get("result").size() == 3) {
@@ -114,6 +114,27 @@ final class OutboxFaultsTest {
         }
       });
     }
+    requireReadUpTo(
+        2,
+        6,
+        (method, params, answer) -> {
+          if (isLogs(method) && answer.get("result").size() == 3) {
+            ((ArrayNode) answer.get("result")).remove(2);
+          }
+        });
+  }
+
+  /** The entries before a dropped log are kept, with their block left open; nothing after it is. */
+  private void requireReadUpTo(long kept, long all, MisbehavingRpc.Lie lie) throws Exception {
+    proxy.with(lie);
+    OutboxRead.Progress part = assertInstanceOf(OutboxRead.Progress.class, read(chain, start));
+    assertEquals(kept, part.next().count());
+    assertTrue(part.isLastOpen());
+    proxy.honest();
+    OutboxRead.Progress rest =
+        assertInstanceOf(OutboxRead.Progress.class, read(chain, part.next()));
+    assertEquals(kept + 1, rest.blocks().getFirst().entries().getFirst().index());
+    assertEquals(all, rest.next().count());
   }
 
   @Test
@@ -124,11 +145,14 @@ final class OutboxFaultsTest {
     bridge.send(2);
     bridge.send(2);
     anvil.mine(60);
-    requireSuspectUntilHonest((method, params, answer) -> {
-      if (isLogs(method) && answer.get("result").size() > 1) {
-        ((ArrayNode) answer.get("result")).remove(1);
-      }
-    });
+    requireReadUpTo(
+        1,
+        4,
+        (method, params, answer) -> {
+          if (isLogs(method) && answer.get("result").size() > 1) {
+            ((ArrayNode) answer.get("result")).remove(1);
+          }
+        });
   }
 
   @Test

@@ -184,7 +184,8 @@ public final class TruthCheck implements CampaignWorld.Observer {
   private boolean isPossible(CampaignNode node, Overdue.Cause cause) {
     boolean isRpcFaulty = !faults.wereAllSound(node, LINGER_MILLIS);
     return switch (cause) {
-      case HALTED -> faults.had(node, LINGER_MILLIS, Part.NETWORK, Part.FORGERY);
+      // A halt lasts until the RPC works well enough to confirm the stored blocks.
+      case HALTED -> isRpcFaulty && faults.had(node, faults.now(), Part.NETWORK, Part.FORGERY);
       case RPC -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.NOISE);
       case NO_BLOCKS -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT);
       case FINALITY -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT, Part.CADENCE);
