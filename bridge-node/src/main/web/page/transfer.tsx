@@ -299,6 +299,7 @@ function useLook(changes: number, isFilled: boolean): { isSeen: boolean; isChang
 }
 
 function tellTime({ seconds, limitSeconds, warnings }: Quote): string {
+  if (warnings.some(({ code }) => code === 'stream-halted')) return 'an unknown time: this direction is halted';
   if (warnings.some(({ code }) => code === 'overdue')) return 'an unknown time: earlier messages are overdue';
   if (warnings.some(({ code }) => code === 'paused')) return 'an unknown time: the bridge is paused';
   if (limitSeconds) return `${roughly(limitSeconds + (seconds ?? 0))}, because of the rate limit`;

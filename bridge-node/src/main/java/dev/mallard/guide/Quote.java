@@ -44,6 +44,12 @@ public record Quote(
    * @param isFatal whether it would fail
    */
   public record Warning(String code, String text, String remedy, boolean isFatal) {
+    /** The code for a stream that a node has halted. */
+    public static final String STREAM_HALTED = "stream-halted";
+
+    /** The code for a node that fails a health check. */
+    public static final String NODE_UNWELL = "node-unwell";
+
     /**
      * Warns that a new message would queue behind one that is overdue.
      *

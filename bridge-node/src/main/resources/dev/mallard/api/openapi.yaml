@@ -600,7 +600,7 @@ components:
         value:
           type: string
           description: Wei to send with the transaction. The fee with a reserve, because the price may rise and what is over comes back; and the coins that are carried.
-        seconds: { type: integer, description: How long messages took lately until they were executed; absent if none crossed or a message in this direction is overdue. }
+        seconds: { type: integer, description: How long messages took lately until they were executed; absent if none crossed or this direction is halted or has an overdue message. }
         limitSeconds:
           type: integer
           description: How long the destination's rate limit would delay the payout, in addition to `seconds`. It includes the payouts that already wait, but no transfers in flight. Absent if there is no delay.
@@ -639,9 +639,10 @@ components:
             - set-expired
             - set-replacement
             - overdue
+            - stream-halted
         text: { type: string, description: A sentence for people. }
         remedy: { type: string, description: What to do about it. }
-        isFatal: { type: boolean, description: "Whether it would fail, and what is sent come back." }
+        isFatal: { type: boolean, description: "Whether it must not be sent: it would fail, or with `stream-halted` may never arrive." }
     StreamId:
       type: string
       pattern: "^[1-9][0-9]{0,18}-[1-9][0-9]{0,18}$"

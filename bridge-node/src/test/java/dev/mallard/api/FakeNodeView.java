@@ -62,6 +62,15 @@ public final class FakeNodeView implements NodeView {
   private final FakeMessageIndex index = new FakeMessageIndex();
   private volatile boolean sick;
   private volatile boolean faulty;
+  private volatile String outgoingHalt = "";
+  private volatile String incomingHalt = "";
+
+  /** Sets why each stream is halted; empty for one that runs. */
+  public void halt(String outgoing, String incoming) {
+    outgoingHalt = outgoing;
+    incomingHalt = incoming;
+    sick = !outgoing.isEmpty() || !incoming.isEmpty();
+  }
 
   /** From now on one health row is not ok. */
   public void becomeSick() {
@@ -136,8 +145,9 @@ public final class FakeNodeView implements NodeView {
         "1.0",
         1_000,
         chain(),
-        List.of(new SourceStatus(OUT, 90, 31, 12, 11, 9, 2, true, 3, 1, "acks of 2/0", "")),
-        List.of(new DestinationStatus(IN, 8, 7, 6, 5, 20, 4, 2, 0, "", "", "")),
+        List.of(
+            new SourceStatus(OUT, 90, 31, 12, 11, 9, 2, true, 3, 1, "acks of 2/0", outgoingHalt)),
+        List.of(new DestinationStatus(IN, 8, 7, 6, 5, 20, 4, 2, 0, "", "", incomingHalt)),
         health);
   }
 

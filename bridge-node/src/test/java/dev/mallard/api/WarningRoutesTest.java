@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.api.http.ApiLimits;
 import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.replica.SourceStatus;
 import dev.mallard.store.index.MessageStage;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -94,6 +95,27 @@ final class WarningRoutesTest {
 
     rest.view().setOverdue(false);
     assertEquals(List.of("limit"), codes(rest.json(transfer)));
+    assertEquals(6, rest.json(transfer).getLong("seconds"));
+  }
+
+  @Test
+  void aReorgHaltIsFatalInItsDirectionAlthoughNothingIsPending() throws Exception {
+    rest.view()
+        .index()
+        .add(FakeNodeView.OUT, 1, MessageStage.EXECUTED, Optional.of(Outcome.EXECUTED));
+    String transfer = "/v1/quote?from=1&to=2" + COIN;
+    rest.view().halt(SourceStatus.REORG + "9 was replaced at http://secret.example", "");
+    for (String target : List.of(transfer, "/v1/quote?from=1&to=2&gas=100000")) {
+      JsonObject quote = rest.json(target);
+      assertEquals(List.of("limit", "stream-halted"), codes(quote));
+      assertTrue(quote.getJsonArray("warnings").getJsonObject(1).getBoolean("isFatal"));
+      assertFalse(quote.containsKey("seconds"));
+      assertFalse(quote.encode().contains("secret"));
+    }
+    assertEquals(List.of("limit", "node-unwell"), codes(rest.json("/v1/quote?from=2&to=1" + COIN)));
+
+    rest.view().halt("the disk is full", "");
+    assertEquals(List.of("limit", "node-unwell"), codes(rest.json(transfer)));
     assertEquals(6, rest.json(transfer).getLong("seconds"));
   }
 

@@ -11,6 +11,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.guide.BridgeGuide;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
+import dev.mallard.replica.SourceStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -28,10 +29,17 @@ import java.util.OptionalLong;
 public final class ChainRoutes {
   private static final Quote.Warning UNWELL =
       new Quote.Warning(
-          "node-unwell",
+          Quote.Warning.NODE_UNWELL,
           "This node is not well at present, and may know less than others.",
           "Look again later, or ask another node; what is sent is not lost.",
           false);
+
+  private static final Quote.Warning HALTED =
+      new Quote.Warning(
+          Quote.Warning.STREAM_HALTED,
+          "This direction is halted, because the source chain has replaced finalized blocks.",
+          "Do not send: it may never arrive. Ask the bridge's operators.",
+          true);
 
   private final NodeView view;
   private final IndexReads reads;
@@ -89,13 +97,19 @@ public final class ChainRoutes {
         view.overdue().stream().filter(late -> late.stream().equals(stream)).findFirst();
     overdue.ifPresent(late ->
         warnings.add(Quote.Warning.overdue(stream, late.waitedMillis() / 1_000, late.summary())));
-    if (!view.unhealthy().isEmpty()) {
+    boolean isHalted =
+        view.status().sources().stream()
+            .anyMatch(source ->
+                source.stream().equals(stream) && source.halted().startsWith(SourceStatus.REORG));
+    if (isHalted) {
+      warnings.add(HALTED);
+    } else if (!view.unhealthy().isEmpty()) {
       warnings.add(UNWELL);
     }
     return new QuoteJson(
         quote.price().map(Quote.Price::fee),
         quote.price().map(Quote.Price::value),
-        overdue.isPresent() ? OptionalLong.empty() : times.seconds(stream),
+        isHalted || overdue.isPresent() ? OptionalLong.empty() : times.seconds(stream),
         quote.limitSeconds() == 0 ? OptionalLong.empty() : OptionalLong.of(quote.limitSeconds()),
         quote.arrives().map(token -> new Arrival(stream.destination(), token)),
         quote.balance(),
