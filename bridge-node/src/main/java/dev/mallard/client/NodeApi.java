@@ -188,7 +188,8 @@ public final class NodeApi implements BundleSource {
    */
   @Override
   public BundlePage bundles(StreamId stream, long from) throws IOException {
-    HttpResponse<String> answer = getBounded("/v1/bundles?stream=" + stream + "&from=" + from);
+    HttpRequest request = request("/v1/bundles?stream=" + stream + "&from=" + from, ANY_JSON);
+    HttpResponse<String> answer = send(request, BUNDLES_TIMEOUT, BUNDLES_BYTES_MAX);
     return switch (answer.statusCode()) {
       case OK ->
           BundlesJson.read(stream, answer.body())
@@ -209,16 +210,19 @@ public final class NodeApi implements BundleSource {
         HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8), bytesMax);
   }
 
-  private HttpResponse<String> getBounded(String path) throws IOException {
-    return new AddressFailover(URI.create(url), http, BUNDLES_TIMEOUT)
-        .call(route -> getBounded(route, path));
+  /** The timeout includes the body; a request's own timeout ends with the headers. */
+  private HttpResponse<String> send(HttpRequest request, Duration timeout, int bytesMax)
+      throws IOException {
+    return new AddressFailover(URI.create(url), http, timeout)
+        .call(route -> send(route, request, timeout, bytesMax));
   }
 
-  private HttpResponse<String> getBounded(HostRoute route, String path) throws IOException {
+  private static HttpResponse<String> send(
+      HostRoute route, HttpRequest request, Duration timeout, int bytesMax) throws IOException {
     CompletableFuture<HttpResponse<String>> answer =
-        route.client().sendAsync(route.request(request(path, ANY_JSON)), text(BUNDLES_BYTES_MAX));
+        route.client().sendAsync(route.request(request), text(bytesMax));
     try {
-      return answer.get(BUNDLES_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      return answer.get(timeout.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException failed) {
       String otherwise =
           failed.getCause() instanceof ConnectException
@@ -264,10 +268,7 @@ public final class NodeApi implements BundleSource {
 
   private Optional<HttpResponse<String>> get(String path, String accept) {
     try {
-      return Optional.of(http.send(request(path, accept), text(RESPONSE_BYTES_MAX)));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Optional.empty();
+      return Optional.of(send(request(path, accept), TIMEOUT, RESPONSE_BYTES_MAX));
     } catch (IOException away) {
       return Optional.empty();
     }
