@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -103,6 +104,30 @@ public final class NodeApi implements BundleSource {
   /** {@code /v1/status}. */
   public Optional<JsonNode> status() {
     return json("/v1/status");
+  }
+
+  /** The node needs a token for this route, or refuses the one that was sent. */
+  public static final class UnauthorizedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    UnauthorizedException() {
+      super("needs a valid token (status 401)");
+    }
+  }
+
+  /**
+   * The JSON document of a route.
+   *
+   * @throws IOException whose message continues "the node …"
+   */
+  public JsonNode read(String path) throws IOException {
+    HttpResponse<String> answer = send(request(path, ANY_JSON), TIMEOUT, RESPONSE_BYTES_MAX);
+    return switch (answer.statusCode()) {
+      case OK ->
+          parse(answer.body()).orElseThrow(() -> new IOException("sends a malformed response"));
+      case UNAUTHORIZED -> throw new UnauthorizedException();
+      default -> throw new IOException("responds with status " + answer.statusCode());
+    };
   }
 
   /** The node in sentences; empty while it is away. */
@@ -225,9 +250,11 @@ public final class NodeApi implements BundleSource {
       return answer.get(timeout.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException failed) {
       String otherwise =
-          failed.getCause() instanceof ConnectException
-              ? "does not answer"
-              : "sends no complete response within the limits of time and size";
+          switch (failed.getCause()) {
+            case ConnectException _ -> "does not answer";
+            case SSLException _ -> "cannot be used: its TLS connection failed";
+            case null, default -> "sends no complete response within the limits of time and size";
+          };
       throw new IOException(
           ConnectionFailure.misconfiguration(failed, "--rpc-ca-file")
               .map(why -> "cannot be used: " + why)

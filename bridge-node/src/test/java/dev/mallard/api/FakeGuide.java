@@ -23,7 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Two chains with a coin each, that count what they are asked and can be away. */
-final class FakeGuide implements BridgeGuide {
+public final class FakeGuide implements BridgeGuide {
   static final BridgeAddress CONTRACT =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000000c1");
 
@@ -64,7 +64,8 @@ final class FakeGuide implements BridgeGuide {
     isAway = true;
   }
 
-  private static ChainFile chain(RsmId id) {
+  /** The file of one of its chains. */
+  public static ChainFile chain(RsmId id) {
     return new ChainFile(
             id,
             URI.create("http://127.0.0.1:8545"),

@@ -49,8 +49,8 @@ public final class AuditCommand extends BaseCommand {
           "both files describe chain " + first.id() + ": give the other chain's too");
       StreamId stream = new StreamId(first.id(), second.id());
       Path folder = files.isEmpty() ? bridge.folder() : Path.of("");
-      HaltReports halts = HaltReports.read(nodes, folder, stream);
-      report = Audit.run(first, second).with(halts.faults(), halts.failures());
+      HaltReports halts = HaltReports.read(nodes, folder, first, second);
+      report = Audit.run(first, second).with(halts.reorgs(), halts.warnings());
       unasked =
           Stream.of(stream, stream.reverse())
               .filter(way -> !halts.sources().contains(way))

@@ -147,7 +147,7 @@ final class AuditText {
   private void unasked(RsmId chain) {
     lines.add(
         ("Not checked: whether the bridge nodes of chain " + chain + " have halted its stream.")
-            + " Name one with --node.");
+            + " Name one with --node; a public node reports only a halt, not its absence.");
   }
 
   private void verdict(AuditReport report) {

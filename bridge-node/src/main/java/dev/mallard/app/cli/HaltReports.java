@@ -1,25 +1,30 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.app.cli.NodeUrlOptions.Node;
 import dev.mallard.chain.Printable;
 import dev.mallard.client.NodeApi;
 import dev.mallard.evm.audit.StreamFault;
+import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.IoFuture;
+import dev.mallard.guide.Quote.Warning;
+import dev.mallard.replica.SourceStatus;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
  * The halts that bridge nodes report for the two streams of a connection. Only nodes know of a
  * reorg that replaced no delivered entry's block.
  *
- * @param faults at most one for each stream
- * @param failures one sentence for each node that should have been asked and gave no status
- * @param sources the streams for which a node of the source chain responded; only such a node
+ * @param faults for each stream at most one reorg and one other halt
+ * @param failures one sentence for each node that was ignored, or that should have been asked and
+ *     gave no status
+ * @param sources the streams for which a node is known to be of the source chain; only such a node
  *     notices a reorg
  */
 record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamId> sources) {
@@ -32,31 +37,30 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
    * Asks all nodes at once. Nodes that were only found in the folder may be offline or
    * misconfigured, and that is no failure.
    */
-  static HaltReports read(NodeUrlOptions options, Path folder, StreamId stream) throws IOException {
-    HaltReports reports = new HaltReports(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+  static HaltReports read(NodeUrlOptions options, Path folder, ChainFile first, ChainFile second)
+      throws IOException {
+    HaltReports all = empty();
+    boolean isChosen = options.isChosen();
     try (HttpClient http = NodeApi.newHttpClient()) {
-      List<NodeApi> nodes = nodes(options, folder, http);
-      List<IoFuture<Optional<JsonNode>>> statuses =
-          nodes.stream().map(node -> IoFuture.ask(node::status)).toList();
-      for (int i = 0; i < nodes.size(); i++) {
-        String url = nodes.get(i).url();
-        Optional<JsonNode> status = statuses.get(i).get();
-        boolean isKnown = false;
-        for (StreamId way : List.of(stream, stream.reverse())) {
-          isKnown |= status.isPresent() && reports.add(url, status.get(), way);
-        }
-        if (!isKnown && options.isChosen()) {
-          reports.failures.add("the node at " + url + " returned no status of this connection");
-        }
+      List<IoFuture<HaltReports>> reports =
+          nodes(options, folder, http).stream()
+              .map(node -> IoFuture.ask(() -> ask(node, isChosen, first, second)))
+              .toList();
+      for (IoFuture<HaltReports> report : reports) {
+        all.addAll(report.get());
       }
     }
-    return reports;
+    return all;
   }
 
-  private static List<NodeApi> nodes(NodeUrlOptions options, Path folder, HttpClient http)
+  private static HaltReports empty() {
+    return new HaltReports(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+  }
+
+  private static List<Node> nodes(NodeUrlOptions options, Path folder, HttpClient http)
       throws IOException {
     try {
-      return options.nodes(folder, http);
+      return options.nodesWithChains(folder, http);
     } catch (IOException unusable) {
       if (options.isChosen()) {
         throw unusable;
@@ -65,22 +69,156 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
     }
   }
 
-  /** Returns whether the node serves the stream. */
-  private boolean add(String url, JsonNode status, StreamId stream) {
-    for (JsonNode row : status.path("streams")) {
-      if (!row.path("id").asString("").equals(stream.toString())) {
-        continue;
+  private static HaltReports ask(Node node, boolean isChosen, ChainFile first, ChainFile second)
+      throws IOException {
+    NodeApi api = node.api();
+    StreamId stream = new StreamId(first.id(), second.id());
+    IoFuture<Boolean> isForeign =
+        IoFuture.ask(() -> isOfAnotherBridge(node, List.of(first, second)));
+    HaltReports report = empty();
+    try {
+      report.addHalts(api, List.of(stream, stream.reverse()));
+    } catch (InterruptedIOException stopped) {
+      throw stopped;
+    } catch (IOException unread) {
+      if (isChosen) {
+        report.failures.add(
+            name(api) + " returned no status of this connection: it " + unread.getMessage());
       }
-      if (row.path("side").asString("").equals("source") && !sources.contains(stream)) {
-        sources.add(stream);
-      }
-      String reason = Printable.cut(row.path("halted").asString(""), REASON_CHARS_MAX);
-      if (!reason.isEmpty() && faults.stream().noneMatch(any -> any.stream().equals(stream))) {
-        String text = "the node at " + url + " has halted stream " + stream + ": " + reason;
-        faults.add(new StreamFault(stream, text));
-      }
-      return true;
     }
-    return false;
+    if (isForeign.get()) {
+      String note = name(api) + " is ignored: its contracts are not those in the chain files";
+      return new HaltReports(List.of(), List.of(note), List.of());
+    }
+    return report;
+  }
+
+  /** A bridge and its successor have the same chain ids. False if it cannot be known. */
+  private static boolean isOfAnotherBridge(Node node, List<ChainFile> files) {
+    try {
+      for (JsonNode chain : node.api().read("/v1/deployment").path("chains")) {
+        for (ChainFile file : files) {
+          if (chain.path("id").asString("").equals(file.id().toString())
+              && !chain.path("outbox").asString("").equalsIgnoreCase(file.outbox().toHex())) {
+            return true;
+          }
+        }
+      }
+      return false;
+    } catch (IOException notServed) {
+      // Every kind of chain has an Inbox in its configuration; it is deployed with the Outbox.
+      return node.chain()
+          .filter(own ->
+              files.stream()
+                  .anyMatch(file -> file.id().equals(own.id()) && !file.inbox().equals(own.inbox())))
+          .isPresent();
+    }
+  }
+
+  /** The status says more, but a public node serves it only to its operator. */
+  private void addHalts(NodeApi node, List<StreamId> streams) throws IOException {
+    try {
+      addStatus(node, streams);
+    } catch (NodeApi.UnauthorizedException noToken) {
+      List<IoFuture<List<String>>> quotes =
+          streams.stream().map(stream -> IoFuture.ask(() -> warningCodes(node, stream))).toList();
+      addQuotes(node, streams, quotes);
+    }
+  }
+
+  private void addStatus(NodeApi node, List<StreamId> streams) throws IOException {
+    boolean isServed = false;
+    for (JsonNode row : node.read("/v1/status").path("streams")) {
+      for (StreamId stream : streams) {
+        if (row.path("id").asString("").equals(stream.toString())) {
+          isServed = true;
+          addRow(node, stream, row);
+        }
+      }
+    }
+    if (!isServed) {
+      throw new IOException("serves other chains");
+    }
+  }
+
+  private void addRow(NodeApi node, StreamId stream, JsonNode row) {
+    boolean isSource = row.path("side").asString("").equals("source");
+    if (isSource) {
+      sources.add(stream);
+    }
+    String reason = Printable.cut(row.path("halted").asString(""), REASON_CHARS_MAX);
+    if (!reason.isEmpty()) {
+      addHalt(node, stream, reason, isSource && reason.startsWith(SourceStatus.REORG));
+    }
+  }
+
+  private static List<String> warningCodes(NodeApi node, StreamId stream) throws IOException {
+    String query = "?from=" + stream.source() + "&to=" + stream.destination() + "&gas=100000";
+    return node.read("/v1/quote" + query)
+        .path("warnings")
+        .valueStream()
+        .map(warning -> warning.path("code").asString(""))
+        .toList();
+  }
+
+  /** A quote that fails must not hide a halt in the other direction. */
+  private void addQuotes(NodeApi node, List<StreamId> streams, List<IoFuture<List<String>>> quotes)
+      throws IOException {
+    List<String> doubts = new ArrayList<>();
+    for (int i = 0; i < streams.size(); i++) {
+      try {
+        List<String> codes = quotes.get(i).get();
+        if (codes.contains(Warning.STREAM_HALTED)) {
+          sources.add(streams.get(i));
+          addHalt(node, streams.get(i), "finalized blocks were replaced", /* isReorg= */ true);
+        } else if (codes.contains(Warning.NODE_UNWELL)) {
+          // That is all that a halted node of version 0.2.0 says.
+          doubts.add("reports that it is unwell, which may be a halt");
+        }
+      } catch (InterruptedIOException stopped) {
+        throw stopped;
+      } catch (NodeApi.UnauthorizedException notPublic) {
+        doubts.add(notPublic.getMessage() + ", and does not set api.public");
+      } catch (IOException unread) {
+        doubts.add("needs a token for its status, and for a quote " + unread.getMessage());
+      }
+    }
+    if (faults.isEmpty() && !doubts.isEmpty()) {
+      throw new IOException(doubts.getFirst());
+    }
+  }
+
+  private void addHalt(NodeApi node, StreamId stream, String reason, boolean isReorg) {
+    String text = name(node) + " has halted stream " + stream + ": " + reason;
+    faults.add(new StreamFault(stream, text, isReorg));
+  }
+
+  private void addAll(HaltReports other) {
+    for (StreamFault fault : other.faults) {
+      if (faults.stream()
+          .noneMatch(any ->
+              any.stream().equals(fault.stream()) && any.isReorg() == fault.isReorg())) {
+        faults.add(fault);
+      }
+    }
+    failures.addAll(other.failures);
+    other.sources.stream().filter(stream -> !sources.contains(stream)).forEach(sources::add);
+  }
+
+  private static String name(NodeApi node) {
+    return "the node at " + node.url();
+  }
+
+  /** The halts that affect all nodes of the source chain. */
+  List<StreamFault> reorgs() {
+    return faults.stream().filter(StreamFault::isReorg).toList();
+  }
+
+  /** The failures, after the halts that may affect only one node. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    faults.stream().filter(fault -> !fault.isReorg()).forEach(fault -> warnings.add(fault.text()));
+    warnings.addAll(failures);
+    return warnings;
   }
 }

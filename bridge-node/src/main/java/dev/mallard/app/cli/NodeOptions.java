@@ -3,6 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.client.NodeApi;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigReading;
+import dev.mallard.config.NodeConfig;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.DirectoryStream;
@@ -37,12 +38,20 @@ final class NodeOptions {
    */
   Map<String, NodeApi> nodes(Path folder, HttpClient http) throws IOException {
     Map<String, NodeApi> nodes = new TreeMap<>();
+    for (Map.Entry<String, NodeConfig> node : configs(folder).entrySet()) {
+      nodes.put(node.getKey(), NodeApi.of(node.getValue().api(), http));
+    }
+    return nodes;
+  }
+
+  /** The configurations of {@link #nodes}. */
+  Map<String, NodeConfig> configs(Path folder) throws IOException {
+    Map<String, NodeConfig> nodes = new TreeMap<>();
     for (Path file : files.isEmpty() ? found(folder) : files) {
       switch (ConfigFile.read(file, System.getenv(), Map.of())) {
         case ConfigReading.Sound sound ->
             nodes.put(
-                nodes.containsKey(nameOf(file)) ? file.toString() : nameOf(file),
-                NodeApi.of(sound.config().api(), http));
+                nodes.containsKey(nameOf(file)) ? file.toString() : nameOf(file), sound.config());
         case ConfigReading.Unsound unsound ->
             throw new IOException(
                 file

@@ -1,12 +1,14 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.client.NodeApi;
+import dev.mallard.config.NodeConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -24,6 +26,9 @@ final class NodeUrlOptions extends CommandSupport {
 
   @Mixin private NodeOptions configured = new NodeOptions();
 
+  /** A node, and its own chain if it was found by its configuration. */
+  record Node(NodeApi api, Optional<NodeConfig.Chain> chain) {}
+
   /** Whether the command line names nodes. */
   boolean isChosen() {
     return NAMES.stream().anyMatch(this::isGiven);
@@ -35,16 +40,25 @@ final class NodeUrlOptions extends CommandSupport {
    * @param folder of the bridge, which may be a local network's
    */
   List<NodeApi> nodes(Path folder, HttpClient http) throws IOException {
+    return nodesWithChains(folder, http).stream().map(Node::api).toList();
+  }
+
+  /** The same as {@link #nodes}, with what their configurations say. */
+  List<Node> nodesWithChains(Path folder, HttpClient http) throws IOException {
+    List<Node> nodes = new ArrayList<>();
     if (urls.isEmpty()) {
-      return List.copyOf(configured.nodes(folder, http).values());
+      for (NodeConfig config : configured.configs(folder).values()) {
+        nodes.add(new Node(NodeApi.of(config.api(), http), Optional.of(config.chain())));
+      }
+      return nodes;
     }
     warnOfUnused("with --node", "--config");
-    List<NodeApi> nodes = new ArrayList<>();
     for (URI url : urls) {
       require(
           url.getRawQuery() == null && url.getRawUserInfo() == null,
           "--node takes a URL without user, password and query: http://HOST:PORT");
-      nodes.add(new NodeApi(url.toString().replaceAll("/+$", ""), http));
+      NodeApi api = new NodeApi(url.toString().replaceAll("/+$", ""), http);
+      nodes.add(new Node(api, Optional.empty()));
     }
     return nodes;
   }

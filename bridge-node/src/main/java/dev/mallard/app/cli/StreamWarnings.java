@@ -52,10 +52,10 @@ final class StreamWarnings {
     found.await(found.outgoing.reverse(), reverse, deadline);
     for (StreamFault halt : halts.faults()) {
       found.add(
-          "stream-halted",
+          Warning.STREAM_HALTED,
           halt,
           "If only this node is at fault, name others with --node.",
-          isDeposit || halt.stream().equals(found.outgoing));
+          halt.isReorg() && (isDeposit || halt.stream().equals(found.outgoing)));
     }
     for (String failure : halts.failures()) {
       found.warnings.add(

@@ -19,7 +19,6 @@ import dev.mallard.evm.transfer.TransferSent;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -276,12 +275,11 @@ public final class TransferCommand extends BaseCommand {
 
   private List<Quote.Warning> streamWarnings(
       DeployedChain source, ChainFile destination, BridgeAddress sent) throws IOException {
-    StreamId stream = new StreamId(source.id(), destination.id());
     return StreamWarnings.read(
         source.file(),
         destination,
         !source.isWrappedFrom(destination, sent),
-        HaltReports.read(nodes, bridge.folder(), stream));
+        HaltReports.read(nodes, bridge.folder(), source.file(), destination));
   }
 
   /** Prints warnings; whether none of them is fatal. */

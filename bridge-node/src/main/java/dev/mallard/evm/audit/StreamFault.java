@@ -7,8 +7,9 @@ import dev.mallard.stake.StreamId;
  * A reason why a stream cannot deliver new messages.
  *
  * @param text one sentence, without a capital letter or a full stop
+ * @param isReorg whether the source has replaced finalized blocks; false if that is not known
  */
-public record StreamFault(StreamId stream, String text) {
+public record StreamFault(StreamId stream, String text, boolean isReorg) {
   private static final String REORG_RUNBOOK =
       "\"A finalized block was replaced\" in docs/OPERATORS.md";
 
@@ -20,7 +21,8 @@ public record StreamFault(StreamId stream, String text) {
             + (" executed are not those that chain " + stream.source() + " sent: ")
             + ("a reorg of finalized blocks on chain " + stream.source() + " or a forgery")
             + (stream.executed() > stream.sent() ? ", unless the source's RPC is out of sync" : "")
-            + ("; see " + REORG_RUNBOOK + ", and the runbook in docs/SECURITY.md"));
+            + ("; see " + REORG_RUNBOOK + ", and the runbook in docs/SECURITY.md"),
+        /* isReorg= */ false);
   }
 
   /** The entries match, but validators certified them in another block than the source has now. */
@@ -30,6 +32,7 @@ public record StreamFault(StreamId stream, String text) {
         ("chain " + stream.source() + " has entry " + index + " in block " + block)
             + (", but the certificate that chain " + stream.destination() + " accepted for it")
             + " names another block: a reorg of finalized blocks has halted the stream, or its"
-            + (" validators signed a false header; see " + REORG_RUNBOOK));
+            + (" validators signed a false header; see " + REORG_RUNBOOK),
+        /* isReorg= */ true);
   }
 }
