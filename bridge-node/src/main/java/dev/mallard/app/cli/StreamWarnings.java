@@ -1,8 +1,10 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.chain.Printable;
 import dev.mallard.evm.audit.StreamCheck;
 import dev.mallard.evm.audit.StreamFault;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.transfer.OverdueCheck;
 import dev.mallard.guide.Quote.Warning;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -19,91 +22,117 @@ import java.util.concurrent.TimeoutException;
 
 /** Checks both streams of a connection before a command sends tokens over it. Used once. */
 final class StreamWarnings {
-  /** The last delivery of an idle stream may be many log ranges back. */
+  /** For all checks together. The last delivery of an idle stream may be many log ranges back. */
   private static final Duration CHAINS_TIMEOUT = Duration.ofSeconds(30);
 
   private static final String UNCHECKED = "stream-unchecked";
+  private static final String DIVERGENCE = "a reorg or a forgery";
 
   private final StreamId outgoing;
   private final boolean isDeposit;
+  private final Duration timeout;
   private final List<Warning> warnings = new ArrayList<>();
 
-  private StreamWarnings(StreamId outgoing, boolean isDeposit) {
+  /** The reads of the chains, which may block. */
+  record Checks(
+      Callable<Optional<Warning>> overdue,
+      Callable<Optional<StreamFault>> forward,
+      Callable<Optional<StreamFault>> reverse) {}
+
+  StreamWarnings(StreamId outgoing, boolean isDeposit, Duration timeout) {
     this.outgoing = outgoing;
     this.isDeposit = isDeposit;
+    this.timeout = timeout;
   }
 
   /**
-   * Returns a warning for each fault that the chains show or the nodes report. Every fault is fatal
-   * for a deposit. A return to the origin chain is refused only if a node has halted the outgoing
-   * stream: the chains may show a forgery, and a return arrives after the recovery from that.
+   * Returns a warning for an overdue message, and for each fault that the chains show or the nodes
+   * report. A reorg in the outgoing stream is always fatal. For a deposit, so are a reorg in the
+   * reverse stream and entries that differ. Those may be a forgery, and a return arrives after the
+   * recovery from that. A node's halt for another cause may affect only that node.
    *
    * @param isDeposit false if the tokens return to their origin chain
    */
   static List<Warning> read(
       ChainFile source, ChainFile destination, boolean isDeposit, HaltReports halts)
       throws InterruptedIOException {
-    StreamWarnings found =
-        new StreamWarnings(new StreamId(source.id(), destination.id()), isDeposit);
-    long deadline = System.nanoTime() + CHAINS_TIMEOUT.toNanos();
-    FutureTask<Optional<StreamFault>> forward = start(source, destination);
-    FutureTask<Optional<StreamFault>> reverse = start(destination, source);
-    found.await(found.outgoing, forward, deadline);
-    found.await(found.outgoing.reverse(), reverse, deadline);
-    for (StreamFault halt : halts.faults()) {
-      found.add(
-          Warning.STREAM_HALTED,
-          halt,
-          "If only this node is at fault, name others with --node.",
-          halt.isReorg() && (isDeposit || halt.stream().equals(found.outgoing)));
-    }
+    Checks checks =
+        new Checks(
+            () -> OverdueCheck.run(source, destination),
+            () -> StreamCheck.run(source, destination),
+            () -> StreamCheck.run(destination, source));
+    StreamId outgoing = new StreamId(source.id(), destination.id());
+    return new StreamWarnings(outgoing, isDeposit, CHAINS_TIMEOUT).collect(checks, halts);
+  }
+
+  /** Runs the checks at once. One that fails or is too slow gives a warning that is not fatal. */
+  List<Warning> collect(Checks checks, HaltReports halts) throws InterruptedIOException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    FutureTask<Optional<Warning>> overdue = start(checks.overdue());
+    FutureTask<Optional<StreamFault>> forward = start(checks.forward());
+    FutureTask<Optional<StreamFault>> reverse = start(checks.reverse());
+    await(outgoing, "overdue messages", overdue, deadline).ifPresent(warnings::add);
+    await(outgoing, DIVERGENCE, forward, deadline).ifPresent(this::addDivergence);
+    await(outgoing.reverse(), DIVERGENCE, reverse, deadline).ifPresent(this::addDivergence);
+    halts.faults().forEach(this::addHalt);
     for (String failure : halts.failures()) {
-      found.warnings.add(
-          new Warning(UNCHECKED, sentence(failure), "Check --node or --config.", false));
+      warnings.add(new Warning(UNCHECKED, sentence(failure), "Check --node or --config.", false));
     }
-    return found.warnings;
+    return warnings;
   }
 
-  private static FutureTask<Optional<StreamFault>> start(ChainFile from, ChainFile to) {
-    FutureTask<Optional<StreamFault>> check = new FutureTask<>(() -> StreamCheck.run(from, to));
-    Thread.startVirtualThread(check);
-    return check;
+  private static <T> FutureTask<T> start(Callable<T> check) {
+    FutureTask<T> task = new FutureTask<>(check);
+    Thread.startVirtualThread(task);
+    return task;
   }
 
-  private void await(StreamId stream, FutureTask<Optional<StreamFault>> check, long deadline)
+  private <T> Optional<T> await(
+      StreamId stream, String subject, FutureTask<Optional<T>> check, long deadline)
       throws InterruptedIOException {
     try {
-      check
-          .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
-          .ifPresent(fault ->
-              add("stream-diverged", fault, "`mallard audit` shows the details.", isDeposit));
+      return check.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException slow) {
-      unchecked(stream, "the RPCs took over " + CHAINS_TIMEOUT.toSeconds() + " s");
+      unchecked(stream, subject, "the RPCs took over " + timeout.toSeconds() + " s");
     } catch (ExecutionException failed) {
-      if (!(failed.getCause() instanceof IOException unread)) {
-        throw new IllegalStateException(failed.getCause());
-      }
-      unchecked(stream, String.valueOf(unread.getMessage()));
+      Throwable cause = failed.getCause();
+      String why = String.valueOf(cause instanceof IOException ? cause.getMessage() : cause);
+      unchecked(stream, subject, Printable.of(why));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
     } finally {
       check.cancel(true);
     }
+    return Optional.empty();
   }
 
-  private void add(String code, StreamFault fault, String advice, boolean isFatal) {
-    boolean isOutgoing = fault.stream().equals(outgoing);
-    String effect =
-        isOutgoing ? "The tokens may never arrive. " : "Tokens and refunds may never come back. ";
-    warnings.add(new Warning(code, sentence(fault.text()), effect + advice, isFatal));
+  private void addDivergence(StreamFault fault) {
+    boolean isFatal = isDeposit || (fault.isReorg() && fault.stream().equals(outgoing));
+    String remedy = effect(fault) + "`mallard audit` shows the details.";
+    warnings.add(new Warning("stream-diverged", sentence(fault.text()), remedy, isFatal));
   }
 
-  private void unchecked(StreamId stream, String why) {
+  private void addHalt(StreamFault halt) {
+    boolean isFatal = halt.isReorg() && (isDeposit || halt.stream().equals(outgoing));
+    String remedy =
+        halt.isReorg()
+            ? effect(halt) + "If only this node is at fault, name others with --node."
+            : "The stream waits only if other nodes have halted it too: name them with --node.";
+    warnings.add(new Warning(Warning.STREAM_HALTED, sentence(halt.text()), remedy, isFatal));
+  }
+
+  private String effect(StreamFault fault) {
+    return fault.stream().equals(outgoing)
+        ? "The tokens may never arrive. "
+        : "Tokens and refunds may never come back. ";
+  }
+
+  private void unchecked(StreamId stream, String subject, String why) {
     warnings.add(
         new Warning(
             UNCHECKED,
-            sentence("stream " + stream + " was not checked for a reorg or a forgery: " + why),
+            sentence("stream " + stream + " was not checked for " + subject + ": " + why),
             "Run `mallard audit` before you send a large amount.",
             false));
   }

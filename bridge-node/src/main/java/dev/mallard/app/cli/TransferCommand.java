@@ -8,7 +8,6 @@ import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.evm.client.Wallet;
-import dev.mallard.evm.transfer.OverdueCheck;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.evm.transfer.TokenCatalog;
 import dev.mallard.evm.transfer.Transfer;
@@ -261,7 +260,6 @@ public final class TransferCommand extends BaseCommand {
           guide
               .quote(request.asked(account, chains.getFirst().id(), chains.getLast().id()))
               .warnings();
-      warnings = OverdueCheck.addTo(warnings, chains.getFirst(), chains.getLast());
     } catch (IOException away) {
       report.out().println("  " + away.getMessage() + ": what waits for it there is not known.");
       warnings = calls.localWarnings();

@@ -99,8 +99,7 @@ public final class Migration {
       ChainFile from, ChainFile to, TransferRequest leg, Optional<BridgeAddress> recipient)
       throws IOException {
     try (QuoteService service = QuoteService.open(List.of(from, to))) {
-      Quote quote = service.quote(leg.asked(from.id(), to.id(), Optional.empty(), recipient));
-      return OverdueCheck.addTo(quote.warnings(), from, to);
+      return service.quote(leg.asked(from.id(), to.id(), Optional.empty(), recipient)).warnings();
     }
   }
 

@@ -12,21 +12,16 @@ import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * Finds an overdue message from the two chains alone, for commands that use no bridge node.
+ * Finds an overdue message from the two chains alone, without a bridge node.
  *
  * <p>A message is overdue when it is older than a minute plus twice the source's finality lag. The
  * lag counts twice because finality can advance in steps, as it does on Ethereum.
  */
 public final class OverdueCheck {
-  private static final Logger LOG = LoggerFactory.getLogger(OverdueCheck.class);
   private static final long OVERDUE_SECONDS = 60;
 
   /** Bounds the search. An older message is reported with the age of the oldest searched block. */
@@ -34,16 +29,15 @@ public final class OverdueCheck {
 
   private OverdueCheck() {}
 
-  /** Returns a quote's warnings, followed by the warning {@code overdue} if it applies. */
-  public static List<Quote.Warning> addTo(
-      List<Quote.Warning> quoted, ChainFile from, ChainFile to) {
-    List<Quote.Warning> warnings = new ArrayList<>(quoted);
+  /**
+   * Returns the warning {@code overdue} if it applies. The search may take long.
+   *
+   * @throws IOException if a chain cannot be read
+   */
+  public static Optional<Quote.Warning> run(ChainFile from, ChainFile to) throws IOException {
     try (MessageTracker chains = MessageTracker.open(from, to)) {
-      read(chains.source(), chains.destination()).ifPresent(warnings::add);
-    } catch (IOException unreadable) {
-      LOG.warn("could not check for overdue messages: {}", unreadable.getMessage());
+      return read(chains.source(), chains.destination());
     }
-    return warnings;
   }
 
   private static Optional<Quote.Warning> read(DeployedChain source, DeployedChain destination)

@@ -90,7 +90,7 @@ final class ReplacedBlocksTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void theSameEntriesInOtherBlocks(int blocksLater) throws Exception {
-    replaceTheBlockOfADeliveredTransfer(blocksLater);
+    replaceTheBlockOfADeliveredTransfer(a, blocksLater);
 
     assertDepositIsRefused(OTHER_BLOCK);
     assertSays(Typed.refused(bridge.command()), "MISMATCH: chain " + a.id, OTHER_BLOCK);
@@ -98,8 +98,8 @@ final class ReplacedBlocksTest {
   }
 
   @Test
-  void onlyAHaltOfItsOwnStreamStopsAReturn() throws Exception {
-    replaceTheBlockOfADeliveredTransfer(0);
+  void onlyAReorgInItsOwnStreamStopsAReturn() throws Exception {
+    replaceTheBlockOfADeliveredTransfer(a, 0);
 
     String[] back = transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b));
     assertSays(Typed.run(back), OTHER_BLOCK, "sent " + b.id + "-" + a.id);
@@ -111,6 +111,25 @@ final class ReplacedBlocksTest {
 
     reset();
     assertDepositIsRefused(HALT, "--node", nodeUrl());
+  }
+
+  @Test
+  void aReturnIntoAStreamWithReplacedBlocksIsRefused() throws Exception {
+    bridge.transfer(a, 1_000, HOLDER);
+    bridge.relayAsNodesDo(a, 1);
+    replaceTheBlockOfADeliveredTransfer(b, 0);
+
+    long block = b.rpc.blockNumber();
+    String[] back = transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b));
+    assertSays(Typed.refused(back), OTHER_BLOCK, "The tokens may never arrive");
+    assertEquals(block, b.rpc.blockNumber(), "no transaction was sent");
+  }
+
+  @Test
+  void aHaltThatIsNoReorgOnlyWarns() {
+    report(a, "the disk is full");
+    assertSays(Typed.run(deposit("--node", nodeUrl())), "the disk is full", "sent " + a.id);
+    assertSays(Typed.run(bridge.command("--node", nodeUrl())), "Warning: the node at");
   }
 
   @Test
@@ -173,20 +192,23 @@ final class ReplacedBlocksTest {
     }
   }
 
-  private void replaceTheBlockOfADeliveredTransfer(int blocksLater) throws Exception {
-    String fork = a.rpc.ask("evm_snapshot");
-    bridge.transfer(a, 100, HOLDER);
-    bridge.relayAsNodesDo(a, 1);
+  private void replaceTheBlockOfADeliveredTransfer(SetupChain from, int blocksLater)
+      throws Exception {
+    String fork = from.rpc.ask("evm_snapshot");
+    bridge.transfer(from, 100, HOLDER);
+    bridge.relayAsNodesDo(from, 1);
     Typed.run(bridge.command());
-    var certified = a.rpc.block("latest").orElseThrow();
+    var certified = from.rpc.block("latest").orElseThrow();
 
-    a.rpc.order("evm_revert", fork);
-    a.rpc.order("anvil_mine", blocksLater);
-    a.rpc.order("evm_setNextBlockTimestamp", certified.timestampSeconds() + 30);
-    bridge.transfer(a, 100, HOLDER);
-    assertNotEquals(certified.ref().hash(), a.rpc.block("latest").orElseThrow().ref().hash());
+    from.rpc.order("evm_revert", fork);
+    from.rpc.order("anvil_mine", blocksLater);
+    from.rpc.order("evm_setNextBlockTimestamp", certified.timestampSeconds() + 30);
+    bridge.transfer(from, 100, HOLDER);
+    assertNotEquals(certified.ref().hash(), from.rpc.block("latest").orElseThrow().ref().hash());
+    SetupChain to = bridge.other(from);
     assertArrayEquals(
-        a.outbox().stream(b.id).send().component2(), b.inbox().stream(a.id).send().component4());
+        from.outbox().stream(to.id).send().component2(),
+        to.inbox().stream(from.id).send().component4());
   }
 
   private void assertDepositIsRefused(String reason, String... options) throws IOException {
