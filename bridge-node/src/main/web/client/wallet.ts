@@ -226,6 +226,11 @@ export class WalletChain implements Rpc {
 
 /** An error that is not a refusal, such as a timeout, may come after the wallet has broadcast the transaction. */
 function failSending(error: MallardError): never {
+  if (error.kind === 'balance' && !error.contractError) {
+    // geth 1.15.0 to 1.15.3 keep a transaction that they refused for insufficient funds.
+    const caution = 'Some RPCs still send it once the account is funded: look it up before you repeat it.';
+    throw new MallardError(error.kind, error.message, `${error.remedy} ${caution}`, { cause: error });
+  }
   throw error.kind === 'chain-away' ? unknownOutcome(error.message, { cause: error.cause }) : error;
 }
 

@@ -187,6 +187,13 @@ test('a warning of an overdue message reaches the caller before the wallet is as
   await assert.rejects(mallard.transfer(TRANSFER, { onWarning }), { message: /too slow/ });
 });
 
+test('a refusal for insufficient funds while sending does not promise that nothing will be sent', async () => {
+  const mallard = await connect({
+    eth_sendTransaction: () => Promise.reject({ code: -32000, message: 'insufficient funds for gas * price + value' }),
+  });
+  await assert.rejects(mallard.transfer(TRANSFER), { kind: 'balance', remedy: /look it up before you repeat/ });
+});
+
 test('what contracts refuse is said before the wallet is asked', async () => {
   const mallard = await connect({ eth_sendTransaction: () => assert.fail('the wallet was asked') });
   const { bridge } = mallard.deployment.chains[0];
