@@ -110,7 +110,8 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
       return node.chain()
           .filter(own ->
               files.stream()
-                  .anyMatch(file -> file.id().equals(own.id()) && !file.inbox().equals(own.inbox())))
+                  .anyMatch(
+                      file -> file.id().equals(own.id()) && !file.inbox().equals(own.inbox())))
           .isPresent();
     }
   }
@@ -196,8 +197,8 @@ record HaltReports(List<StreamFault> faults, List<String> failures, List<StreamI
   private void addAll(HaltReports other) {
     for (StreamFault fault : other.faults) {
       if (faults.stream()
-          .noneMatch(any ->
-              any.stream().equals(fault.stream()) && any.isReorg() == fault.isReorg())) {
+          .noneMatch(
+              any -> any.stream().equals(fault.stream()) && any.isReorg() == fault.isReorg())) {
         faults.add(fault);
       }
     }
