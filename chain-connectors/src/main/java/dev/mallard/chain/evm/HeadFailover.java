@@ -52,6 +52,8 @@ final class HeadFailover {
   RpcPool.Collector<HeadView, HeadView> collector() {
     List<Candidate> candidates = new ArrayList<>();
     return new RpcPool.Collector<>() {
+      private Optional<Candidate> chosen = Optional.empty();
+
       @Override
       public Optional<HeadView> add(EndpointState endpoint, HeadView view) {
         Candidate candidate = assess(endpoint, view);
@@ -61,7 +63,13 @@ final class HeadFailover {
 
       @Override
       public Optional<HeadView> conclude() {
-        return candidates.isEmpty() ? Optional.empty() : Optional.of(choose(candidates));
+        chosen = candidates.isEmpty() ? Optional.empty() : Optional.of(choose(candidates));
+        return chosen.map(Candidate::view);
+      }
+
+      @Override
+      public Optional<EndpointState> source() {
+        return chosen.map(Candidate::endpoint);
       }
     };
   }
@@ -80,7 +88,7 @@ final class HeadFailover {
     return new Candidate(endpoint, view, isHeadOld, isFinalityOld);
   }
 
-  private synchronized HeadView choose(List<Candidate> candidates) {
+  private static Candidate choose(List<Candidate> candidates) {
     Candidate chosen = candidates.getFirst();
     for (Candidate other : candidates) {
       if (chosen.isOvertakenBy(other)) {
@@ -88,7 +96,7 @@ final class HeadFailover {
         chosen = other;
       }
     }
-    return chosen.view();
+    return chosen;
   }
 
   private static long lagSeconds(HeadView view) {

@@ -113,6 +113,13 @@ final class RpcPool {
     default Optional<R> conclude() {
       return Optional.empty();
     }
+
+    /**
+     * The endpoint whose response became the result, if it need not be the first that responded.
+     */
+    default Optional<EndpointState> source() {
+      return Optional.empty();
+    }
   }
 
   /**
@@ -176,7 +183,7 @@ final class RpcPool {
         for (int round = 1; !open.isEmpty(); round++) {
           Optional<R> result = round(open, reading, collector, responses);
           if (result.isPresent()) {
-            inUse = responses.served.getFirst();
+            inUse = collector.source().orElse(responses.served.getFirst());
             return result.get();
           }
           open = open.stream().filter(responses::mayPass).toList();
