@@ -1,6 +1,8 @@
 package dev.mallard.chain.evm;
 
 import dev.mallard.chain.ChainUnavailableException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -18,10 +20,6 @@ final class ChainTip {
     T run() throws ChainUnavailableException;
   }
 
-  long height() {
-    return height.get();
-  }
-
   /** Fails if a response is from an older block than an earlier response was. */
   void require(long block) throws EndpointFaultException {
     long known = height.get();
@@ -29,6 +27,18 @@ final class ChainTip {
       throw new EndpointFaultException.Behind(
           "stale: its newest block is " + block + ", and " + known + " was seen already");
     }
+  }
+
+  /** Sends calls about the newest state, and fails if the backend that serves them is behind. */
+  List<RpcAnswer> ask(RpcEndpoint endpoint, List<RpcCall> calls) throws EndpointFaultException {
+    if (height.get() == 0) {
+      return endpoint.ask(calls);
+    }
+    List<RpcCall> all = new ArrayList<>(List.of(new RpcCall("eth_blockNumber", List.of())));
+    all.addAll(calls);
+    List<RpcAnswer> answers = endpoint.ask(all);
+    require(answers.getFirst().object("the newest block").asNumber());
+    return answers.subList(1, answers.size());
   }
 
   void raise(long block) {

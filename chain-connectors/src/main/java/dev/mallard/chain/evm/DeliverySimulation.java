@@ -73,8 +73,7 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
     if (behind.isPresent()) {
       RsmId source = delivery.stream().source();
       List<RpcAnswer> answers =
-          askAtTip(
-              endpoint, List.of(RpcCall.nonce(from, "latest"), InboxSlots.call(inbox, source)));
+          tip.ask(endpoint, List.of(RpcCall.nonce(from, "latest"), InboxSlots.call(inbox, source)));
       boolean isMined = answers.getFirst().object("the nonce").asNumber() > behind.getAsLong();
       InboxSlots now = InboxSlots.read(source, answers.getLast());
       if (now.count() >= delivery.lastIndex()) {
@@ -90,25 +89,15 @@ record DeliverySimulation(BridgeAddress from, BridgeAddress inbox, ChainTip tip)
     if (guess > 0) {
       RpcCall less = call("eth_call", data, guess - guess / GUESS_EXCESS_PART, ahead);
       List<RpcAnswer> trials =
-          askAtTip(endpoint, List.of(less, call("eth_call", data, guess, ahead)));
+          tip.ask(endpoint, List.of(less, call("eth_call", data, guess, ahead)));
       if (trials.getFirst() instanceof RpcAnswer.Failure
           && trials.getLast() instanceof RpcAnswer.Result) {
         return new Verdict(Optional.empty(), guess);
       }
     }
     RpcAnswer estimate =
-        askAtTip(endpoint, List.of(call("eth_estimateGas", data, gasMax, ahead))).getFirst();
+        tip.ask(endpoint, List.of(call("eth_estimateGas", data, gasMax, ahead))).getFirst();
     return verdict(estimate, gasMax, !ahead.isEmpty());
-  }
-
-  /** A stale state would refuse a good delivery, or pass a duplicate. */
-  private List<RpcAnswer> askAtTip(RpcEndpoint endpoint, List<RpcCall> calls)
-      throws EndpointFaultException {
-    List<RpcCall> all = new ArrayList<>(List.of(new RpcCall("eth_blockNumber", List.of())));
-    all.addAll(calls);
-    List<RpcAnswer> answers = endpoint.ask(all);
-    tip.require(answers.getFirst().object("the newest block").asNumber());
-    return answers.subList(1, answers.size());
   }
 
   private RpcCall call(String method, String data, long gas, Map<String, String> ahead) {

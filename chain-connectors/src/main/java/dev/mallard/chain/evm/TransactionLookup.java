@@ -19,16 +19,16 @@ record TransactionLookup(RpcPool pool) {
   record Sight(Optional<SubmissionStatus.Mined> mined, boolean isPooled) {}
 
   Sight look(List<Hash32> hashes) throws ChainUnavailableException {
-    return pool.read("what became of a transaction", endpoint -> look(endpoint, hashes));
+    return pool.tip()
+        .fresh(() -> pool.read("what became of a transaction", endpoint -> look(endpoint, hashes)));
   }
 
   /**
    * Asks for a receipt only where there is one: some nodes take seconds, or a minute, to say that
    * they have none.
    */
-  private static Sight look(RpcEndpoint endpoint, List<Hash32> hashes)
-      throws EndpointFaultException {
-    List<RpcAnswer> known = endpoint.ask(calls("eth_getTransactionByHash", hashes));
+  private Sight look(RpcEndpoint endpoint, List<Hash32> hashes) throws EndpointFaultException {
+    List<RpcAnswer> known = pool.tip().ask(endpoint, calls("eth_getTransactionByHash", hashes));
     List<Hash32> inBlocks = new ArrayList<>();
     boolean isPooled = false;
     for (int i = 0; i < hashes.size(); i++) {

@@ -1,0 +1,41 @@
+package dev.mallard.chain.evm;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.Submission;
+import dev.mallard.chain.SubmissionStatus;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One URL in front of backends of which some lag. */
+final class LaggingBackendTest {
+
+  @Test
+  void aMinedDeliveryIsNotCalledDroppedBecauseOneBackendLacksItsBlock(@TempDir Path folder)
+      throws Exception {
+    try (Anvil anvil = Anvil.start(folder, 7001);
+        MisbehavingRpc balancer = MisbehavingRpc.before(anvil)) {
+      TestBridge bridge = new TestBridge(anvil);
+      try (ChainConnector chain = bridge.connector(balancer.url())) {
+        DeliverySubmitter submitter = chain.submitter(bridge.incoming());
+        String before = RpcCall.quantity(anvil.blockNumber());
+        Submission.Sent sent =
+            assertInstanceOf(Submission.Sent.class, submitter.submit(bridge.delivery(1, 1)));
+        anvil.mine(1);
+        AtomicBoolean isLagging = new AtomicBoolean(true);
+        balancer.with((method, params, answer) -> {
+          if (method.equals("eth_blockNumber") && isLagging.get()) {
+            answer.put("result", before);
+          } else if (method.equals("eth_getTransactionByHash") && isLagging.getAndSet(false)) {
+            answer.putNull("result");
+          }
+        });
+        assertInstanceOf(SubmissionStatus.Mined.class, submitter.check(sent));
+      }
+    }
+  }
+}
