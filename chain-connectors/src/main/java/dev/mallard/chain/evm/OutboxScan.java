@@ -8,8 +8,10 @@ import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.stake.Hash32;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -201,8 +203,7 @@ final class OutboxScan {
    */
   private List<BlockEntries> verified(Candidates candidates, OutboxLogs.Wanted wanted)
       throws EndpointFaultException {
-    List<List<SentLog>> sent =
-        logs.sentIn(candidates.heads().stream().map(BlockHead::ref).toList(), wanted);
+    List<List<SentLog>> sent = sentIn(candidates, wanted);
     List<BlockEntries> blocks = new ArrayList<>();
     long count = cursor.count();
     Hash32 acc = cursor.acc();
@@ -228,6 +229,24 @@ final class OutboxScan {
       throw missing(count, candidates.last());
     }
     return blocks;
+  }
+
+  /** While entries are missing, the blocks that came back without logs are requested again. */
+  private List<List<SentLog>> sentIn(Candidates candidates, OutboxLogs.Wanted wanted)
+      throws EndpointFaultException {
+    List<BlockRef> blocks = candidates.heads().stream().map(BlockHead::ref).toList();
+    List<List<SentLog>> sent = new ArrayList<>(Collections.nCopies(blocks.size(), List.of()));
+    long missing = candidates.last() - cursor.count();
+    for (int attempt = 0; attempt < LogReader.EMPTY_ATTEMPTS && missing > 0; attempt++) {
+      List<Integer> empty =
+          IntStream.range(0, blocks.size()).filter(i -> sent.get(i).isEmpty()).boxed().toList();
+      List<List<SentLog>> served = logs.sentIn(empty.stream().map(blocks::get).toList(), wanted);
+      for (int i = 0; i < empty.size(); i++) {
+        sent.set(empty.get(i), served.get(i));
+        missing -= served.get(i).size();
+      }
+    }
+    return sent;
   }
 
   /**

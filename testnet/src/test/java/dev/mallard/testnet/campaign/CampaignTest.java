@@ -64,6 +64,11 @@ final class CampaignTest {
   }
 
   @Test
+  void aNodeWithAQuorumCatchesUpBehindEmptiedLogs() {
+    requireClean(ScheduleGenerator.draw(694));
+  }
+
+  @Test
   void aRunIsRepeatable() {
     Schedule schedule =
         schedule(Cadence.PERIODIC, 2, 2, 1, fault(Part.NOISE, Mode.ERROR, 30, 20, 0));
