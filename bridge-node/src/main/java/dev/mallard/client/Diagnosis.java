@@ -117,7 +117,9 @@ public final class Diagnosis {
               chain.finalized().map(StatusJson.Head::number).orElse(0L)));
     }
     chain.endpoints().forEach(this::tellEndpoint);
-    status.streams().forEach(stream -> tellStream(stream, status.overdueIn(stream)));
+    boolean isChainRead =
+        status.health().stream().allMatch(row -> row.ok() || !row.component().equals("chain"));
+    status.streams().forEach(stream -> tellStream(stream, status.overdueIn(stream), isChainRead));
   }
 
   private void tellEndpoint(EndpointJson rpc) {
@@ -125,15 +127,14 @@ public final class Diagnosis {
     rpc.state().ifPresent(state -> tell("RPC ", rpc.url(), " is in state ", state, use));
   }
 
-  private void tellStream(StreamJson stream, Optional<OverdueJson> overdue) {
+  private void tellStream(StreamJson stream, Optional<OverdueJson> overdue, boolean isChainRead) {
     boolean isLeaving = stream.side().equals("source");
     String way = isLeaving ? "To chain " + stream.destination() : "From chain " + stream.source();
     long oldest = overdue.map(OverdueJson::waitedSeconds).or(stream::oldestSeconds).orElse(0L);
     String cause = overdue.map(OverdueJson::summary).orElse(stream.waitsOn());
+    String idle = isChainRead ? "nothing waits" : "messages may wait that this node has not seen";
     String waits =
-        oldest == 0
-            ? "nothing waits"
-            : "the oldest message has waited for " + time(oldest) + because(cause);
+        oldest == 0 ? idle : "the oldest message has waited for " + time(oldest) + because(cause);
     String quiet =
         stream
             .quietSeconds()

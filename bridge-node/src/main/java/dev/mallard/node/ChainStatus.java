@@ -271,6 +271,14 @@ final class ChainStatus {
         && obstacle(nowMillis).isEmpty();
   }
 
+  /** Whether entries that a reader at this block lacks can be in finalized blocks already. */
+  boolean isCatchingUp(long readBlock) {
+    ChainHeads now = heads;
+    return now != null
+        && (now.finalized().equals(now.latest())
+            || now.finalized().ref().number() - readBlock > CURRENT_BLOCKS_MAX);
+  }
+
   /**
    * Whether the finalized block was made after a moment, so that it has all that was sent until
    * then. An idle chain has no later block to show.

@@ -81,7 +81,7 @@ final class OverdueWatch {
       if (unacked.isPresent()) {
         stage = unacknowledged(source);
       } else {
-        stage = remote.isPresent() ? blocked.orElseGet(() -> unexecuted(source)) : unfinal(source);
+        stage = remote.isPresent() ? blocked.orElseGet(() -> unexecuted(source)) : unread(source);
       }
       long waited = Math.max(Math.max(remote.orElse(0), unacked.orElse(0)), unfinal);
       RsmId local = source.stream().source();
@@ -156,8 +156,16 @@ final class OverdueWatch {
         "ask the other chain's operators: their nodes' status says what deliveries wait for");
   }
 
-  private Reason unfinal(SourceStatus stream) {
+  /** A message is in a block, and this node has not read it from a finalized one. */
+  private Reason unread(SourceStatus stream) {
     long finalized = chain.heads().map(heads -> heads.finalized().ref().number()).orElse(0L);
+    if (chain.isCatchingUp(stream.readBlock())) {
+      return new Reason(
+          Cause.RPC,
+          stream.stream().source(),
+          "this node has read the Outbox up to block " + stream.readBlock() + " of " + finalized,
+          "wait while it catches up; if the RPC is slow or fails often, add another to chain.rpc-urls");
+    }
     return new Reason(
         Cause.FINALITY,
         stream.stream().source(),

@@ -49,6 +49,20 @@ final class DiagnosisTest {
   }
 
   @Test
+  void aNodeThatCannotReadItsChainDoesNotClaimThatNothingWaits() {
+    String status =
+        "{"
+            + String.format(Locale.ROOT, NODE, "25")
+            + """
+            , "health": [{"component": "chain", "ok": false, "detail": "no RPC", "remedy": "start it"}],
+            "streams": [{"side": "source", "destination": 2, "oldestSeconds": 0, "halted": ""}]}
+            """;
+    assertEquals(
+        "To chain 2 messages may wait that this node has not seen.",
+        diagnosis(status, "{\"peers\": []}").get(6));
+  }
+
+  @Test
   void whatIsWrongComesWithWhatToDo() {
     String status =
         "{"

@@ -61,6 +61,15 @@ class ChainStatusTest {
   }
 
   @Test
+  void aReaderBehindFinalizedBlocksDoesNotWaitForFinality() {
+    see(100, 0);
+    assertTrue(board.isCatchingUp(50));
+    assertFalse(board.isCatchingUp(95), "the cursor of an idle stream stays a few blocks behind");
+    board.onHeads(new ChainHeads(head(103), head(103)), 0, 0);
+    assertTrue(board.isCatchingUp(102), "no block awaits finality");
+  }
+
+  @Test
   void aChainIsHealthyFromItsFirstBlockOn() {
     requireBad(0);
     see(5, 0);

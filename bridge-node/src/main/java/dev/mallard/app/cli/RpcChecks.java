@@ -48,8 +48,8 @@ record RpcChecks(NodeConfig.Chain chain, EvmChain contracts) {
       rows.add(
           CheckRow.fail(
               part,
-              "does not answer: " + unusable.getMessage(),
-              "start the chain's node, open its RPC to this machine, or correct chain.rpc-urls"));
+              "does not answer as a chain node should: " + unusable.getMessage(),
+              "check that the chain's node runs and serves its RPC to this machine, or correct chain.rpc-urls"));
     }
   }
 

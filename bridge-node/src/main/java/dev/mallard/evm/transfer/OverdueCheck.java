@@ -65,7 +65,8 @@ public final class OverdueCheck {
     if (waited < OVERDUE_SECONDS || waited < OVERDUE_SECONDS + 2 * finalityLag(source, newest)) {
       return Optional.empty();
     }
-    String cause = "chain " + destination.id() + " has not executed it";
+    String cause =
+        "it has not arrived on chain " + destination.id() + "; only the nodes' status shows why";
     return Optional.of(
         Quote.Warning.overdue(new StreamId(source.id(), destination.id()), waited, cause));
   }

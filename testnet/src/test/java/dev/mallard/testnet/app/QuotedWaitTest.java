@@ -96,7 +96,8 @@ final class QuotedWaitTest extends HolderScene {
     chains.a.pass(Duration.ofMinutes(10));
     chains.a.rpc.order("anvil_mine", 8); // finalizes a block of the new time
     Result late = v2.run("transfer --amount 1");
-    late.is(0, "A message from chain 71 to chain 72 is overdue after ", "72 has not executed it");
+    late.is(
+        0, "A message from chain 71 to chain 72 is overdue after ", "has not arrived on chain 72");
     v2.deliver(late.find("sent ([0-9-]+)")).is(0);
     String text = v2.run("transfer --amount 1").is(0).text();
     assertFalse(text.contains("overdue"), text);
