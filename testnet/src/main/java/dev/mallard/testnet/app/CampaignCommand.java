@@ -1,14 +1,18 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.campaign.CampaignRun;
 import dev.mallard.testnet.campaign.check.Verdict;
 import dev.mallard.testnet.campaign.schedule.Schedule;
 import dev.mallard.testnet.campaign.schedule.ScheduleGenerator;
 import dev.mallard.testnet.sim.run.RunLog;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code mallard campaign}. */
@@ -44,6 +49,14 @@ final class CampaignCommand extends DevCommand {
       paramLabel = "N",
       description = "Seeds that run at once; default: the number of cores.")
   private int jobs = Math.min(JOBS_MAX, Runtime.getRuntime().availableProcessors());
+
+  @Mixin private JsonOption json = new JsonOption();
+
+  /** What {@code --json} prints. */
+  record Report(
+      boolean ok, long from, int seeds, long entries, long requests, List<FailedSeed> failures) {}
+
+  record FailedSeed(long seed, String failure) {}
 
   /** What to do: one of them. */
   static final class What {
@@ -77,17 +90,25 @@ final class CampaignCommand extends DevCommand {
   }
 
   private int show(Schedule schedule) {
-    schedule.describe().forEach(this::println);
-    CampaignRun.Result result = CampaignRun.run(schedule, this::println);
-    println(result.failure().map(failure -> "FAILED: " + failure).orElse("All properties held."));
-    return exitCode(result.failure().isEmpty());
+    schedule.describe().forEach(json::printText);
+    CampaignRun.Result result = CampaignRun.run(schedule, json::printText);
+    json.printText(
+        result.failure().map(failure -> "FAILED: " + failure).orElse("All properties held."));
+    List<FailedSeed> failures =
+        result.failure().stream()
+            .map(it -> new FailedSeed(schedule.seed(), it.toString()))
+            .toList();
+    json.print(
+        new Report(
+            failures.isEmpty(), schedule.seed(), 1, result.entries(), result.requests(), failures));
+    return exitCode(failures.isEmpty());
   }
 
   private int seeds(int count) throws InterruptedException, ExecutionException {
     long begun = System.nanoTime();
-    RunLog log = new RunLog(out());
+    RunLog log = new RunLog(json.text());
     AtomicLong next = new AtomicLong();
-    AtomicLong failed = new AtomicLong();
+    Map<Long, FailedSeed> failed = new ConcurrentSkipListMap<>();
     AtomicLong entries = new AtomicLong();
     AtomicLong requests = new AtomicLong();
     Callable<Long> worker =
@@ -99,10 +120,10 @@ final class CampaignCommand extends DevCommand {
             entries.addAndGet(result.entries());
             requests.addAndGet(result.requests());
             if (result.failure().isPresent()) {
-              failed.incrementAndGet();
+              failed.put(seed, new FailedSeed(seed, result.failure().get().toString()));
               log.say("seed " + seed + ": " + result.failure().get());
             }
-            log.progress("  " + done + " of " + count + " seeds, " + failed + " failed");
+            log.progress("  " + done + " of " + count + " seeds, " + failed.size() + " failed");
           }
           return done;
         };
@@ -112,16 +133,24 @@ final class CampaignCommand extends DevCommand {
         long _ = job.get();
       }
     }
-    println(
+    json.printText(
         String.format(
             Locale.ROOT,
             "%,d seeds from %d, %d failed; %,d entries, %,d RPC requests; %.0f s",
             count,
             from,
-            failed.get(),
+            failed.size(),
             entries.get(),
             requests.get(),
             (System.nanoTime() - begun) / 1e9));
-    return exitCode(failed.get() == 0);
+    json.print(
+        new Report(
+            failed.isEmpty(),
+            from,
+            count,
+            entries.get(),
+            requests.get(),
+            List.copyOf(failed.values())));
+    return exitCode(failed.isEmpty());
   }
 }
