@@ -24,10 +24,9 @@ import java.util.zip.ZipOutputStream;
 final class ApiJar {
   private static final LocalDateTime FIXED_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
   private static final ClassTransform SIGNATURES_ONLY =
-      ClassTransform.dropping(
-              element ->
-                  (element instanceof MethodModel method && !isVisible(method.flags()))
-                      || (element instanceof FieldModel field && !isVisible(field.flags())))
+      ClassTransform.dropping(element ->
+              (element instanceof MethodModel method && !isVisible(method.flags()))
+                  || (element instanceof FieldModel field && !isVisible(field.flags())))
           .andThen(
               ClassTransform.transformingMethods(
                   MethodTransform.dropping(CodeModel.class::isInstance)))
@@ -44,7 +43,7 @@ final class ApiJar {
       out.setLevel(Deflater.NO_COMPRESSION);
       for (ClassModel model : classes) {
         String name = model.thisClass().asInternalName();
-        if (isNestedInInternalType(name, byName)) {
+        if (isVisible(model.flags()) && isNestedInInternalType(name, byName)) {
           continue;
         }
         ZipEntry entry = new ZipEntry(name + ".class");
