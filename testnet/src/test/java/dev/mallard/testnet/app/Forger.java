@@ -1,5 +1,7 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.bundle.BundleHeaderHash;
+import dev.mallard.c3b.stream.BundleHeader;
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
@@ -7,13 +9,17 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.web3j.crypto.Hash;
+import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
 /** Holds a source chain's bridge keys, and certifies whatever a test likes, true or false. */
@@ -124,7 +130,7 @@ final class Forger {
     }
     BigInteger epoch = state.component3();
     BigInteger number = BigInteger.valueOf(sequence);
-    byte[] header = Hash.sha3(acc.toBytes());
+    byte[] header = header(entries.getLast(), epoch, sequence, acc);
     byte[] digest =
         inbox
             .attestationDigest(
@@ -149,6 +155,32 @@ final class Forger {
         .client
         .transact(submitter, inbox.getContractAddress(), BigInteger.ZERO, data)
         .getTransactionHash();
+  }
+
+  /** The true header of a bundle with only this entry, or a made-up one for a forged entry. */
+  private byte[] header(Inbox.Entry entry, BigInteger epoch, long sequence, Hash32 acc)
+      throws Exception {
+    for (Log log : source.client.logs(source.outbox.getContractAddress(), Outbox.SENT_EVENT, 0)) {
+      if (sequence > 0 && Arrays.equals(Outbox.getSentEventFromLog(log).acc, acc.toBytes())) {
+        long index = entry.index.longValueExact();
+        StreamId stream =
+            new StreamId(
+                new RsmId(source.id.longValueExact()), new RsmId(destination.id.longValueExact()));
+        return BundleHeaderHash.of(
+                new BundleHeader(
+                    stream,
+                    sequence,
+                    new Epoch(epoch.longValueExact()),
+                    log.getBlockNumber().longValueExact(),
+                    Hash32.fromHex(log.getBlockHash()),
+                    index,
+                    index,
+                    last.accBefore(),
+                    acc))
+            .toBytes();
+      }
+    }
+    return Hash.sha3(acc.toBytes());
   }
 
   /** Gives a delivery's entries negative offsets, which only the Inbox's own reader takes. */
