@@ -35,14 +35,8 @@ import org.slf4j.LoggerFactory;
 final class DeliveryRunner {
   private static final Logger LOG = LoggerFactory.getLogger(DeliveryRunner.class);
 
-  /** So many submissions in a row that never reached the chain are more than bad luck. */
-  private static final int UNSENT_MAX = 3;
-
   /** A transaction is looked at with every block, and at least this often. */
   private static final long WATCH_MILLIS_MAX = 5_000;
-
-  /** How often a node that could not submit finds out whether it can again. */
-  private static final long RECHECK_MILLIS = 10_000;
 
   /** Bundles of a transaction, where the chain has shown no other limit. */
   private static final int BUNDLES_MAX = 64;
@@ -79,11 +73,7 @@ final class DeliveryRunner {
   /** Whether the log says that deliveries fail, and not yet that they go on. */
   private boolean isTroubleTold;
 
-  /** Submissions in a row that no RPC brought to the chain. */
-  private int unsent;
-
-  private String unsentReason = "";
-  private long recheckAtMillis = Long.MIN_VALUE;
+  private final SubmissionFailures unsent = new SubmissionFailures();
 
   /** A transaction under way, and the last bundle that it carries. */
   private record Flight(Submission.Sent sent, long to) {}
@@ -165,20 +155,11 @@ final class DeliveryRunner {
     if (nowMillis - checkedAtMillis >= WATCH_MILLIS_MAX) {
       checkFirst();
     }
-    if (unsent > 0 && nowMillis >= recheckAtMillis) {
-      recheck();
+    if (unsent.isProbeDue(nowMillis)
+        && isTaken(
+            this::hasRecovered, hasPassed -> unsent.onProbeEnded(hasPassed, loop.nowMillis()))) {
+      unsent.onProbeStarted();
     }
-  }
-
-  /** This replica's next turn may be far off, and its health must not wait for that. */
-  private void recheck() {
-    int failures = unsent;
-    Consumer<Boolean> onResult =
-        hasRecovered -> {
-          recheckAtMillis = loop.nowMillis() + RECHECK_MILLIS;
-          unsent = hasRecovered && unsent == failures ? 0 : unsent;
-        };
-    recheckAtMillis = isTaken(this::hasRecovered, onResult) ? Long.MAX_VALUE : recheckAtMillis;
   }
 
   /** On a worker. */
@@ -291,7 +272,7 @@ final class DeliveryRunner {
         flight.to(),
         flight.sent().transaction().toHex());
     submitted++;
-    unsent = 0;
+    unsent.onSent();
     trouble = "";
     bundlesMax = Math.min(BUNDLES_MAX, bundlesMax + 1);
     checkedAtMillis = loop.nowMillis();
@@ -407,9 +388,7 @@ final class DeliveryRunner {
   }
 
   private void failUnsent(String reason) {
-    unsent++;
-    recheckAtMillis = Math.max(recheckAtMillis, loop.nowMillis() + RECHECK_MILLIS);
-    unsentReason = reason;
+    unsent.onFailure(reason, loop.nowMillis());
     // Perhaps the chain node could not simulate so much in time.
     bundlesMax = Math.max(1, Math.min(bundlesMax, bundlesTried) / 2);
     failToSend("the chain does not take it: " + reason);
@@ -426,7 +405,7 @@ final class DeliveryRunner {
 
   private void onBug() {
     isChecking = false;
-    recheckAtMillis = loop.nowMillis() + RECHECK_MILLIS;
+    unsent.onProbeEnded(false, loop.nowMillis());
     plan.onNotSent();
     fail("an internal error, see the log");
   }
@@ -469,7 +448,7 @@ final class DeliveryRunner {
 
   /** Why this replica can't submit whatever its turn brings; empty if it can. */
   String unable() {
-    return unsent < UNSENT_MAX ? "" : unsentReason;
+    return unsent.lastingReason();
   }
 
   /** What stands in the way of this replica's own submission; empty if nothing does. */
