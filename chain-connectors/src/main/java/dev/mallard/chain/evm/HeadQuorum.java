@@ -36,7 +36,7 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
           BlockHead latest =
               highest(ChainHeads::latest, finalized.ref().number() + 1)
                   .map(newest -> newest.heads().latest())
-                  .or(() -> previous.filter(head -> head.ref().number() > finalized.ref().number()))
+                  .or(() -> previous.filter(head -> isStillServed(head, finalized)))
                   .orElse(finalized);
           return new HeadView(
               view.endpoint(),
@@ -45,6 +45,14 @@ final class HeadQuorum implements RpcPool.Collector<HeadView, HeadView> {
               view.isAvalanche(),
               List.of());
         });
+  }
+
+  /** The last poll may have seen another chain, or blocks that were replaced since. */
+  private boolean isStillServed(BlockHead head, BlockHead finalized) {
+    long number = head.ref().number();
+    return number > finalized.ref().number()
+        && views.stream()
+            .anyMatch(view -> view.latestNumber() >= number && has(view, ChainHeads::latest, head));
   }
 
   /** Returns the view with the highest head of one kind that a quorum has reached and shares. */

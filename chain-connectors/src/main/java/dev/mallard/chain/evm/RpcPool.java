@@ -297,6 +297,19 @@ final class RpcPool {
       if (suspect.isPresent()) {
         return suspect.get();
       }
+      // A backup that is known to be on another chain says nothing about a sound endpoint's chain.
+      Optional<EndpointFaultException> ofSound =
+          faults.keySet().stream()
+              .filter(EndpointState::servesReads)
+              .map(faults::get)
+              .filter(fault -> !forks.contains(fault))
+              .findFirst();
+      boolean isAnyForkNew =
+          faults.entrySet().stream()
+              .anyMatch(it -> forks.contains(it.getValue()) && !it.getKey().isForeign());
+      if (!forks.isEmpty() && !isAnyForkNew && ofSound.isPresent()) {
+        return ofSound.get();
+      }
       if (forks.size() >= quorum) {
         return forks.getFirst();
       }

@@ -11,6 +11,7 @@ import dev.mallard.testnet.campaign.schedule.Schedule;
 import dev.mallard.testnet.campaign.schedule.Schedule.Cadence;
 import dev.mallard.testnet.campaign.schedule.ScheduleGenerator;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -128,6 +129,23 @@ final class CampaignTest {
     Schedule schedule =
         schedule(Cadence.PERIODIC, 1, 2, 1, fault(Part.REORG, Mode.WRONG, 1, 100, 0));
     requireClean(schedule.with(List.of(schedule.faults().getFirst(), down)));
+  }
+
+  @Test
+  void aQuorumOfUrlsThatLedToAnotherNetworkNeedsNoRestart() {
+    Fault second = new Fault(Part.NETWORK, Mode.WRONG, 1, 0, 1, START, START + 40_000, 100, 0);
+    requireClean(
+        schedule(Cadence.PERIODIC, 1, 2, 2, fault(Part.NETWORK, Mode.WRONG, 40, 100, 0), second));
+  }
+
+  @Test
+  void aForkedBackupDoesNotTurnAFailedPollIntoAReorg() {
+    Fault forked = new Fault(Part.NETWORK, Mode.WRONG, 1, 0, 1, START / 2, 4 * START, 100, 0);
+    Schedule schedule =
+        schedule(Cadence.PERIODIC, 1, 2, 1, fault(Part.TRANSPORT, Mode.ERROR, 5, 100, 0), forked);
+    List<String> trace = new ArrayList<>();
+    assertEquals(Optional.empty(), CampaignRun.run(schedule, trace::add).failure());
+    assertEquals(List.of(), trace.stream().filter(line -> line.contains("halt")).toList());
   }
 
   @Test

@@ -144,6 +144,7 @@ public final class ScheduleGenerator {
     Predicate<Fault> isForeign = it -> it.part() == Part.FORGERY || it.part() == Part.NETWORK;
     boolean isSecond =
         faults.stream()
+            .filter(it -> it.part() == Part.FORGERY || fault.part() == Part.FORGERY)
             .anyMatch(
                 it -> isForeign.test(it) && it.side() == fault.side() && it.node() == fault.node());
     int quorum = chains.get(fault.side()).nodes().get(fault.node()).quorum();
