@@ -68,18 +68,13 @@ final class InboxWitness {
     RpcPool.Reading<Verified> reading =
         endpoint -> {
           try {
-            Optional<Delivered> delivery = check(endpoint, source, claimed, SEARCHED_BLOCKS_MAX);
-            if (delivery.isEmpty()
-                && !own.from(endpoint).equals(claimed)) { // no log is recent enough
-              throw disagreement(claimed, "a second request gives another state");
-            }
-            return new Verified(claimed, delivery);
+            return verify(endpoint, source, claimed, own);
           } catch (EndpointFaultException.Suspect contradiction) {
             InboxState again = own.from(endpoint);
             if (again.equals(claimed)) {
               throw contradiction;
             }
-            return new Verified(again, check(endpoint, source, again, SEARCHED_BLOCKS_MAX));
+            return verify(endpoint, source, again, own);
           }
         };
     Verified now =
@@ -88,6 +83,19 @@ final class InboxWitness {
             : pool.read("the Inbox's last delivery at block " + claimed.at(), reading);
     verified.put(source, now);
     return now.state();
+  }
+
+  /**
+   * A state needs a log that leads to it or, if no log is recent enough, a second equal response.
+   */
+  private Verified verify(
+      RpcEndpoint endpoint, RsmId source, InboxState state, RpcPool.Reading<InboxState> own)
+      throws EndpointFaultException {
+    Optional<Delivered> delivery = check(endpoint, source, state, SEARCHED_BLOCKS_MAX);
+    if (delivery.isEmpty() && !own.from(endpoint).equals(state)) {
+      throw disagreement(state, "a second request gives another state");
+    }
+    return new Verified(state, delivery);
   }
 
   /** Checks an endpoint's newest state against its own logs and the finalized state. */

@@ -19,6 +19,7 @@ import dev.mallard.chain.kit.Submissions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -111,6 +112,26 @@ final class RpcQuorumTest {
       second.with((method, params, answer) -> {
         if (method.equals("eth_call")) {
           answer.put("result", result);
+        }
+      });
+      assertThrows(
+          ChainUnavailableException.class, () -> chain.confirmInbox(bridge.incoming(), invented));
+    }
+  }
+
+  @Test
+  @Tag("GC-3")
+  void anInboxStateWithoutARecentLogNeedsTwoEqualResponses() throws Exception {
+    honest.mine(2_100);
+    try (ChainConnector chain = connector(1, second.url())) {
+      InboxState real = chain.inbox(bridge.incoming(), chain.heads().finalized().ref());
+      InboxState invented = new InboxState(real.at(), 9, 9, real.epoch(), real.acc());
+      AtomicLong count = new AtomicLong(9);
+      second.with((method, params, answer) -> {
+        if (method.equals("eth_call")) {
+          String next = BridgeAbi.word(count.incrementAndGet());
+          answer.put(
+              "result", next + (next + BridgeAbi.word(1) + real.acc().toHex()).replace("0x", ""));
         }
       });
       assertThrows(
