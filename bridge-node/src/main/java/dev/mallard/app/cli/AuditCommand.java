@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Needs no key and no bridge node; it trusts the RPC in each file.",
-      "A stream that a node of --node or --config reports as halted is a mismatch.",
+      "A stream that a node of --node or --config reports as halted for a reorg is a mismatch.",
       "Exits with 1 on a mismatch, and with 69 if a file or a chain cannot be read."
     })
 public final class AuditCommand extends BaseCommand {

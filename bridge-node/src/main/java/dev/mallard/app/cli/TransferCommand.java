@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
     name = "transfer",
     description = {
       "Send native or ERC-20 tokens to another chain. With --wait, exit with 0 only if the recipient has them.",
-      "Refuses if the chains show a reorg or a forgery, or a node (--node, --config) reports a halted stream.",
+      "Refuses if the chains show a reorg or a forgery, or a node (--node, --config) reports a halt for a reorg.",
       "For a Safe or another smart account, --sender prints the calls, and --follow finds the transfer."
     })
 public final class TransferCommand extends BaseCommand {
