@@ -7,6 +7,7 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Continuity;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
@@ -66,6 +67,14 @@ public final class VirtualRpc implements ChainConnector {
     }
     finalizedSeen = finalized;
     return heads;
+  }
+
+  /** As with the EVM connector, a stream that has halted for a wrong fork resumes by itself. */
+  @Override
+  public Continuity continuity() {
+    return faults.has(RpcFault.BREAKS_FINALITY)
+        ? new Continuity.Untracked()
+        : new Continuity.Confirmed();
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Continuity;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
@@ -31,6 +32,11 @@ public class ForwardingConnector implements ChainConnector {
   @Override
   public ChainHeads heads() throws ChainUnavailableException {
     return delegate.heads();
+  }
+
+  @Override
+  public Continuity continuity() {
+    return delegate.continuity();
   }
 
   @Override

@@ -179,6 +179,11 @@ public final class SimReplica {
     }
 
     @Override
+    public void onFinalityRestored() {
+      replica.source().onFinalityRestored();
+    }
+
+    @Override
     public boolean isReadWanted() {
       return replica.source().isReadWanted();
     }
