@@ -159,8 +159,9 @@ public final class LinkFollower {
     while (isReadPossible(from, finalized.ref())) {
       switch (chain.readOutbox(outgoing, from, finalized, READ_BLOCKS_MAX)) {
         case OutboxRead.Progress progress -> {
+          boolean isOnlyCompared = finalityBroken && !listener.isReadWanted();
           onConsistent();
-          if (progress.next().equals(from)) {
+          if (isOnlyCompared || progress.next().equals(from)) {
             return;
           }
           listener.onOutbox(progress);
@@ -185,9 +186,11 @@ public final class LinkFollower {
   private boolean isReadPossible(OutboxCursor from, BlockRef finalized) {
     long ahead = finalized.number() - from.block().number();
     boolean isDue = ahead > 0 || (ahead == 0 && (isRereadDue || finalityBroken));
+    // A halted stream sends nothing, so a full send window must not keep the halt from ending.
     return isDue
-        && (!finalityBroken || chain.continuity() instanceof Continuity.Confirmed)
-        && listener.isReadWanted();
+        && (finalityBroken
+            ? chain.continuity() instanceof Continuity.Confirmed
+            : listener.isReadWanted());
   }
 
   private void onConsistent() {

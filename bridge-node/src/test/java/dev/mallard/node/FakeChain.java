@@ -8,6 +8,7 @@ import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.Continuity;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.InboxEvent;
@@ -36,6 +37,7 @@ final class FakeChain implements ChainConnector {
   volatile long finalized = 100;
   final Queue<Long> eventsFrom = new ConcurrentLinkedQueue<>();
   volatile Optional<Funds> funds = Optional.empty();
+  volatile Continuity continuity = new Continuity.Untracked();
   volatile boolean isAway;
   volatile boolean isOutboxAway;
   volatile boolean isInboxAway;
@@ -77,6 +79,11 @@ final class FakeChain implements ChainConnector {
   private static BlockHead head(long number) {
     return new BlockHead(
         new BlockRef(number, Blocks.hash(number)), Blocks.hash(number - 1), number);
+  }
+
+  @Override
+  public Continuity continuity() {
+    return continuity;
   }
 
   @Override
