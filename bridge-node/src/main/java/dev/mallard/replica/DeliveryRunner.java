@@ -155,7 +155,7 @@ final class DeliveryRunner {
     if (nowMillis - checkedAtMillis >= WATCH_MILLIS_MAX) {
       checkFirst();
     }
-    if (unsent.isProbeDue(nowMillis)
+    if (unsent.isProbeDue(nowMillis, turn().isPresent())
         && isTaken(
             this::hasRecovered, hasPassed -> unsent.onProbeEnded(hasPassed, loop.nowMillis()))) {
       unsent.onProbeStarted();

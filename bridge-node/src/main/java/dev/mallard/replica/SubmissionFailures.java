@@ -13,6 +13,9 @@ final class SubmissionFailures {
 
   private static final long PROBE_MILLIS = 10_000;
 
+  /** The pause before a misleading probe is trusted again, while no delivery waits. */
+  private static final long IDLE_MILLIS = 60_000;
+
   /** Longer than the back-off between two submissions, on chains with blocks of up to 18 s. */
   private static final long QUIET_MILLIS = 600_000;
 
@@ -45,15 +48,22 @@ final class SubmissionFailures {
     count++;
     reason = why;
     failedAtMillis = nowMillis;
-    probeAtMillis = nowMillis + (isProbeMisleading ? QUIET_MILLIS : PROBE_MILLIS);
+    probeAtMillis = nowMillis + (isProbeMisleading ? IDLE_MILLIS : PROBE_MILLIS);
   }
 
   private static String withoutNumbers(String text) {
     return text.replaceAll("0x\\p{XDigit}+|\\d+", "");
   }
 
-  boolean isProbeDue(long nowMillis) {
-    return count > 0 && !isClearedByProbe && !isProbing && nowMillis >= probeAtMillis;
+  /** {@code isDeliveryWaiting}: a submission may follow, which is a better test than a probe. */
+  boolean isProbeDue(long nowMillis, boolean isDeliveryWaiting) {
+    boolean isDeferred =
+        isProbeMisleading && isDeliveryWaiting && nowMillis - failedAtMillis < QUIET_MILLIS;
+    return count > 0
+        && !isDeferred
+        && !isClearedByProbe
+        && !isProbing
+        && nowMillis >= probeAtMillis;
   }
 
   void onProbeStarted() {

@@ -9,11 +9,12 @@ final class SubmissionFailuresTest {
 
   private final SubmissionFailures failures = new SubmissionFailures();
   private long now;
+  private boolean isDeliveryWaiting = true;
 
   private void pass(int seconds, boolean isProbePassing) {
     for (int i = 0; i < seconds; i++) {
       now += 1_000;
-      if (failures.isProbeDue(now)) {
+      if (failures.isProbeDue(now, isDeliveryWaiting)) {
         failures.onProbeStarted();
         failures.onProbeEnded(isProbePassing, now);
       }
@@ -46,6 +47,18 @@ final class SubmissionFailuresTest {
     }
     failures.onSent();
     assertEquals("", failures.lastingReason());
+  }
+
+  @Test
+  void suchAFailureEndsAfterAMinuteInWhichNothingWaits() {
+    fail(3, 30, true);
+    isDeliveryWaiting = false;
+    pass(29, true);
+    assertEquals(FULL, failures.lastingReason());
+    pass(1, true);
+    assertEquals("", failures.lastingReason());
+    fail(1, 1, true);
+    assertEquals(FULL, failures.lastingReason(), "the next refusal shows at once");
   }
 
   @Test

@@ -70,6 +70,11 @@ final class CampaignTest {
   }
 
   @Test
+  void aNodeWithoutATurnBecomesReadyAfterRefusalsThatItsProbeMissed() {
+    requireClean(ScheduleGenerator.draw(493));
+  }
+
+  @Test
   void aRunIsRepeatable() {
     Schedule schedule =
         schedule(Cadence.PERIODIC, 2, 2, 1, fault(Part.NOISE, Mode.ERROR, 30, 20, 0));
