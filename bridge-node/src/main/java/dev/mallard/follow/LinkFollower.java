@@ -200,7 +200,8 @@ public final class LinkFollower {
     if (finalityBroken) {
       finalityBroken = false;
       LOG.info(
-          "stream {}: the chain has this node's blocks again, so the stream resumes", outgoing);
+          "stream {}: the chain has this node's blocks again, so its halt for a reorg ends",
+          outgoing);
       listener.onFinalityRestored();
     }
   }

@@ -119,6 +119,7 @@ final class DeliveryRunner {
   void onInbox(InboxState latest) {
     if (latest.sequence() > executed) {
       trouble = ""; // somebody has delivered what this replica could not
+      unsent.onInboxMoved();
     }
     executed = latest.sequence();
     executedCount = latest.count();

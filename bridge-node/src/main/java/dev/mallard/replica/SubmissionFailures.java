@@ -27,6 +27,7 @@ final class SubmissionFailures {
   private boolean hasProbeFailed;
   private boolean isClearedByProbe;
   private boolean isProbeMisleading;
+  private boolean hasInboxMoved;
 
   void onSent() {
     count = 0;
@@ -46,9 +47,15 @@ final class SubmissionFailures {
       hasProbeFailed = false;
     }
     count++;
+    hasInboxMoved = false;
     reason = why;
     failedAtMillis = nowMillis;
     probeAtMillis = nowMillis + (isProbeMisleading ? IDLE_MILLIS : PROBE_MILLIS);
+  }
+
+  /** Others have delivered what this replica could not, so it may not try again soon. */
+  void onInboxMoved() {
+    hasInboxMoved = true;
   }
 
   private static String withoutNumbers(String text) {
@@ -58,7 +65,10 @@ final class SubmissionFailures {
   /** {@code isDeliveryWaiting}: a submission may follow, which is a better test than a probe. */
   boolean isProbeDue(long nowMillis, boolean isDeliveryWaiting) {
     boolean isDeferred =
-        isProbeMisleading && isDeliveryWaiting && nowMillis - failedAtMillis < QUIET_MILLIS;
+        isProbeMisleading
+            && isDeliveryWaiting
+            && !hasInboxMoved
+            && nowMillis - failedAtMillis < QUIET_MILLIS;
     return count > 0
         && !isDeferred
         && !isClearedByProbe

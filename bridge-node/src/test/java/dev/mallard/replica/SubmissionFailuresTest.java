@@ -62,6 +62,14 @@ final class SubmissionFailuresTest {
   }
 
   @Test
+  void orAfterAMinuteInWhichOthersDeliver() {
+    fail(3, 30, true);
+    failures.onInboxMoved();
+    pass(30, true);
+    assertEquals("", failures.lastingReason());
+  }
+
+  @Test
   void suchAFailureEndsOnceItNoLongerRecurs() {
     fail(3, 30, true);
     pass(600, true);

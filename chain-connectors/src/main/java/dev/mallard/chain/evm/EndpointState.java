@@ -53,6 +53,7 @@ final class EndpointState {
   private String lastError = "";
   private Instant quietUntil = Instant.MIN;
   private boolean isFaultLogged;
+  private boolean isForkOverruled;
 
   EndpointState(RpcEndpoint endpoint, RsmId chain, RpcLimits limits, InstantSource clock) {
     this.endpoint = endpoint;
@@ -94,6 +95,16 @@ final class EndpointState {
   /** Whether it is on another chain, so that nothing it says is of use. */
   synchronized boolean isForeign() {
     return state == State.FORKED || state == State.WRONG_CHAIN;
+  }
+
+  /** Other endpoints have confirmed the node's finalized block. */
+  synchronized void onAnchorConfirmed() {
+    isForkOverruled |= state == State.FORKED;
+  }
+
+  /** Whether other endpoints have contradicted the fork that it reports. */
+  synchronized boolean isForkOverruled() {
+    return isForkOverruled;
   }
 
   /** Whether reads prefer it to the faulty endpoints. */
@@ -194,6 +205,7 @@ final class EndpointState {
       quietUntil = now.plus(LOG_PAUSE);
       LOG.info("chain {}: {} has a fault: {}", chain, name(), why);
     }
+    isForkOverruled &= !next.isSound();
     state = next;
     detail = why;
   }

@@ -42,6 +42,7 @@ final class HeadReader {
     try {
       HeadView view = pool.tip().fresh(() -> select(known));
       anchor.onConfirmed(known.anchor(), view.anchor());
+      pool.onAnchorConfirmed();
       pool.tip().raise(view.latestNumber());
       return view.heads();
     } catch (ChainUnavailableException e) {

@@ -240,6 +240,11 @@ final class RpcPool {
     return List.of(sound, faulty, failedLast, withForeign || isShort ? foreign : List.of());
   }
 
+  /** A poll has confirmed the node's finalized block, whatever forked endpoints say. */
+  void onAnchorConfirmed() {
+    endpoints.forEach(EndpointState::onAnchorConfirmed);
+  }
+
   /** The endpoints in the order in which a read tries them. */
   List<EndpointState> candidates() {
     return groups(false).stream().flatMap(List::stream).toList();
@@ -297,18 +302,14 @@ final class RpcPool {
       if (suspect.isPresent()) {
         return suspect.get();
       }
-      // A backup that is known to be on another chain says nothing about a sound endpoint's chain.
-      Optional<EndpointFaultException> ofSound =
-          faults.keySet().stream()
-              .filter(EndpointState::servesReads)
-              .map(faults::get)
-              .filter(fault -> !forks.contains(fault))
-              .findFirst();
-      boolean isAnyForkNew =
+      // A backup on another chain says nothing about the chain of an endpoint that has failed.
+      Optional<EndpointFaultException> other =
+          all.stream().filter(fault -> !forks.contains(fault)).findFirst();
+      boolean isAnyForkCredible =
           faults.entrySet().stream()
-              .anyMatch(it -> forks.contains(it.getValue()) && !it.getKey().isForeign());
-      if (!forks.isEmpty() && !isAnyForkNew && ofSound.isPresent()) {
-        return ofSound.get();
+              .anyMatch(it -> forks.contains(it.getValue()) && !it.getKey().isForkOverruled());
+      if (!forks.isEmpty() && !isAnyForkCredible && other.isPresent()) {
+        return other.get();
       }
       if (forks.size() >= quorum) {
         return forks.getFirst();

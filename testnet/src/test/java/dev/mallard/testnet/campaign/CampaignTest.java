@@ -144,10 +144,10 @@ final class CampaignTest {
   }
 
   @Test
-  void aForkedBackupDoesNotTurnAFailedPollIntoAReorg() {
+  void aForkedBackupDoesNotTurnAnOutageIntoAReorg() {
     Fault forked = new Fault(Part.NETWORK, Mode.WRONG, 1, 0, 1, START / 2, 4 * START, 100, 0);
     Schedule schedule =
-        schedule(Cadence.PERIODIC, 1, 2, 1, fault(Part.TRANSPORT, Mode.ERROR, 5, 100, 0), forked);
+        schedule(Cadence.PERIODIC, 1, 2, 1, fault(Part.TRANSPORT, Mode.ERROR, 60, 100, 0), forked);
     List<String> trace = new ArrayList<>();
     assertEquals(Optional.empty(), CampaignRun.run(schedule, trace::add).failure());
     assertEquals(List.of(), trace.stream().filter(line -> line.contains("halt")).toList());
