@@ -92,7 +92,10 @@ final class Anvil implements TestNode, AutoCloseable {
 
   @Override
   public void mine(long blocks) {
-    rpc("anvil_mine", "0x" + Long.toHexString(blocks));
+    // On a busy machine one request for thousands of blocks would time out.
+    for (long left = blocks; left > 0; left -= 100) {
+      rpc("anvil_mine", "0x" + Long.toHexString(Math.min(left, 100)));
+    }
   }
 
   /** Transactions stay in the pool until {@link #mine}. */

@@ -78,6 +78,7 @@ final class CampaignCommand extends DevCommand {
 
   @Override
   public Integer call() throws InterruptedException, ExecutionException {
+    require(from == 0 || (what.seed == null && what.shrink == null), "--from needs --seeds");
     if (what.seed != null) {
       return show(ScheduleGenerator.draw(what.seed));
     }
