@@ -31,7 +31,7 @@ record EndpointHealth(List<EndpointStatus> endpoints) {
         .collect(Collectors.joining("; "));
   }
 
-  /** What to do about the first endpoint with a fault. */
+  /** Returns the remedy for the first faulty endpoint. */
   String remedy() {
     EndpointStatus.State state =
         faulty().stream()

@@ -31,7 +31,7 @@ final class OverdueWatch {
   private volatile long sent;
 
   /**
-   * What the node's other checks have found.
+   * The results of the node's other health checks.
    *
    * @param reading why the local chain cannot be read, or does not move
    * @param clock set if the wall clock ends the trusting period and the chain's time does not

@@ -43,7 +43,7 @@ final class NodeUrlOptions extends CommandSupport {
     return nodesWithChains(folder, http).stream().map(Node::api).toList();
   }
 
-  /** The same as {@link #nodes}, with what their configurations say. */
+  /** Like {@link #nodes}, but also returns the settings from their configuration files. */
   List<Node> nodesWithChains(Path folder, HttpClient http) throws IOException {
     List<Node> nodes = new ArrayList<>();
     if (urls.isEmpty()) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
 
-/** What a holder's command learns from a node's real REST server. */
+/** Tests how commands read halted streams from a node's real REST server. */
 final class HaltReportsTest {
   private static final ChainFile FIRST = FakeGuide.chain(new RsmId(1));
   private static final ChainFile SECOND = FakeGuide.chain(new RsmId(2));

@@ -31,7 +31,7 @@ final class Broadcaster {
   private final Map<EndpointState, Semaphore> background = new ConcurrentHashMap<>();
 
   /**
-   * What the endpoints said.
+   * The combined result of offering a transaction to the endpoints.
    *
    * @param response the one to act on
    * @param isPooled whether any endpoint accepted the transaction

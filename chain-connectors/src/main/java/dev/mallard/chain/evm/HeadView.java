@@ -29,7 +29,7 @@ record HeadView(
   private static final int PRUNABLE_DEPTH = 1_024;
 
   /**
-   * What an endpoint's heads are compared with.
+   * The known blocks against which an endpoint's heads are checked.
    *
    * @param latest the newest block of the previous poll
    * @param isForkSuspected whether only the anchor's own header may confirm it

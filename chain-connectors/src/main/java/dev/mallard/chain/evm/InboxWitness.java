@@ -30,7 +30,7 @@ final class InboxWitness {
   private final long deploymentBlock;
   private final Map<RsmId, Verified> verified = new ConcurrentHashMap<>();
 
-  /** What the Inbox stores of a stream, and each {@code Delivered} event repeats. */
+  /** A stream's position in the Inbox. Each {@code Delivered} event carries the same fields. */
   private record Position(long count, long sequence, Hash32 acc) {
     static Position of(InboxState state) {
       return new Position(state.count(), state.sequence(), state.acc());

@@ -52,13 +52,13 @@ final class CampaignCommand extends DevCommand {
 
   @Mixin private JsonOption json = new JsonOption();
 
-  /** What {@code --json} prints. */
+  /** The output of {@code --json}. */
   record Report(
       boolean ok, long from, int seeds, long entries, long requests, List<FailedSeed> failures) {}
 
   record FailedSeed(long seed, String failure) {}
 
-  /** What to do: one of them. */
+  /** The mutually exclusive modes of the command. */
   static final class What {
     @Option(names = "--seeds", paramLabel = "N", description = "Runs so many seeds.")
     private int seeds;

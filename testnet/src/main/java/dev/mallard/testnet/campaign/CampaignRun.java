@@ -35,7 +35,7 @@ public final class CampaignRun {
   private final Verdict verdict;
 
   /**
-   * What came of a run. Equal schedules give equal results.
+   * The result of a run. Equal schedules give equal results.
    *
    * @param entries that the two Inboxes executed
    * @param requests HTTP requests to all endpoints

@@ -231,7 +231,7 @@ public final class ModelChain {
     return pool;
   }
 
-  /** What the schedule says of this chain. */
+  /** Returns this chain's parameters from the schedule. */
   public Schedule.Chain spec() {
     return spec;
   }

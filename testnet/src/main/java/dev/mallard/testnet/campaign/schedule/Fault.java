@@ -22,7 +22,7 @@ public record Fault(
     int percent,
     long amount) {
 
-  /** What goes wrong. */
+  /** The component that a fault affects. */
   public enum Part {
     HEAD,
     FINALITY,
