@@ -3,11 +3,14 @@ package dev.mallard.chain.evm;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.EndpointStatus.State;
+import dev.mallard.chain.OutboxRead;
 import dev.mallard.stake.RsmId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +56,7 @@ final class EndpointState {
   private String lastError = "";
   private Instant quietUntil = Instant.MIN;
   private boolean isFaultLogged;
+  private OutboxRead.@Nullable FinalityBroken fork;
   private boolean isForkOverruled;
 
   EndpointState(RpcEndpoint endpoint, RsmId chain, RpcLimits limits, InstantSource clock) {
@@ -78,6 +82,9 @@ final class EndpointState {
         | EndpointFaultException.Behind
         | EndpointFaultException.Suspect surprise) {
       requireChainId(endpoint);
+      if (surprise instanceof EndpointFaultException.Forked forked) {
+        onFork(forked.fork());
+      }
       throw surprise;
     }
   }
@@ -97,14 +104,25 @@ final class EndpointState {
     return state == State.FORKED || state == State.WRONG_CHAIN;
   }
 
-  /** Other endpoints have confirmed the node's finalized block. */
-  synchronized void onAnchorConfirmed() {
-    isForkOverruled |= state == State.FORKED;
+  /**
+   * Endpoints have finalized a further block on the node's chain, which speaks against a fork that
+   * this one reports. Repeating an old block would not: a stalled endpoint does that after a reorg.
+   */
+  synchronized void onFinalityAdvanced(Set<RpcEndpoint> confirming) {
+    isForkOverruled = !confirming.contains(endpoint) && (isForkOverruled || state == State.FORKED);
   }
 
-  /** Whether other endpoints have contradicted the fork that it reports. */
+  /** Whether the node's chain has gone on at other endpoints since this one reported its fork. */
   synchronized boolean isForkOverruled() {
     return isForkOverruled;
+  }
+
+  /** Another block at the same height is a new fork, which nobody has contradicted yet. */
+  private synchronized void onFork(OutboxRead.FinalityBroken reported) {
+    if (fork != null && fork.expected().equals(reported.expected()) && !fork.equals(reported)) {
+      isForkOverruled = false;
+    }
+    fork = reported;
   }
 
   /** Whether reads prefer it to the faulty endpoints. */

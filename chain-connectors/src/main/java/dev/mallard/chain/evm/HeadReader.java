@@ -5,8 +5,11 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FinalityProof;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Reads the newest and the finalized block. The finalized head never goes back: an endpoint that
@@ -40,9 +43,15 @@ final class HeadReader {
   ChainHeads read() throws ChainUnavailableException {
     HeadView.Known known = known();
     try {
-      HeadView view = pool.tip().fresh(() -> select(known));
+      Set<RpcEndpoint> confirming = new HashSet<>();
+      HeadView view = pool.tip().fresh(() -> select(known, confirming::add));
       anchor.onConfirmed(known.anchor(), view.anchor());
-      pool.onAnchorConfirmed();
+      if (known
+          .anchor()
+          .filter(block -> block.ref().number() < view.finalizedNumber())
+          .isPresent()) {
+        pool.endpoints().forEach(endpoint -> endpoint.onFinalityAdvanced(confirming));
+      }
       pool.tip().raise(view.latestNumber());
       return view.heads();
     } catch (ChainUnavailableException e) {
@@ -53,7 +62,7 @@ final class HeadReader {
         throw e;
       }
       HeadView.Known nothing = new HeadView.Known(Optional.empty(), latest(), false);
-      return pool.tip().fresh(() -> select(nothing)).heads();
+      return pool.tip().fresh(() -> select(nothing, _ -> {})).heads();
     }
   }
 
@@ -76,7 +85,9 @@ final class HeadReader {
     return profile.hasEmptyBlocks().orElse(!isAvalanche);
   }
 
-  private HeadView select(HeadView.Known known) throws ChainUnavailableException {
+  /** {@code onPassed} receives each endpoint whose heads follow the known blocks. */
+  private HeadView select(HeadView.Known known, Consumer<RpcEndpoint> onPassed)
+      throws ChainUnavailableException {
     boolean isSingle = pool.quorum() == 1;
     Optional<HeadStates.Question> expected = isSingle ? states.expected() : Optional.empty();
     List<RpcCall> extras = expected.map(HeadStates.Question::calls).orElse(List.of());
@@ -85,6 +96,7 @@ final class HeadReader {
             "the newest blocks",
             endpoint -> {
               HeadView own = view(endpoint, known, extras);
+              onPassed.accept(endpoint);
               if (isSingle) {
                 pool.tip().require(own.latestNumber());
               }

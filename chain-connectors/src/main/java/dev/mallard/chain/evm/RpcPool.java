@@ -240,11 +240,6 @@ final class RpcPool {
     return List.of(sound, faulty, failedLast, withForeign || isShort ? foreign : List.of());
   }
 
-  /** A poll has confirmed the node's finalized block, whatever forked endpoints say. */
-  void onAnchorConfirmed() {
-    endpoints.forEach(EndpointState::onAnchorConfirmed);
-  }
-
   /** The endpoints in the order in which a read tries them. */
   List<EndpointState> candidates() {
     return groups(false).stream().flatMap(List::stream).toList();
