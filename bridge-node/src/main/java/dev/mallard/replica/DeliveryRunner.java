@@ -119,7 +119,6 @@ final class DeliveryRunner {
   void onInbox(InboxState latest) {
     if (latest.sequence() > executed) {
       trouble = ""; // somebody has delivered what this replica could not
-      unsent.onInboxMoved();
     }
     executed = latest.sequence();
     executedCount = latest.count();
@@ -156,20 +155,26 @@ final class DeliveryRunner {
     if (nowMillis - checkedAtMillis >= WATCH_MILLIS_MAX) {
       checkFirst();
     }
-    if (unsent.isProbeDue(nowMillis, turn().isPresent())
-        && isTaken(
-            this::hasRecovered, hasPassed -> unsent.onProbeEnded(hasPassed, loop.nowMillis()))) {
+    if (unsent.isProbeDue(nowMillis) && isTaken(this::probe, this::onProbed)) {
       unsent.onProbeStarted();
     }
   }
 
-  /** On a worker. */
-  private boolean hasRecovered() {
+  /**
+   * On a worker. Empty if the chain takes deliveries again; otherwise the reason, if one is known.
+   */
+  private Optional<String> probe() {
     try {
-      return submitter.hasRecovered();
+      return submitter.hasRecovered() ? Optional.empty() : Optional.of("");
     } catch (ChainUnavailableException e) {
-      return false;
+      return Optional.of(String.valueOf(e.getMessage()));
     }
+  }
+
+  private void onProbed(Optional<String> failure) {
+    failure.ifPresentOrElse(
+        reason -> unsent.onProbeFailed(reason, loop.nowMillis()),
+        () -> unsent.onProbePassed(loop.nowMillis()));
   }
 
   // --- submitting ---
@@ -406,7 +411,7 @@ final class DeliveryRunner {
 
   private void onBug() {
     isChecking = false;
-    unsent.onProbeEnded(false, loop.nowMillis());
+    unsent.onProbeFailed("", loop.nowMillis());
     plan.onNotSent();
     fail("an internal error, see the log");
   }

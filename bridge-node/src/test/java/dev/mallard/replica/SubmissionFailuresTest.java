@@ -1,6 +1,8 @@
 package dev.mallard.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
@@ -8,41 +10,33 @@ final class SubmissionFailuresTest {
   private static final String FULL = "txpool is full";
 
   private final SubmissionFailures failures = new SubmissionFailures();
-  private long now;
-  private boolean isDeliveryWaiting = true;
 
-  private void pass(int seconds, boolean isProbePassing) {
-    for (int i = 0; i < seconds; i++) {
-      now += 1_000;
-      if (failures.isProbeDue(now, isDeliveryWaiting)) {
-        failures.onProbeStarted();
-        failures.onProbeEnded(isProbePassing, now);
-      }
+  private void failThreeTimes() {
+    for (int i = 0; i < 3; i++) {
+      assertEquals("", failures.lastingReason());
+      failures.onFailure(FULL, 0);
     }
-  }
-
-  private void fail(int times, int secondsBetween, boolean isProbePassing) {
-    for (int i = 0; i < times; i++) {
-      failures.onFailure(FULL, now);
-      pass(secondsBetween, isProbePassing);
-    }
+    assertEquals(FULL, failures.lastingReason());
   }
 
   @Test
   void aPassedProbeEndsALastingFailure() {
-    fail(3, 30, false);
-    assertEquals(FULL, failures.lastingReason());
-    pass(10, true);
-    assertEquals("", failures.lastingReason());
-    fail(1, 1, false);
-    assertEquals("", failures.lastingReason(), "a new fault is counted from the start");
+    failThreeTimes();
+    failures.onProbeStarted();
+    failures.onProbePassed(10_000);
+    assertFalse(failures.isProbeDue(60_000));
+    failThreeTimes();
   }
 
   @Test
-  void anRpcThatPassesProbesAndRefusesDeliveriesIsALastingFailure() {
-    fail(2, 30, true);
-    for (int i = 0; i < 5; i++) {
-      fail(1, 400, true);
+  void timeAloneEndsNoFailure() {
+    failThreeTimes();
+    for (long now = 10_000; now < 3_600_000; now += 10_000) {
+      assertFalse(failures.isProbeDue(now - 1));
+      assertTrue(failures.isProbeDue(now));
+      failures.onProbeStarted();
+      assertFalse(failures.isProbeDue(now));
+      failures.onProbeFailed("", now);
       assertEquals(FULL, failures.lastingReason());
     }
     failures.onSent();
@@ -50,29 +44,19 @@ final class SubmissionFailuresTest {
   }
 
   @Test
-  void suchAFailureEndsAfterAMinuteInWhichNothingWaits() {
-    fail(3, 30, true);
-    isDeliveryWaiting = false;
-    pass(29, true);
+  void aFailedProbeGivesThePresentReason() {
+    failThreeTimes();
+    failures.onProbeStarted();
+    failures.onProbeFailed("connection refused", 10_000);
+    assertEquals("connection refused", failures.lastingReason());
+  }
+
+  @Test
+  void aProbeFromBeforeTheLastFailureProvesNothing() {
+    failThreeTimes();
+    failures.onProbeStarted();
+    failures.onFailure(FULL, 11_000);
+    failures.onProbePassed(12_000);
     assertEquals(FULL, failures.lastingReason());
-    pass(1, true);
-    assertEquals("", failures.lastingReason());
-    fail(1, 1, true);
-    assertEquals(FULL, failures.lastingReason(), "the next refusal shows at once");
-  }
-
-  @Test
-  void orAfterAMinuteInWhichOthersDeliver() {
-    fail(3, 30, true);
-    failures.onInboxMoved();
-    pass(30, true);
-    assertEquals("", failures.lastingReason());
-  }
-
-  @Test
-  void suchAFailureEndsOnceItNoLongerRecurs() {
-    fail(3, 30, true);
-    pass(600, true);
-    assertEquals("", failures.lastingReason());
   }
 }

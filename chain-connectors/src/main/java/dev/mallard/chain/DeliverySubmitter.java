@@ -34,8 +34,10 @@ public interface DeliverySubmitter {
   default void onWaiting() {}
 
   /**
-   * After submissions have failed, finds out at no cost whether the chain takes transactions again.
-   * False if only the next delivery can tell.
+   * After submissions have failed, finds out whether the chain takes deliveries again. It may offer
+   * the failed delivery once more. False if only the next delivery can tell.
+   *
+   * @throws ChainUnavailableException with the present reason, if the fault lasts
    */
   default boolean hasRecovered() throws ChainUnavailableException {
     return false;

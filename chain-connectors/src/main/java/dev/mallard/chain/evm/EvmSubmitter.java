@@ -30,6 +30,7 @@ final class EvmSubmitter implements DeliverySubmitter {
   private final BooleanSupplier hasEmptyBlocks;
   private final long transactionBytesMax;
   private final GasChoice gasChoice;
+  private final RecoveryProbe probe;
 
   /** First entry of the last delivery that no RPC simulated in time. */
   private volatile long unansweredFrom = -1;
@@ -52,6 +53,7 @@ final class EvmSubmitter implements DeliverySubmitter {
     this.queue = queue;
     this.hasEmptyBlocks = hasEmptyBlocks;
     this.gasChoice = new GasChoice(gasMax);
+    this.probe = new RecoveryProbe(pool, queue);
     this.simulation = new DeliverySimulation(payer, inbox, pool.tip());
   }
 
@@ -83,7 +85,7 @@ final class EvmSubmitter implements DeliverySubmitter {
       }
       long gas = isMarginRefused ? needed : Math.min(wanted, gasMax);
       FlightQueue.Attempt sent =
-          queue.send(new Parcel(inbox, Optional.of(delivery.stream()), first, data, gas));
+          probe.send(new Parcel(inbox, Optional.of(delivery.stream()), first, data, gas));
       if (sent.submission().isPresent()) {
         if (sent.submission().get() instanceof Submission.Sent) {
           gasChoice.onSent(delivery.lastIndex());
@@ -105,8 +107,9 @@ final class EvmSubmitter implements DeliverySubmitter {
   }
 
   @Override
-  public boolean hasRecovered() throws ChainUnavailableException {
-    return queue.hasRecovered();
+  public synchronized boolean hasRecovered() throws ChainUnavailableException {
+    probe.run();
+    return true;
   }
 
   @Override
@@ -129,6 +132,7 @@ final class EvmSubmitter implements DeliverySubmitter {
     try {
       RpcPool.Reading<DeliverySimulation.Verdict> reading =
           endpoint -> simulation.ask(endpoint, delivery, data, guess, most, behind);
+      probe.onSimulating(reading);
       verdict = pool.tip().fresh(() -> pool.read("what the Inbox says to a delivery", reading));
 
     } catch (ChainUnavailableException unanswered) {

@@ -67,9 +67,6 @@ final class FlightQueue {
   /** Whether transactions had to be sent again since the last one was mined. */
   private boolean isStalled;
 
-  /** The gas limit that was offered last; at first that of a plain transfer. */
-  private long offeredGas = 21_000;
-
   private long mined;
   private long stillSinceBlock;
   private Instant stillSince;
@@ -127,27 +124,9 @@ final class FlightQueue {
     return health.problem();
   }
 
-  /**
-   * As DeliverySubmitter.hasRecovered. Offers a transaction with a used nonce, which no chain can
-   * include. A pool that objects to nothing else about it would take a delivery too.
-   */
-  synchronized boolean hasRecovered() throws ChainUnavailableException {
-    AccountState state = look();
-    if (state.mined() == 0) {
-      return false;
-    }
-    long gas = Math.min(offeredGas, gasMax);
-    TransactionTemplate test =
-        new TransactionTemplate(account.address().toHex(), BigInteger.ZERO, "0x", gas);
-    SendVerdict verdict =
-        sender
-            .send(account, test, 0, sender.suggest(state.price()), state.price(), signed -> {})
-            .verdict();
-    boolean isTaken = verdict == SendVerdict.NONCE_USED || verdict == SendVerdict.ACCEPTED;
-    if (isTaken) {
-      health.onAccepted();
-    }
-    return isTaken;
+  /** Reads the account and the price of gas, as each submission must. */
+  synchronized void refresh() throws ChainUnavailableException {
+    AccountState _ = look();
   }
 
   /** The highest gas limit of a transaction; read again wherever the chain's blocks set it. */
@@ -237,7 +216,12 @@ final class FlightQueue {
   // --- sending ---
 
   /** Signs and sends. */
-  synchronized Attempt send(Parcel parcel) throws ChainUnavailableException {
+  Attempt send(Parcel parcel) throws ChainUnavailableException {
+    return send(parcel, () -> {});
+  }
+
+  /** As above; {@code beforeOffer} runs if the transaction gets as far as an endpoint. */
+  synchronized Attempt send(Parcel parcel, Runnable beforeOffer) throws ChainUnavailableException {
     AccountState state = look();
     sendAgainIfStill(state); // nobody may ask any more for what is in the way
     List<Flight> before = unmined();
@@ -252,7 +236,7 @@ final class FlightQueue {
       return Attempt.ended(refusal.get());
     }
     TransactionSender.Broadcast sent =
-        broadcast(offer.parcel(), nonce, offer.fees(), state.price(), signed -> {});
+        broadcast(offer.parcel(), nonce, offer.fees(), state.price(), signed -> beforeOffer.run());
     health.onBroadcast(sent);
     return switch (sent.verdict()) {
       case ACCEPTED -> {
@@ -274,7 +258,7 @@ final class FlightQueue {
       GasPrice price,
       Consumer<SenderAccount.Signed> beforeSending)
       throws ChainUnavailableException {
-    offeredGas = parcel.gas();
+
     @Nullable Offer last = offers.get(nonce);
     TransactionSender.Broadcast sent =
         sender.send(

@@ -15,6 +15,10 @@ import java.util.Optional;
  * @param gas limit
  */
 record Parcel(BridgeAddress to, Optional<StreamId> stream, long firstIndex, String data, long gas) {
+  Parcel withGasAtMost(long gasMax) {
+    return new Parcel(to, stream, firstIndex, data, Math.min(gas, gasMax));
+  }
+
   TransactionTemplate template() {
     return new TransactionTemplate(to.toHex(), BigInteger.ZERO, data, gas);
   }

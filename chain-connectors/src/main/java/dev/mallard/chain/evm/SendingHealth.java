@@ -69,16 +69,19 @@ final class SendingHealth {
     }
   }
 
-  /** A pool takes transactions again. */
-  synchronized void onAccepted() {
+  private void onAccepted() {
     if (refusals > 0) {
-      onProgress();
+      refusals = 0;
+      last = Optional.empty();
     }
   }
 
+  /** A block has included a transaction. That does not show that a pool takes new ones. */
   synchronized void onProgress() {
-    refusals = 0;
-    last = Optional.empty();
+    if (refusals < REFUSALS_MIN) {
+      refusals = 0;
+      last = Optional.empty();
+    }
   }
 
   private synchronized void onProblem(String detail, String remedy) {
