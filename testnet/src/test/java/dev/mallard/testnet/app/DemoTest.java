@@ -12,6 +12,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,6 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** The commands as a newcomer types them, with real chains and real node processes. */
 @Tag("system")
 final class DemoTest {
+  /** Enough to have a transaction mined on a busy machine. */
+  private static final int DEADLINE_SECONDS = 20;
+
   @TempDir private Path temp = Path.of("");
 
   private static String run(int expected, String... args) {
@@ -107,23 +111,35 @@ final class DemoTest {
           run(1, "testnet", "up", "--dir", dir).contains("testnet down"),
           "a second one is refused");
     }
-    String late =
-        run(
-            1,
-            "transfer",
-            "--from",
-            "31338",
-            "--deadline",
-            "1",
-            "--wait",
-            "--dir",
-            dirs.getFirst());
-    assertTrue(late.contains("expired"), late);
+    expire(dirs.getLast());
+
     harm(dirs.getFirst());
     for (String dir : dirs) {
       assertTrue(run(0, "testnet", "down", "--dir", dir).contains("stopped 4 processes"));
       assertFalse(Files.exists(Path.of(dir)));
     }
+  }
+
+  /** The destination's only node is down until the deadline has passed. */
+  private static void expire(String dir) {
+    run(0, "testnet", "kill", "node-31337-0", "--dir", dir);
+    String sent =
+        run(
+            0,
+            "transfer",
+            "--from",
+            "31338",
+            "--deadline",
+            Integer.toString(DEADLINE_SECONDS),
+            "--dir",
+            dir);
+    Instant passed = Instant.now().plusSeconds(DEADLINE_SECONDS + 1);
+    Matcher hash = Pattern.compile("transaction (0x\\p{XDigit}{64})").matcher(sent);
+    assertTrue(hash.find(), sent);
+    assertTrue(Await.until(Duration.ofMinutes(1), () -> Instant.now().isAfter(passed)));
+    run(0, "testnet", "restart", "node-31337-0", "--dir", dir);
+    String late = run(1, "transfer", "--follow", hash.group(1), "--wait", "--dir", dir);
+    assertTrue(late.contains("expired"), late);
   }
 
   /** Ends what a network consists of and brings it back, by the names that it shows. */
