@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A short campaign, and hand-made schedules for faults that users have met. */
@@ -70,7 +71,7 @@ final class CampaignTest {
   }
 
   @Test
-  void aNodeWithoutATurnBecomesReadyAfterRefusalsThatItsProbeMissed() {
+  void aNodeWithoutATurnBecomesReadyWhenRefusalsEnd() {
     requireClean(ScheduleGenerator.draw(493));
   }
 
@@ -134,6 +135,29 @@ final class CampaignTest {
     Schedule schedule =
         schedule(Cadence.PERIODIC, 1, 2, 1, fault(Part.REORG, Mode.WRONG, 1, 100, 0));
     requireClean(schedule.with(List.of(schedule.faults().getFirst(), down)));
+  }
+
+  @Test
+  @Tag("OUT-2")
+  void aStalledEndpointDoesNotHideAReorgThatTheBackupHasSeen() {
+    Fault stalled = new Fault(Part.HEAD, Mode.STALL, 1, 0, 0, START - 1, 5 * START, 100, 0);
+    Fault down = new Fault(Part.TRANSPORT, Mode.ERROR, 1, 0, 0, START + 45_000, 5 * START, 100, 0);
+    requireClean(
+        schedule(
+            Cadence.PERIODIC, 1, 2, 1, fault(Part.REORG, Mode.WRONG, 1, 100, 0), stalled, down));
+  }
+
+  /** The other validators deliver, so this node seldom has a turn in which it could try again. */
+  @ParameterizedTest
+  @CsvSource({"ERROR, 0", "WRONG, 1"})
+  void aNodeWhosePoolRefusesOnlyNewTransactionsStaysUnready(Mode mode, long variant) {
+    Schedule schedule =
+        schedule(Cadence.PERIODIC, 4, 1, 1, fault(Part.POOL, mode, 600, 100, variant));
+    List<String> trace = new ArrayList<>();
+    assertEquals(Optional.empty(), CampaignRun.run(schedule, trace::add).failure());
+    assertTrue(
+        trace.stream()
+            .anyMatch(line -> line.contains("b0 shows") && line.contains("the chain node says")));
   }
 
   @Test

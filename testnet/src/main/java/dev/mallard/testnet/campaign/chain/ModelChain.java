@@ -65,6 +65,11 @@ public final class ModelChain {
   private Consumer<ModelBlock> onBlock = block -> {};
   private long finalized = 1;
 
+  /** The chain before finalized blocks were replaced, and when that happened. */
+  private List<ModelBlock> abandoned = List.of();
+
+  private long replacedAtMillis;
+
   /** The numbers of the newest and the finalized block. */
   public record Heights(long latest, long finalized) {}
 
@@ -148,6 +153,8 @@ public final class ModelChain {
 
   /** Replaces all blocks from one on, finalized or not, by as many others. */
   public void replaceFrom(long number) {
+    abandoned = List.copyOf(blocks);
+    replacedAtMillis = time.now();
     long height = latest().number();
     undoTo(number - 1);
     finalized = Math.min(finalized, number - 1);
@@ -194,6 +201,13 @@ public final class ModelChain {
   /** The block with a number up to the newest. */
   public ModelBlock block(long number) {
     return blocks.get((int) number);
+  }
+
+  /** As {@link #block}, for someone who last heard of the chain at some moment. */
+  public ModelBlock blockAsOf(long millis, long number) {
+    return millis < replacedAtMillis && number < abandoned.size()
+        ? abandoned.get((int) number)
+        : block(number);
   }
 
   /** The newest block. */

@@ -12,6 +12,9 @@ import dev.mallard.testnet.campaign.check.Verdict.Property;
 import dev.mallard.testnet.campaign.node.CampaignNode;
 import dev.mallard.testnet.campaign.node.CampaignWorld;
 import dev.mallard.testnet.campaign.node.NodeProcess;
+import dev.mallard.testnet.campaign.schedule.Fault;
+import dev.mallard.testnet.campaign.schedule.Fault.Mode;
+import dev.mallard.testnet.campaign.schedule.Fault.Part;
 import dev.mallard.testnet.sim.world.FinalizedBundles;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -22,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +46,7 @@ public final class SafetyCheck implements CampaignWorld.Observer {
 
   private final Set<Hash32> replaced = new HashSet<>();
   private final boolean[] hadReorg = new boolean[2];
+  private final long[] reorgAtMillis = new long[2];
 
   /** Checks both streams of a world. */
   public SafetyCheck(CampaignWorld world, Verdict verdict) {
@@ -98,6 +103,7 @@ public final class SafetyCheck implements CampaignWorld.Observer {
       replaced.add(chain.block(number).head().ref().hash());
     }
     hadReorg[side] = true;
+    reorgAtMillis[side] = world.time().now();
     bundles.set(side, newBundles(chain));
     world.nodes().stream()
         .filter(node -> node.side() == side && attestedBlock.getOrDefault(node, 0L) >= from)
@@ -114,10 +120,11 @@ public final class SafetyCheck implements CampaignWorld.Observer {
 
   @Override
   public void onTick() {
-    if (world.time().now() < world.schedule().endMillis() + NOTICE_MILLIS) {
-      return;
-    }
+    boolean areFaultsOver = world.time().now() >= world.schedule().endMillis() + NOTICE_MILLIS;
     for (CampaignNode node : betrayed) {
+      if (!areFaultsOver && !mustHaveNoticed(node)) {
+        continue;
+      }
       String halted =
           node.process()
               .flatMap(NodeProcess::replica)
@@ -128,5 +135,26 @@ public final class SafetyCheck implements CampaignWorld.Observer {
           Property.SAFETY,
           () -> node.name() + " is not halted, although a block that it attested was replaced");
     }
+  }
+
+  /** Whether a quorum has long shown the reorg, and no other endpoint has been reachable. */
+  private boolean mustHaveNoticed(CampaignNode node) {
+    FaultHistory faults = new FaultHistory(world);
+    long since = faults.now() - NOTICE_MILLIS;
+    long sinceReorg = faults.now() - reorgAtMillis[node.side()];
+    Predicate<Fault> isDown =
+        fault ->
+            fault.is(Part.TRANSPORT, Mode.ERROR)
+                && fault.fromMillis() < since
+                && fault.untilMillis() > faults.now();
+    // An endpoint that lagged went on finalizing the old blocks, which speaks against a reorg.
+    Predicate<Fault> isLagging = fault -> fault.mode() == Mode.LAG;
+    return sinceReorg > NOTICE_MILLIS
+        && faults.wasSound(node, sinceReorg + NOTICE_MILLIS)
+        && node.endpoints().stream()
+            .allMatch(endpoint ->
+                faults.wasSound(endpoint, sinceReorg + NOTICE_MILLIS)
+                    || (faults.had(endpoint, 0, isDown)
+                        && !faults.had(endpoint, sinceReorg, isLagging)));
   }
 }

@@ -11,15 +11,18 @@ import dev.mallard.testnet.campaign.check.Verdict.Property;
 import dev.mallard.testnet.campaign.node.CampaignNode;
 import dev.mallard.testnet.campaign.node.CampaignWorld;
 import dev.mallard.testnet.campaign.node.NodeProcess;
+import dev.mallard.testnet.campaign.rpc.ModelEndpoint;
 import dev.mallard.testnet.campaign.schedule.Fault;
 import dev.mallard.testnet.campaign.schedule.Fault.Mode;
 import dev.mallard.testnet.campaign.schedule.Fault.Part;
 import dev.mallard.testnet.campaign.schedule.Schedule;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -36,6 +39,9 @@ public final class TruthCheck implements CampaignWorld.Observer {
 
   private static final long OVERDUE_MILLIS = 60_000;
 
+  /** A response to a transaction from before a fault may still arrive for so long. */
+  private static final long REFUSAL_SETTLE_MILLIS = 15_000;
+
   private final CampaignWorld world;
   private final FaultHistory faults;
   private final Verdict verdict;
@@ -47,6 +53,12 @@ public final class TruthCheck implements CampaignWorld.Observer {
     final NavigableMap<Long, Long> held = new TreeMap<>();
     long pendingAt;
     String shown = "";
+
+    /** When it last failed readiness because a pool refused its transactions. */
+    long refusalShownAt = -1;
+
+    /** The faults that put an endpoint on another network, which the node has seen through. */
+    final Set<Fault> exposedNetworks = new HashSet<>();
   }
 
   /** Checks all nodes of a world. */
@@ -74,6 +86,8 @@ public final class TruthCheck implements CampaignWorld.Observer {
     }
     known.read.putIfAbsent(replica.source().status().count(), faults.now());
     known.held.putIfAbsent(replica.destination().status().held(), faults.now());
+    findExposedNetworks(node, known);
+    requireSteadyRefusal(node, known, rows);
     requireWarnings(node, process, known, overdue);
     if (!isSettled(0) || !isSettled(1)) {
       known.pendingAt = faults.now();
@@ -84,15 +98,73 @@ public final class TruthCheck implements CampaignWorld.Observer {
               || !faults.wereAllSound(node, LINGER_MILLIS)
               || faults.any(LINGER_MILLIS, fault -> true);
       verdict.require(
-          isWaiting && isPossible(node, warning.cause()) && namesRightChain(node, process, warning),
+          isWaiting
+              && isPossible(node, known, warning.cause())
+              && namesRightChain(node, process, warning),
           Property.TRUTH,
           () -> node.name() + " gives a false warning: " + warning);
     }
-    rows.stream().filter(row -> !row.ok()).forEach(row -> requireCause(node, process, row));
+    rows.stream().filter(row -> !row.ok()).forEach(row -> requireCause(node, process, known, row));
     verdict.require(
         !mustBeUnready(node, process) || rows.stream().anyMatch(row -> !row.ok()),
         Property.TRUTH,
         () -> node.name() + " is ready during a lasting fault");
+  }
+
+  /** A node that has reported a refusal stays unready for as long as all its pools refuse. */
+  private void requireSteadyRefusal(CampaignNode node, Knowledge known, List<Health> rows) {
+    List<Health> failing = rows.stream().filter(row -> !row.ok()).toList();
+    if (failing.stream().anyMatch(row -> row.detail().contains("the chain node says"))) {
+      known.refusalShownAt = faults.now();
+    }
+    long since = known.refusalShownAt - REFUSAL_SETTLE_MILLIS;
+    boolean isRefusedThroughout =
+        known.refusalShownAt >= 0
+            && node.endpoints().stream().allMatch(endpoint -> refusesSince(endpoint, since));
+    verdict.require(
+        !isRefusedThroughout || !failing.isEmpty(),
+        Property.TRUTH,
+        () -> node.name() + " is ready again, although its pools still refuse every transaction");
+  }
+
+  private boolean refusesSince(ModelEndpoint endpoint, long sinceMillis) {
+    boolean isHolding =
+        faults.had(
+            endpoint,
+            faults.now() - sinceMillis,
+            fault -> fault.is(Part.POOL, Mode.STALL) || fault.is(Part.POOL, Mode.LAG));
+    return endpoint.faults().stream()
+        .filter(fault -> fault.percent() == 100)
+        .filter(fault -> fault.fromMillis() < sinceMillis && fault.untilMillis() > faults.now())
+        .anyMatch(fault ->
+            fault.is(Part.POOL, Mode.ERROR)
+                || (fault.is(Part.POOL, Mode.WRONG) && fault.variant(4) < 2 && !isHolding));
+  }
+
+  /** A node knows that an endpoint is on another network once its own chain has gone on. */
+  private void findExposedNetworks(CampaignNode node, Knowledge known) {
+    if (node.chain().spec().cadence() != Schedule.Cadence.PERIODIC
+        || !faults.wasSound(node, NOTICE_MILLIS)
+        || faults.had(node, NOTICE_MILLIS, Part.HALT, Part.CADENCE)) {
+      return;
+    }
+    for (ModelEndpoint endpoint : node.endpoints()) {
+      if (!faults.had(endpoint, NOTICE_MILLIS, fault -> fault.part() != Part.NETWORK)) {
+        endpoint.faults().stream()
+            .filter(fault -> fault.part() == Part.NETWORK)
+            .filter(fault -> fault.fromMillis() < faults.now() - NOTICE_MILLIS)
+            .forEach(known.exposedNetworks::add);
+      }
+    }
+  }
+
+  private boolean mayLookLikeReorg(CampaignNode node, Knowledge known) {
+    return faults.any(
+        faults.now(),
+        fault ->
+            node.isAffectedBy(fault)
+                && (fault.part() == Part.NETWORK || fault.part() == Part.FORGERY)
+                && !known.exposedNetworks.contains(fault));
   }
 
   private void trace(CampaignNode node, Knowledge known, List<Health> rows) {
@@ -181,11 +253,11 @@ public final class TruthCheck implements CampaignWorld.Observer {
     return warning.chain().equals(named.rsm()) && !(blamesOthers && mustBeUnready(node, process));
   }
 
-  private boolean isPossible(CampaignNode node, Overdue.Cause cause) {
+  private boolean isPossible(CampaignNode node, Knowledge known, Overdue.Cause cause) {
     boolean isRpcFaulty = !faults.wereAllSound(node, LINGER_MILLIS);
     return switch (cause) {
       // A halt lasts until the RPC works well enough to confirm the stored blocks.
-      case HALTED -> isRpcFaulty && faults.had(node, faults.now(), Part.NETWORK, Part.FORGERY);
+      case HALTED -> isRpcFaulty && mayLookLikeReorg(node, known);
       case RPC -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.NOISE);
       case NO_BLOCKS -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT);
       case FINALITY -> isRpcFaulty || faults.had(node, LINGER_MILLIS, Part.HALT, Part.CADENCE);
@@ -197,7 +269,7 @@ public final class TruthCheck implements CampaignWorld.Observer {
   }
 
   /** A failing check needs a fault that the node could not have worked around. */
-  private void requireCause(CampaignNode node, NodeProcess process, Health row) {
+  private void requireCause(CampaignNode node, NodeProcess process, Knowledge known, Health row) {
     boolean isRpcFaulty = isHindered(node);
     boolean isNew =
         faults.now() - process.startedMillis() < LINGER_MILLIS
@@ -216,11 +288,11 @@ public final class TruthCheck implements CampaignWorld.Observer {
                   && faults.had(node, LINGER_MILLIS, Part.CLOCK); // the check quotes the clock
           case "history" -> isRpcFaulty;
           case "clock" -> faults.had(node, LINGER_MILLIS, Part.CLOCK);
-          case "transactions" -> isPossible(node, Overdue.Cause.TRANSACTIONS);
+          case "transactions" -> isPossible(node, known, Overdue.Cause.TRANSACTIONS);
           case "stream" ->
               row.detail().startsWith("halted")
-                  ? isPossible(node, Overdue.Cause.HALTED)
-                  : isPossible(node, Overdue.Cause.TRANSACTIONS);
+                  ? isPossible(node, known, Overdue.Cause.HALTED)
+                  : isPossible(node, known, Overdue.Cause.TRANSACTIONS);
           default -> false;
         };
     verdict.require(

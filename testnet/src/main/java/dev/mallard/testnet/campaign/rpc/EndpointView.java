@@ -100,7 +100,9 @@ final class EndpointView {
       return Optional.of(falseChains.foreign(number));
     }
     return Optional.of(
-        forgery.isPresent() ? falseChains.forged(forgery.get(), number) : chain.block(number));
+        forgery.isPresent()
+            ? falseChains.forged(forgery.get(), number)
+            : chain.blockAsOf(asOf(Part.HEAD), number));
   }
 
   /** Resolves a tag, a number, a hash, or an object that names a hash. */

@@ -35,8 +35,12 @@ final class PoolMethods {
     if (view.isForeign()) {
       throw new RpcError("invalid sender");
     }
-    if (view.fault(Part.POOL, Mode.ERROR).isPresent()) {
-      throw new RpcError("txpool is full");
+    Optional<Fault> refusing = view.fault(Part.POOL, Mode.ERROR);
+    if (refusing.isPresent()) {
+      // geth looks at the nonce first, so a full pool treats old transactions as a sound one does.
+      boolean isNonceFirst = refusing.get().variant(2) == 0;
+      boolean isOld = transaction.nonce() < chain.latest().state().nonces().get(sender);
+      throw new RpcError(isNonceFirst && isOld ? "nonce too low" : "txpool is full");
     }
     Optional<Fault> holding =
         view.fault(Part.POOL, Mode.STALL).or(() -> view.fault(Part.POOL, Mode.LAG));
