@@ -80,7 +80,7 @@ final class LinkHealth {
       return Health.failing(
           "stream " + stream.stream(),
           "this node can't deliver: " + stream.unable(),
-          "name an RPC in chain.rpc-urls that takes transactions; others deliver in its place");
+          "name an RPC in chain.rpc-urls that takes transactions; meanwhile only other validators can deliver");
     }
     return stream(stream.stream().toString(), stream.halted());
   }

@@ -266,6 +266,9 @@ public final class TransferCommand extends BaseCommand {
     }
     boolean isPossible = report.warnings(warnings);
     isPossible &= report.warnings(streamWarnings(here, chains.getLast(), request.token()));
+    if (!isPossible) {
+      report.out().println("Nothing was sent.");
+    }
     List<Call> planned = isPossible ? calls.list() : List.of();
     report.calls(planned);
     return planned;
