@@ -117,7 +117,7 @@ final class EndpointState {
     return isForkOverruled;
   }
 
-  /** Another block at the same height is a new fork, which nobody has contradicted yet. */
+  /** Another block at the same height is a new fork, which no endpoint has contradicted yet. */
   private synchronized void onFork(OutboxRead.FinalityBroken reported) {
     if (fork != null && fork.expected().equals(reported.expected()) && !fork.equals(reported)) {
       isForkOverruled = false;

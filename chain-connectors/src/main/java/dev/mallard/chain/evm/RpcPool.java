@@ -300,12 +300,18 @@ final class RpcPool {
       // A backup on another chain says nothing about the chain of an endpoint that has failed.
       Optional<EndpointFaultException> other =
           all.stream().filter(fault -> !forks.contains(fault)).findFirst();
-      boolean isAnyForkCredible =
+      List<EndpointFaultException> credible =
           faults.entrySet().stream()
-              .anyMatch(it -> forks.contains(it.getValue()) && !it.getKey().isForkOverruled());
-      if (!forks.isEmpty() && !isAnyForkCredible && other.isPresent()) {
+              .filter(it -> forks.contains(it.getValue()) && !it.getKey().isForkOverruled())
+              .map(Map.Entry::getValue)
+              .toList();
+      if (credible.size() >= quorum) {
+        return credible.getFirst();
+      }
+      if (credible.size() < forks.size() && other.isPresent()) {
         return other.get();
       }
+
       if (forks.size() >= quorum) {
         return forks.getFirst();
       }
