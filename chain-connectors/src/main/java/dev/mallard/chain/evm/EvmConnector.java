@@ -344,7 +344,7 @@ public final class EvmConnector implements ChainConnector {
 
   @Override
   public Optional<SendingProblem> sendingProblem() {
-    return flights.problem();
+    return flights.health().problem();
   }
 
   @Override

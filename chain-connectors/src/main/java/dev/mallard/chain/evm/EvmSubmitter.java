@@ -53,7 +53,7 @@ final class EvmSubmitter implements DeliverySubmitter {
     this.queue = queue;
     this.hasEmptyBlocks = hasEmptyBlocks;
     this.gasChoice = new GasChoice(gasMax);
-    this.probe = new RecoveryProbe(pool, queue);
+    this.probe = new RecoveryProbe(pool, queue, payer);
     this.simulation = new DeliverySimulation(payer, inbox, pool.tip());
   }
 
@@ -85,7 +85,10 @@ final class EvmSubmitter implements DeliverySubmitter {
       }
       long gas = isMarginRefused ? needed : Math.min(wanted, gasMax);
       FlightQueue.Attempt sent =
-          probe.send(new Parcel(inbox, Optional.of(delivery.stream()), first, data, gas));
+          probe.send(
+              new Parcel(inbox, Optional.of(delivery.stream()), first, data, gas),
+              needed,
+              !isOneBundle);
       if (sent.submission().isPresent()) {
         if (sent.submission().get() instanceof Submission.Sent) {
           gasChoice.onSent(delivery.lastIndex());

@@ -2,7 +2,6 @@ package dev.mallard.chain.evm;
 
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Funds;
-import dev.mallard.chain.SendingProblem;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.stake.BridgeAddress;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,13 +120,22 @@ final class FlightQueue {
     shares.connect(stream);
   }
 
-  Optional<SendingProblem> problem() {
-    return health.problem();
+  SendingHealth health() {
+    return health;
   }
 
-  /** Reads the account and the price of gas, as each submission must. */
-  synchronized void refresh() throws ChainUnavailableException {
-    AccountState _ = look();
+  /**
+   * Offers a refused delivery again under the same nonce, so that at most one version is mined. It
+   * gets no flight, and the next delivery may replace it. Empty if the nonce is used by now.
+   */
+  synchronized Optional<TransactionSender.Broadcast> offerAgain(Parcel parcel, long nonce)
+      throws ChainUnavailableException {
+    AccountState state = look();
+    if (nonce < mined || flights.stream().anyMatch(flight -> flight.nonce() == nonce)) {
+      return Optional.empty();
+    }
+    Offer offer = offer(parcel, offers.get(nonce), state.price());
+    return Optional.of(broadcast(offer.parcel(), nonce, offer.fees(), state.price(), signed -> {}));
   }
 
   /** The highest gas limit of a transaction; read again wherever the chain's blocks set it. */
@@ -217,11 +226,12 @@ final class FlightQueue {
 
   /** Signs and sends. */
   Attempt send(Parcel parcel) throws ChainUnavailableException {
-    return send(parcel, () -> {});
+    return send(parcel, nonce -> {});
   }
 
-  /** As above; {@code beforeOffer} runs if the transaction gets as far as an endpoint. */
-  synchronized Attempt send(Parcel parcel, Runnable beforeOffer) throws ChainUnavailableException {
+  /** As above; {@code beforeOffer} receives the nonce if an endpoint is about to be asked. */
+  synchronized Attempt send(Parcel parcel, LongConsumer beforeOffer)
+      throws ChainUnavailableException {
     AccountState state = look();
     sendAgainIfStill(state); // nobody may ask any more for what is in the way
     List<Flight> before = unmined();
@@ -236,7 +246,12 @@ final class FlightQueue {
       return Attempt.ended(refusal.get());
     }
     TransactionSender.Broadcast sent =
-        broadcast(offer.parcel(), nonce, offer.fees(), state.price(), signed -> beforeOffer.run());
+        broadcast(
+            offer.parcel(),
+            nonce,
+            offer.fees(),
+            state.price(),
+            signed -> beforeOffer.accept(nonce));
     health.onBroadcast(sent);
     return switch (sent.verdict()) {
       case ACCEPTED -> {

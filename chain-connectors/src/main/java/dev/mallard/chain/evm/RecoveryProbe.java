@@ -2,6 +2,7 @@ package dev.mallard.chain.evm;
 
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Submission;
+import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
 
 /**
@@ -12,16 +13,26 @@ import java.util.Optional;
 final class RecoveryProbe {
   private final RpcPool pool;
   private final FlightQueue queue;
+  private final BridgeAddress payer;
   private Optional<RpcPool.Reading<?>> simulation = Optional.empty();
+  private Optional<Refused> refused = Optional.empty();
 
-  /** The last delivery that was offered to the endpoints, unless one of them accepted it. */
-  private Optional<Parcel> refused = Optional.empty();
+  /**
+   * The last delivery that was offered to the endpoints and not accepted.
+   *
+   * @param gasMin the gas limit without its margin
+   * @param isSplittable whether a delivery of fewer bundles can take its place
+   */
+  private record Refused(Parcel parcel, long nonce, long gasMin, boolean isSplittable) {
+    Refused withoutMargin() {
+      return new Refused(parcel.withGasAtMost(gasMin), nonce, gasMin, isSplittable);
+    }
+  }
 
-  private boolean wasTooLarge;
-
-  RecoveryProbe(RpcPool pool, FlightQueue queue) {
+  RecoveryProbe(RpcPool pool, FlightQueue queue, BridgeAddress payer) {
     this.pool = pool;
     this.queue = queue;
+    this.payer = payer;
   }
 
   /** Remembers the newest simulation. */
@@ -30,9 +41,12 @@ final class RecoveryProbe {
   }
 
   /** Sends a delivery, and remembers it if it is offered to the endpoints in vain. */
-  FlightQueue.Attempt send(Parcel parcel) throws ChainUnavailableException {
-    FlightQueue.Attempt attempt = queue.send(parcel, () -> refused = Optional.of(parcel));
-    wasTooLarge = attempt.isTooLarge();
+  FlightQueue.Attempt send(Parcel parcel, long gasMin, boolean isSplittable)
+      throws ChainUnavailableException {
+    FlightQueue.Attempt attempt =
+        queue.send(
+            parcel,
+            nonce -> refused = Optional.of(new Refused(parcel, nonce, gasMin, isSplittable)));
     if (attempt.submission().filter(Submission.Sent.class::isInstance).isPresent()) {
       refused = Optional.empty();
     }
@@ -51,30 +65,33 @@ final class RecoveryProbe {
       RpcPool.Reading<?> reading = simulation.get();
       Object _ = pool.tip().fresh(() -> pool.read("what the Inbox says to a delivery", reading));
     }
-    queue.refresh();
-    if (refused.isPresent()) {
-      offerAgain(refused.get().withGasAtMost(queue.gasMax()));
+    if (refused.isEmpty()) {
+      AccountState _ = AccountState.read(pool, payer);
+      return;
     }
+    Refused last = refused.get();
+    Optional<TransactionSender.Broadcast> refusal =
+        queue
+            .offerAgain(last.parcel().withGasAtMost(queue.gasMax()), last.nonce())
+            .filter(sent -> isObstacle(sent.verdict(), last));
+    if (refusal.isPresent()) {
+      queue.health().onBroadcast(refusal.get());
+      if (refusal.get().verdict().isTooLarge()) {
+        refused = Optional.of(last.withoutMargin());
+      }
+      throw new ChainUnavailableException(
+          "the chain takes no transaction: " + refusal.get().refusal());
+    }
+    refused = Optional.empty();
+    queue.health().onAccepted();
   }
 
-  private void offerAgain(Parcel parcel) throws ChainUnavailableException {
-    boolean wasRefusedForSize = wasTooLarge;
-    FlightQueue.Attempt attempt = send(parcel);
-    if (attempt.isTooLarge() && !wasRefusedForSize) {
-      refused = Optional.empty(); // a new limit, which the next delivery meets by being smaller
-    } else if (refused.isPresent()) {
-      throw new ChainUnavailableException("the chain takes no transaction: " + reason(attempt));
-    } else {
-      // Nobody watches this transaction, so the next delivery may take its nonce.
-      queue.giveUp(parcel.stream().orElseThrow(), parcel.firstIndex());
-    }
-  }
-
-  private static String reason(FlightQueue.Attempt attempt) {
-    return switch (attempt.submission().orElse(null)) {
-      case Submission.CannotPay cannotPay -> cannotPay.reason();
-      case Submission.NotYet notYet -> notYet.reason();
-      case null, default -> attempt.reason();
+  /** Whether the next delivery would fail too, although it may have fewer bundles. */
+  private static boolean isObstacle(SendVerdict verdict, Refused delivery) {
+    return switch (verdict) {
+      case ACCEPTED -> false;
+      case TOO_LARGE, OVER_FEE_CAP, CANNOT_PAY -> !delivery.isSplittable();
+      case NONCE_USED, OUTBID, UNDERPRICED, WRONG_TYPE, UNKNOWN -> true;
     };
   }
 }

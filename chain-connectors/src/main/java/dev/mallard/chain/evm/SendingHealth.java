@@ -69,7 +69,8 @@ final class SendingHealth {
     }
   }
 
-  private void onAccepted() {
+  /** A pool takes transactions again. */
+  synchronized void onAccepted() {
     if (refusals > 0) {
       refusals = 0;
       last = Optional.empty();

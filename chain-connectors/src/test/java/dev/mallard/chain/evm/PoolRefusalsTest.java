@@ -144,6 +144,48 @@ final class PoolRefusalsTest {
   }
 
   @Test
+  void aProbeFailsForAsLongAsDeliveriesAreRefused() throws Exception {
+    deliver(1);
+    proxy.refuse(sent -> !sent.getData().isEmpty(), "calls are not allowed");
+    assertThrows(ChainUnavailableException.class, () -> submitter.submit(bridge.delivery(2, 2)));
+    now = now.plus(Duration.ofHours(1));
+    assertThrows(ChainUnavailableException.class, submitter::hasRecovered);
+    assertTrue(chain.sendingProblem().orElseThrow().detail().contains("calls are not allowed"));
+
+    proxy.honest();
+    assertTrue(submitter.hasRecovered());
+    assertEquals(Optional.empty(), chain.sendingProblem());
+  }
+
+  @Test
+  void probesPayForNoDuplicateOfADeliveryThatWasMinedDespiteAnError() throws Exception {
+    anvil.stopMining();
+    proxy.with((method, params, answer) -> {
+      if (method.equals("eth_sendRawTransaction")) {
+        answer.putObject("error").put("message", "upstream timed out");
+      }
+    });
+    assertTrue(problem().contains("upstream timed out"));
+    anvil.mine(1);
+    assertTrue(submitter.hasRecovered());
+    anvil.mine(1);
+    assertEquals(0, anvil.rpc("eth_getBlockByNumber", "latest", false).get("transactions").size());
+  }
+
+  @Test
+  void aProbeIgnoresASizeLimitOnlyIfTheDeliveryCanBeSplit() throws Exception {
+    proxy.refuse(any -> true, "oversized data");
+    assertInstanceOf(Submission.TooLarge.class, submitter.submit(bridge.delivery(1, 2)));
+    assertTrue(submitter.hasRecovered());
+
+    assertTrue(problem().contains("oversized data"));
+    for (String refusal : List.of("try again", "oversized data")) {
+      proxy.refuse(any -> true, refusal);
+      assertThrows(ChainUnavailableException.class, submitter::hasRecovered);
+    }
+  }
+
+  @Test
   void aRefusedTypeFallsBackToLegacy() throws Exception {
     proxy.refuse(sent -> sent.getType().isEip1559(), "Invalid transaction type");
     Hash32 legacy = deliver(1);

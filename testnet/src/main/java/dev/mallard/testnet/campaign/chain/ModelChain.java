@@ -203,7 +203,7 @@ public final class ModelChain {
     return blocks.get((int) number);
   }
 
-  /** As {@link #block}, for someone who last heard of the chain at some moment. */
+  /** As {@link #block}, for an endpoint that last heard of the chain at some moment. */
   public ModelBlock blockAsOf(long millis, long number) {
     return millis < replacedAtMillis && number < abandoned.size()
         ? abandoned.get((int) number)

@@ -53,14 +53,21 @@ final class PoolMethods {
         switch (wrong) {
           case 0 -> Optional.of("transaction underpriced");
           case 1 -> Optional.of("nonce too low");
-          case 2 ->
-              chain.offer(transaction).or(() -> Optional.of("insufficient funds")); // yet mined
+          case 2 -> relayAndRefuse(view, transaction);
           default -> chain.offer(transaction);
         };
     if (refusal.isPresent()) {
       throw new RpcError(refusal.get());
     }
     return transaction.hash().toHex();
+  }
+
+  /** The transaction is mined despite the error. */
+  private Optional<String> relayAndRefuse(EndpointView view, ModelTransaction transaction) {
+    Optional<String> refusal = chain.offer(transaction);
+    return view.variant(Part.POOL, 8) == 2
+        ? refusal.or(() -> Optional.of("insufficient funds"))
+        : Optional.of("upstream timed out");
   }
 
   /** A stalled pool relays what it holds when it recovers, or loses it. */
