@@ -285,7 +285,9 @@ final class FlightQueue {
             beforeSending.andThen(
                 signed -> offers.put(nonce, new Offer(parcel, signed.fees(), false))),
             isStalled);
-    if (sent.verdict() == SendVerdict.OUTBID) {
+    // An unanswered offer that proves too large may be pooled elsewhere, so it must be outbid too.
+    boolean isRepeat = last != null && last.parcel().equals(parcel) && !last.isTooLow();
+    if (sent.verdict() == SendVerdict.OUTBID || (isRepeat && sent.verdict().isTooLarge())) {
       offers.put(nonce, new Offer(parcel, sent.signed().fees(), true));
     } else if (sent.verdict().isRejection() && !sent.isPooled()) {
       offers.compute(nonce, (same, rejected) -> last);

@@ -186,6 +186,15 @@ final class PoolRefusalsTest {
   }
 
   @Test
+  void aDeliveryLosesItsMarginAlsoAfterAnUnclearError() throws Exception {
+    List<BigInteger> limits = new ArrayList<>();
+    proxy.refuse(sent -> limits.add(sent.getGasLimit()), "try again");
+    assertTrue(problem().contains("try again"));
+    proxy.refuse(sent -> sent.getGasLimit().equals(limits.getFirst()), "gas limit too high");
+    assertTrue(field(deliver(1), "gas") < limits.getFirst().longValue());
+  }
+
+  @Test
   void aRefusedTypeFallsBackToLegacy() throws Exception {
     proxy.refuse(sent -> sent.getType().isEip1559(), "Invalid transaction type");
     Hash32 legacy = deliver(1);
