@@ -3,9 +3,10 @@
 exports.folders = { prague: '.', istanbul: 'istanbul' };
 
 /**
- * Transient storage came with Cancun. The TokenBridge clears its guard itself, so plain storage does the same, for more gas.
+ * Transient storage came with Cancun. The TokenBridge and the Inbox reset their guards themselves, so plain storage does the
+ * same, for more gas.
  * @param {string} evmVersion
  * @param {string} source
  */
 exports.sourceFor = (evmVersion, source) =>
-  evmVersion === 'prague' ? source : source.replace('private transient sending;', 'private sending;');
+  evmVersion === 'prague' ? source : source.replace(/ transient (sending|phase);/, ' $1;');

@@ -78,7 +78,8 @@ async function buildAll() {
   const [current, older] = builds;
   // Nodes use one set of wrappers for both builds, and read the Inbox's storage by slot (InboxSlots).
   for (const name of Object.keys(current)) assert.deepEqual(older[name].abi, current[name].abi);
-  assert.deepEqual(older.Inbox.storageLayout, current.Inbox.storageLayout);
+  const { storage } = current.Inbox.storageLayout;
+  assert.deepEqual(older.Inbox.storageLayout.storage.slice(0, storage.length), storage);
   const files = {};
   for (const [i, folder] of Object.values(folders).entries()) {
     for (const [name, { abi, evm }] of Object.entries(builds[i])) {

@@ -3,6 +3,7 @@ pragma solidity 0.8.37;
 
 import {EcdsaCertificates} from "./EcdsaCertificates.sol";
 import {Guarded} from "./Guarded.sol";
+import {Replacements} from "./Replacements.sol";
 import {StakeRegistry} from "./StakeRegistry.sol";
 import {StakeTable} from "./Types.sol";
 
@@ -50,6 +51,8 @@ contract Council is EcdsaCertificates {
     error TooLate(uint256 closedAt);
     /// @notice The council cannot give its role away: an owner of 2/3 for one day would keep it without any stake.
     error RoleStays();
+    /// @notice A message must not execute a proposal: whoever certifies it would choose what happens next.
+    error InsideDelivery();
 
     constructor(StakeRegistry registry_) {
         registry = registry_;
@@ -80,8 +83,9 @@ contract Council is EcdsaCertificates {
         emit Agreed(id, msg.sender, agrees_, p.readyAt);
     }
 
-    /// @notice Makes the call, if its time has come and enough agree still. Anybody may call.
+    /// @notice Makes the call, if its time has come and enough agree still. Anybody may call, outside a delivery.
     function make(uint256 id) external {
+        if (_isInsideDelivery()) revert InsideDelivery();
         Proposal storage p = _open(id);
         (uint256 stake, uint256 needed) = support(id);
         if (p.readyAt == 0 || stake < needed) revert TooFewAgree(stake, needed);
@@ -116,6 +120,12 @@ contract Council is EcdsaCertificates {
             if (counts && agrees[id][address(uint160(row))]) stake += row >> 160;
         }
         needed = needed == 0 ? 1 : needed - (needed - 1) / 3;
+    }
+
+    /// An Inbox before version 2.1 does not say.
+    function _isInsideDelivery() private view returns (bool) {
+        (bool ok, bytes memory answer) = registry.outbox().inbox().staticcall(abi.encodeCall(Replacements.isDelivering, ()));
+        return ok && bytes32(answer) == bytes32(uint256(1));
     }
 
     function _open(uint256 id) private view returns (Proposal storage p) {

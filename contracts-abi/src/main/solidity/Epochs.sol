@@ -134,7 +134,6 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
     /// epoch, or kept off any.
     function leaveOut(address bridgeKey) external onlyAdmin {
         if (epoch != 0) revert AlreadyActive(epoch);
-        delete isAdmitted[ownerOf[bridgeKey]];
         _leave(bridgeKey);
     }
 
@@ -147,6 +146,12 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
         uint256[] memory rows = _rows();
         uint256 total = _sum(rows);
         if (rows.length != validators || total != stakes) revert OthersRegistered(rows.length, total);
+        // A candidate whose stake in a module is gone was not shown either.
+        for (address key = links[address(0)].next; needsAdmission && key != END;) {
+            address next = links[key].next;
+            if (_stakeOf(key) == 0) _leave(key);
+            key = next;
+        }
         _begin(rows);
     }
 
@@ -278,9 +283,11 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
         return _readTable(epochs[epoch_].table);
     }
 
+    /// Before the first epoch the owner loses its admission, however it leaves: the deployer no longer sees it.
     function _leave(address bridgeKey) internal {
         _remove(bridgeKey);
         if (epoch != 0) leftFrom[bridgeKey] = epoch + 1;
+        else delete isAdmitted[ownerOf[bridgeKey]];
         emit Left(bridgeKey);
     }
 }

@@ -7,6 +7,9 @@ import {Prices} from "./Prices.sol";
 
 /// @title What the validators of other chains have earned here, and its payment
 abstract contract Fees is Prices {
+    /// @dev One part in so many of a fee is shared by stake. The rest covers the gas of the most expensive delivery.
+    uint256 private constant SHARED_PARTS = 16;
+
     /// @notice Fees that the validators of a chain have earned here in an epoch of theirs and share by stake, in wei.
     mapping(uint64 destination => mapping(uint64 epoch => uint256)) public feesEarned;
     /// @notice What a validator of a chain has been paid of them.
@@ -37,12 +40,13 @@ abstract contract Fees is Prices {
         feesEarned[destination][epoch] += _takeHeld(destination, amount);
     }
 
-    /// @notice As `creditFees`, where the receipt names a submitter: only half is shared by stake, and half pays for delivering.
-    /// @param bridgeKey of the validator that delivered; zero for an outsider, whose half waits for the next validator
+    /// @notice As `creditFees`, where the receipt names a submitter: a sixteenth is shared by stake, and the rest pays for
+    /// delivering.
+    /// @param bridgeKey of the validator that delivered; zero for an outsider, whose part waits for the next validator
     function creditDelivery(uint64 destination, uint64 epoch, uint256 amount, address bridgeKey) external {
         amount = _takeHeld(destination, amount);
-        feesEarned[destination][epoch] += amount - amount / 2;
-        uint256 earned = deliveryFeesWaiting[destination] + amount / 2;
+        feesEarned[destination][epoch] += amount / SHARED_PARTS;
+        uint256 earned = deliveryFeesWaiting[destination] + amount - amount / SHARED_PARTS;
         deliveryFeesWaiting[destination] = bridgeKey == address(0) ? earned : 0;
         if (bridgeKey != address(0)) deliveryFees[destination][epoch][bridgeKey] += earned;
     }

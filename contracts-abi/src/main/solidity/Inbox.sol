@@ -90,7 +90,7 @@ contract Inbox is Replacements {
     }
 
     /// @notice Accepts certified entries in index order and executes each in isolation ([DLV-1]). Their fees go to this
-    /// chain's validators: half by stake, and half to the one that delivers.
+    /// chain's validators: most to the one that delivers, and the rest by stake.
     /// @param entries a contiguous run; what was accepted before is skipped ([DLV-3])
     function deliver(uint64 source, Entry[] calldata entries, Certificate calldata certificate)
         external
@@ -98,7 +98,9 @@ contract Inbox is Replacements {
     {
         entries = _some(entries);
         (bytes32[] memory hashes, uint64 count, bytes32 acc, uint256 voidUntil) = _accept(source, entries, certificate);
+        phase = DELIVERING;
         (bytes memory outcomes, uint128 fees, bool isAsked) = _executeAll(source, entries, hashes, voidUntil);
+        phase = IDLE;
         uint64 first;
         unchecked {
             first = count - uint64(outcomes.length) + 1;
@@ -306,6 +308,7 @@ contract Inbox is Replacements {
         if (kind == SystemPayload.OUTCOMES) {
             (uint64 first, bytes calldata outcomes, uint128 fees) = SystemPayload.decodeOutcomes(payload);
             if (fees > 0) _credit(source, fees, e.recipient);
+            outbox.noteExecuted(source, first + outcomes.length - 1);
             emit ReceiptReceived(source, first, outcomes, fees);
             return EXECUTED;
         }
@@ -320,6 +323,10 @@ contract Inbox is Replacements {
         }
         if (kind == SystemPayload.DISTURBANCE) {
             outbox.receiveDisturbance(source);
+            return EXECUTED;
+        }
+        if (kind == SystemPayload.NOTICE) {
+            outbox.receiveNotice(source, payload[1] != 0);
             return EXECUTED;
         }
         if (kind == SystemPayload.CANCELLATION) {

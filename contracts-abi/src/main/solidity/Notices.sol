@@ -8,16 +8,21 @@ import {SystemPayload} from "./SystemPayload.sol";
 
 /// @title The notice that holders get before the administrator replaces a remote validator set ([EPOCH-8])
 /// @notice Only undisturbed time counts. Whatever could keep a holder from leaving, on either chain, restarts it: a
-/// pause, a cancelled payout, a move of the price range.
+/// pause, a cancelled payout, a move of the price range, a full stream. From an announcement until it is used or withdrawn,
+/// both chains take no deposits.
 abstract contract Notices is Guarded {
-    /// @dev Both in seconds; `announcedAt` is 0 while no replacement is announced.
+    /// @dev Times are in seconds; `announcedAt` is 0 while no replacement is announced here.
+    /// @param isAnnouncedThere whether the other chain has announced that it will replace this one's validators
     struct Notice {
         uint64 announcedAt;
         uint64 disturbedUntil;
+        bool isAnnouncedThere;
     }
 
     /// @notice The default notice. The longest exit takes 14 days: one rate limit on each chain.
     uint64 public constant NOTICE_SECONDS = 30 days;
+    /// @notice How long a replacement may be made once its notice has passed. Then the announcement lapses.
+    uint64 public constant REPLACEMENT_SECONDS = 14 days;
 
     /// @notice The TokenBridge whose pauses and cancellations count; set once.
     address public bridge;
@@ -30,6 +35,8 @@ abstract contract Notices is Guarded {
     event ReplacementAnnounced(uint64 indexed chain);
     event ReplacementWithdrawn(uint64 indexed chain);
     event NoticeRestarted(uint64 indexed chain);
+    /// @notice The other chain has announced that it will replace this one's validators, or that announcement has ended.
+    event RemoteNoticeChanged(uint64 indexed chain, bool isAnnounced);
 
     error BridgeNotAllowed(address bridge);
     error NoticeIsFixed();
@@ -37,6 +44,7 @@ abstract contract Notices is Guarded {
     error AlreadyAnnounced(uint64 chain);
     error NotAnnounced(uint64 chain);
     error NoticeRuns(uint256 readyAt);
+    error NoticeLapsed(uint256 lapsedAt);
 
     /// @notice Names the TokenBridge, once, before any chain is connected: other chains refund on its word. Another one
     /// can neither prolong a pause nor cancel a payout.
@@ -53,20 +61,26 @@ abstract contract Notices is Guarded {
         emit NoticeSet(noticeSeconds_);
     }
 
-    /// @notice Warns holders that a chain's validator set will be replaced, and stops deposits towards it.
+    /// @notice Warns holders that a chain's validator set will be replaced, and stops deposits on both chains.
     function announceReplacement(uint64 chain) external onlyAdmin {
         if (!_isConnected(chain)) revert NotConnected(chain);
-        if (notices[chain].announcedAt != 0) revert AlreadyAnnounced(chain);
-        notices[chain].announcedAt = uint64(block.timestamp);
+        if (notices[chain].announcedAt != 0 && !_isLapsed(chain)) revert AlreadyAnnounced(chain);
         emit ReplacementAnnounced(chain);
-        if (bridge != address(0)) IPeers(bridge).recheck(chain);
+        _setAnnounced(chain, true);
     }
 
-    /// @notice Takes an announcement back.
-    function withdrawReplacement(uint64 chain) external onlyAdmin {
+    /// @notice Takes an announcement back; for the administrator, and permissionless once it has lapsed.
+    function withdrawReplacement(uint64 chain) external {
+        if (msg.sender != admin && !_isLapsed(chain)) revert OnlyAdmin(msg.sender);
         if (notices[chain].announcedAt == 0) revert NotAnnounced(chain);
-        delete notices[chain].announcedAt;
         emit ReplacementWithdrawn(chain);
+        _setAnnounced(chain, false);
+    }
+
+    /// @notice Whether a replacement is announced here or, as far as this chain has heard, on the other chain.
+    function isUnderNotice(uint64 chain) public view returns (bool) {
+        Notice storage notice = notices[chain];
+        return notice.announcedAt != 0 || notice.isAnnouncedThere;
     }
 
     /// @notice When a replacement was announced, and when it may be made if nothing disturbs; zeros if there is none.
@@ -81,7 +95,34 @@ abstract contract Notices is Guarded {
         (uint256 announcedAt, uint256 readyAt) = replacementOf(chain);
         if (announcedAt == 0) revert NotAnnounced(chain);
         if (block.timestamp < readyAt) revert NoticeRuns(readyAt);
-        delete notices[chain].announcedAt;
+        if (block.timestamp > readyAt + REPLACEMENT_SECONDS) revert NoticeLapsed(readyAt + REPLACEMENT_SECONDS);
+        _setAnnounced(chain, false);
+    }
+
+    /// @notice Notes that the other chain's announcement has begun or ended; for the Inbox.
+    /// @dev It restarts the notice here. These entries are free, so a flood of them could otherwise hold up exits.
+    function receiveNotice(uint64 chain, bool isAnnounced) external {
+        _requireInbox();
+        notices[chain].isAnnouncedThere = isAnnounced;
+        emit RemoteNoticeChanged(chain, isAnnounced);
+        _restart(chain, block.timestamp);
+        _onNoticeChanged(chain);
+    }
+
+    function _setAnnounced(uint64 chain, bool isAnnounced) private {
+        notices[chain].announcedAt = isAnnounced ? uint64(block.timestamp) : 0;
+        _tell(chain, abi.encodePacked(SystemPayload.NOTICE, isAnnounced));
+        _onNoticeChanged(chain);
+    }
+
+    function _onNoticeChanged(uint64 chain) private {
+        _refreshMark(chain);
+        if (bridge != address(0)) IPeers(bridge).recheck(chain);
+    }
+
+    function _isLapsed(uint64 chain) private view returns (bool) {
+        (uint256 announcedAt, uint256 readyAt) = replacementOf(chain);
+        return announcedAt != 0 && block.timestamp > readyAt + REPLACEMENT_SECONDS;
     }
 
     /// @notice Restarts the notices here and on the other chain; for the Inbox and the TokenBridge.
@@ -119,6 +160,9 @@ abstract contract Notices is Guarded {
 
     /// Sends a system entry.
     function _tell(uint64 chain, bytes memory payload) internal virtual;
+
+    /// Sets or clears `Stream.isMarked`.
+    function _refreshMark(uint64 chain) internal virtual;
 
     function _isConnected(uint64 chain) internal view virtual returns (bool);
 

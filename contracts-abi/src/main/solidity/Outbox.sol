@@ -76,7 +76,7 @@ contract Outbox is Fees {
         external
         onlyAdmin
     {
-        if (streams[destination].isConnected) revert BundleLimitsFixed(destination);
+        if (isConnected[destination]) revert BundleLimitsFixed(destination);
         _checkBundleLimit(gasMax, BUNDLE_GAS_MAX);
         _checkBundleLimit(entriesMax, BUNDLE_ENTRIES_MAX);
         _checkBundleLimit(payloadBytesMax, BUNDLE_PAYLOAD_BYTES_MAX);
@@ -95,7 +95,7 @@ contract Outbox is Fees {
         returns (uint64 gasMax, uint32 entriesMax, uint32 payloadBytesMax, bool isFixed)
     {
         BundleLimits storage set = bundleLimits[destination];
-        isFixed = streams[destination].isConnected;
+        isFixed = isConnected[destination];
         if (set.gasMax == 0) return (BUNDLE_GAS_MAX, BUNDLE_ENTRIES_MAX, BUNDLE_PAYLOAD_BYTES_MAX, isFixed);
         return (set.gasMax, set.entriesMax, set.payloadBytesMax, isFixed);
     }
@@ -103,14 +103,14 @@ contract Outbox is Fees {
     /// @notice The version of this Outbox and the contracts deployed with it. Programs refuse a higher `major` than they know;
     /// a higher `minor` only adds. A deployment without this function is version 1.0.
     function VERSION() external pure returns (uint16 major, uint16 minor) {
-        return (2, 0);
+        return (2, 1);
     }
 
     /// @notice Begins the stream to a chain and names the contracts there, once, before `Inbox.addSource`. From now on
     /// `firstEpoch` is fixed, and a false attestation is slashable.
     /// @param outbox_ zero if that chain knows only the attestations of version 1
     function open(uint64 chain, address outbox_, address inbox_) external onlyAdmin {
-        if (streams[chain].isConnected || chain == source || inbox_ == address(0)) revert CannotOpen(chain);
+        if (isConnected[chain] || chain == source || inbox_ == address(0)) revert CannotOpen(chain);
         (outboxAt[chain], inboxAt[chain]) = (outbox_, inbox_);
         _connect(chain);
         emit Opened(chain, outbox_, inbox_);
@@ -119,7 +119,7 @@ contract Outbox is Fees {
     /// @notice Begins the stream to a chain that the Inbox accepts, if `open` has not: receipts must find back.
     function connect(uint64 destination) external {
         _requireInbox();
-        if (!streams[destination].isConnected) _connect(destination);
+        if (!isConnected[destination]) _connect(destination);
     }
 
     function _connect(uint64 destination) private {
@@ -127,7 +127,7 @@ contract Outbox is Fees {
         destinations.push(destination);
         firstEpoch[destination] = announcedEpoch;
         confirmedEpoch[destination] = announcedEpoch;
-        streams[destination].isConnected = true;
+        isConnected[destination] = true;
         emit Connected(destination);
     }
 
@@ -184,11 +184,12 @@ contract Outbox is Fees {
         if (flags > FLAG_KEEP) revert FlagsNotAllowed(flags);
         if (flags & (FLAG_ANSWER | FLAG_ASK) != 0) flags |= FLAG_ANSWER | FLAG_RECEIPT;
         Stream storage s = _priced(destination);
-        if (s.isMarkedPaused && isPaused(destination)) revert IsPaused();
-        (uint96 fee, uint256 needed) = _quote(s, gasLimit, flags, payload.length);
+        if (s.isMarked && isPaused(destination)) revert IsPaused();
+        (uint256 gas, uint96 fee, uint256 needed) = _quote(destination, s, gasLimit, flags, payload.length);
         if (msg.value < needed) revert FeeTooLow(msg.value, needed);
         s.held += fee;
         index = _append(destination, recipient, gasLimit, flags, deadline, fee, payload, _hash(payload));
+        _count(destination, s, gas, fee != 0 || flags & FLAG_RECEIPT != 0);
         if (msg.value != needed) {
             (bool ok,) = msg.sender.call{value: msg.value - needed}("");
             if (!ok) revert ChangeRefused(msg.sender);

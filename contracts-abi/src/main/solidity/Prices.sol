@@ -2,12 +2,12 @@
 pragma solidity 0.8.37;
 
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {Backlog} from "./Backlog.sol";
 import {IPeers} from "./Interfaces.sol";
-import {Streams} from "./Streams.sol";
 import {FLAG_ANSWER, FLAG_ASK, IOutbox} from "./app/IOutbox.sol";
 
 /// @title What a message costs, and how fast the administrator may change that
-abstract contract Prices is Streams {
+abstract contract Prices is Backlog {
     /// @dev What holds the administrator's hand, in a slot of its own: no message reads it. When the price was last set, in
     /// seconds, and the centre of its range: at first the one with which the stream began.
     struct PriceBound {
@@ -26,13 +26,8 @@ abstract contract Prices is Streams {
     uint256 public constant LONE_GAS = 550_000;
     /// @notice Gas of a signature in a certificate.
     uint256 public constant SIGNER_GAS = 4_400;
-    /// @notice Gas that may wait unexecuted at the usual fee; each time as much again adds one more fee as a surcharge.
-    uint256 public constant CALM_GAS = 3_000_000_000;
     /// @notice The highest surcharge, in fees.
     uint256 public constant SURCHARGE_MAX = 7;
-    /// @notice Gas that may wait unexecuted at all: no more than a chain executes in some days, because a new stake table waits
-    /// behind it, and the former one must not end meanwhile ([EPOCH-5]). Receipts and stake tables always pass.
-    uint256 public constant BACKLOG_GAS_MAX = 24 * CALM_GAS;
     /// @notice Once messages have left, a price stands for so long at least.
     uint256 public constant PRICE_SECONDS_MIN = 1 days;
     /// @notice No price is more than so many times the centre of its range, nor less than that part of it. Gas
@@ -50,6 +45,8 @@ abstract contract Prices is Streams {
     mapping(uint64 destination => PriceBound) public priceBounds;
     /// @notice When the price range was set or last moved, in seconds.
     mapping(uint64 destination => uint256) public priceRangeMovedAt;
+    /// @notice The lowest price since tokens can arrive, in wei for a unit of gas. Exits pay it while a notice runs.
+    mapping(uint64 destination => uint256 weiPerGas) public lowestPrice;
 
     event PriceSet(uint64 indexed destination, uint56 weiPerGas, uint32 messageGas);
 
@@ -66,13 +63,15 @@ abstract contract Prices is Streams {
     /// it ever says is refused, because it could not be mended later
     function setPrice(uint64 destination, uint56 weiPerGas, uint32 messageGas) external onlyAdmin {
         Stream storage s = streams[destination];
-        if (!s.isConnected) revert UnknownDestination(destination);
+        if (!isConnected[destination]) revert UnknownDestination(destination);
         if (messageGas < LONE_GAS) revert PriceOutside(messageGas, LONE_GAS, type(uint32).max);
         PriceBound storage first = priceBounds[destination];
         if (s.messageGas == 0 || (s.count == 0 && !_isBound(destination))) {
             (first.weiPerGas, first.messageGas) = (weiPerGas, messageGas);
             priceRangeMovedAt[destination] = block.timestamp;
+            lowestPrice[destination] = weiPerGas;
         } else {
+            if (weiPerGas < lowestPrice[destination]) lowestPrice[destination] = weiPerGas;
             uint256 earliest = first.setAt + PRICE_SECONDS_MIN;
             if (s.count != 0 && block.timestamp < earliest) revert PriceSetTooRecently(earliest);
             _moveRange(destination, weiPerGas, uint256(weiPerGas) * messageGas);
@@ -125,32 +124,42 @@ abstract contract Prices is Streams {
         view
         returns (uint256 fee)
     {
-        (, fee) = _quote(_priced(destination), gasLimit, flags, payloadBytes);
+        (,, fee) = _quote(destination, _priced(destination), gasLimit, flags, payloadBytes);
     }
 
     function _priced(uint64 destination) internal view returns (Stream storage s) {
         s = streams[destination];
         if (s.messageGas == 0) {
-            if (s.isConnected) revert NoPrice(destination);
+            if (isConnected[destination]) revert NoPrice(destination);
             revert UnknownDestination(destination);
         }
     }
 
+    /// Under a notice the TokenBridge takes no deposits, so all of its messages are exits. Nothing that the administrator sets
+    /// raises their price, and they have room in a full stream ([EPOCH-8]).
+    /// @return gas that the message is priced and counted for
     /// @return fee for those who execute the message
     /// @return needed the fee with its surcharge, which nobody gets: filling a stream pays nobody
-    function _quote(Stream storage s, uint256 gasLimit, uint8 flags, uint256 payloadBytes)
+    function _quote(uint64 destination, Stream storage s, uint256 gasLimit, uint8 flags, uint256 payloadBytes)
         internal
         view
-        returns (uint96 fee, uint256 needed)
+        returns (uint256 gas, uint96 fee, uint256 needed)
     {
-        uint256 weiPerGas = s.weiPerGas;
-        if (weiPerGas == 0) return (0, 0);
         if (flags & (FLAG_ANSWER | FLAG_ASK) != 0) payloadBytes += ANSWER_BYTES_MAX;
-        uint256 base = (s.messageGas + gasLimit + payloadBytes * BYTE_GAS) * weiPerGas;
-        uint256 waiting = s.held / weiPerGas;
-        if (waiting > BACKLOG_GAS_MAX) revert BacklogTooLarge(waiting, BACKLOG_GAS_MAX);
-        uint256 surcharge = waiting / CALM_GAS;
-        if (surcharge > SURCHARGE_MAX) surcharge = SURCHARGE_MAX;
-        return (uint96(base), base * (1 + surcharge));
+        gas = gasLimit + payloadBytes * BYTE_GAS;
+        if (s.isMarked) {
+            bool isExit = msg.sender == bridge && isUnderNotice(destination);
+            (uint256 waiting, uint256 max) = (backlog(destination), isExit ? 2 * BACKLOG_GAS_MAX : BACKLOG_GAS_MAX);
+            if (waiting >= max) revert BacklogTooLarge(waiting, max);
+            if (isExit) {
+                needed = (LONE_GAS + gas) * lowestPrice[destination];
+                return (LONE_GAS + gas, uint96(needed), needed);
+            }
+        }
+        gas += s.messageGas;
+        uint256 weiPerGas = s.weiPerGas;
+        if (weiPerGas == 0) return (gas, 0, 0);
+        uint256 base = gas * weiPerGas;
+        return (gas, uint96(base), base * (1 + Math.min(s.held / weiPerGas / CALM_GAS, SURCHARGE_MAX)));
     }
 }

@@ -11,6 +11,12 @@ import {EXECUTED, FAILED} from "./app/IMessageReceiver.sol";
 abstract contract Replacements is RemoteSets {
     using EntryData for Entry;
 
+    /// @dev Values of `phase`. Neither is zero, because the older build keeps it in storage.
+    uint256 internal constant IDLE = 1;
+    uint256 internal constant DELIVERING = 2;
+
+    uint256 internal transient phase;
+
     /// @notice The administrator has replaced the validators of a source.
     event TableReplaced(uint64 indexed source, uint64 epoch);
     /// @notice The entries behind a count are void.
@@ -25,6 +31,13 @@ abstract contract Replacements is RemoteSets {
     error WrongAnchor(uint64 count, uint64 sequence);
     error WrongEntryHashes();
     error EntryIsVoid(bytes32 entryHash);
+    /// @notice The validators who certified a delivery choose what follows in it, so they must not be replaced within it.
+    error InsideDelivery();
+
+    /// @notice Whether the caller runs inside a delivery. Governance must not execute there.
+    function isDelivering() public view returns (bool) {
+        return phase == DELIVERING;
+    }
 
     /// @notice Names the present validators of a source whose stream cannot bring them ([EPOCH-8]), once the notice of
     /// `Outbox.announceReplacement` has passed. They certify what the source had sent before, too.
@@ -74,6 +87,7 @@ abstract contract Replacements is RemoteSets {
 
     function _replace(uint64 source, bytes calldata table) private returns (uint64 epoch) {
         if (sources[source].table == address(0)) revert UnknownSource(source);
+        if (isDelivering()) revert InsideDelivery();
         outbox.endNotice(source);
         StakeTable memory next = SystemPayload.decodeTable(table);
         if (!_takeUp(source, next)) revert UnsoundTable();

@@ -5,6 +5,17 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
 /// @title How fast a chain's stake may grow, who may bring it, and how little of it may guard the bridge ([EPOCH-2])
 abstract contract StakeLimits {
+    /// @dev How much of an allowance was in use at a time, in seconds.
+    struct Usage {
+        uint96 used;
+        uint64 since;
+    }
+
+    /// @dev New stake has one allowance, and bonds that return have another of the same size: without new money no owner can
+    /// keep newcomers out, and bonds that were kept outside the set cannot all enter at once.
+    uint256 internal constant NEW_STAKE = 0;
+    uint256 internal constant RETURNING_STAKE = 1;
+
     /// @notice One part in so many of the present stake may be newly bonded at once, and again each `growthSeconds`.
     uint256 public constant GROWTH_PARTS = 10;
 
@@ -18,9 +29,7 @@ abstract contract StakeLimits {
     /// @notice Owners of the first epoch, and those that the administrator has admitted.
     mapping(address owner => bool) public isAdmitted;
     uint96 private allowance;
-    /// @dev How much of it was used at `usedAt`.
-    uint96 private used;
-    uint64 private usedAt;
+    mapping(uint256 kind => Usage) private usages;
 
     event RulesSet(uint96 stakeFloor, uint64 growthSeconds, bool needsAdmission);
     event Admitted(address indexed owner, bool isAdmitted);
@@ -31,23 +40,26 @@ abstract contract StakeLimits {
 
     /// @notice How much stake may be newly bonded now. While none of the allowance is used, so may the least bond that
     /// gets a place.
-    function bondRoom() public view returns (uint256) {
-        return _isCapped() ? Math.saturatingSub(allowance, _usedNow()) : type(uint96).max;
+    function bondRoom() external view returns (uint256) {
+        return _isCapped() ? Math.saturatingSub(allowance, _usedNow(NEW_STAKE)) : type(uint96).max;
     }
 
-    /// Uses the allowance.
+    /// Uses an allowance.
     /// @param least what a newcomer must bond
-    function _takeRoom(uint256 amount, uint256 least) internal {
+    function _takeRoom(uint256 kind, uint256 amount, uint256 least) internal {
         if (!_isCapped()) return;
-        uint256 before = _usedNow();
-        if (amount > bondRoom() && (before != 0 || amount > least)) revert BondTooFast(amount, bondRoom());
-        (used, usedAt) = (uint96(before + amount), uint64(block.timestamp));
+        uint256 before = _usedNow(kind);
+        uint256 room = Math.saturatingSub(allowance, before);
+        if (amount > room && (before != 0 || amount > least)) revert BondTooFast(amount, room);
+        usages[kind] = Usage(uint96(before + amount), uint64(block.timestamp));
     }
 
     /// Refuses an epoch below the floor; else both limits follow its stake.
     function _beginWith(uint256 total) internal {
         if (total < stakeFloor) revert BelowStakeFloor(total, stakeFloor);
-        if (_isCapped()) (used, usedAt) = (uint96(_usedNow()), uint64(block.timestamp));
+        // What has come back so far counts at the former allowance's rate.
+        _takeRoom(NEW_STAKE, 0, 0);
+        _takeRoom(RETURNING_STAKE, 0, 0);
         stakeFloor = uint96(stakeFloor == 0 ? Math.ceilDiv(total, 2) : Math.max(stakeFloor, total / 4));
         allowance = uint96(Math.ceilDiv(total, GROWTH_PARTS));
     }
@@ -59,7 +71,8 @@ abstract contract StakeLimits {
         return allowance != 0 && growthSeconds != 0 && _isBondedHere();
     }
 
-    function _usedNow() private view returns (uint256) {
-        return Math.saturatingSub(used, (block.timestamp - usedAt) * allowance / growthSeconds);
+    function _usedNow(uint256 kind) private view returns (uint256) {
+        Usage storage usage = usages[kind];
+        return Math.saturatingSub(usage.used, (block.timestamp - usage.since) * allowance / growthSeconds);
     }
 }

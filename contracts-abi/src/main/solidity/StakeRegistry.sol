@@ -138,6 +138,7 @@ contract StakeRegistry is Epochs {
         _claim(newKey, keyProof);
         _leave(oldKey);
         _handOver(oldKey, newKey);
+        if (epoch == 0) isAdmitted[msg.sender] = true;
         Node storage node = nodes[newKey];
         node.bondedAt = nodes[oldKey].bondedAt;
         node.inheritedIn = uint48(epoch);
@@ -149,7 +150,6 @@ contract StakeRegistry is Epochs {
 
     /// @notice Leaves with the end of the epoch. Who waits for the first one can't do it while registration is closed.
     function resign(address bridgeKey) external whenOpen onlyOwner(bridgeKey) {
-        if (epoch == 0) delete isAdmitted[msg.sender];
         _leave(bridgeKey);
     }
 
@@ -159,6 +159,7 @@ contract StakeRegistry is Epochs {
         if (block.timestamp < freeAt) revert BondNotFree(freeAt);
         uint96 stake = _forget(bridgeKey);
         delete leftFrom[bridgeKey];
+        delete nodes[bridgeKey].inherited;
         if (keyOf[msg.sender] == bridgeKey) delete keyOf[msg.sender];
         emit Withdrawn(bridgeKey, stake);
         _payCaller(stake);
@@ -251,21 +252,24 @@ contract StakeRegistry is Epochs {
         return Math.min(stake, type(uint96).max / validatorsMax);
     }
 
-    /// Gives a key its new stake, and puts it in the list if it is not there.
+    /// Gives a key its new stake, and puts it in the list if it is not there. This is the only way in for stake, so admission
+    /// and the allowances are checked here. A bond that left in this epoch has missed no table, and returns freely.
     function _bond(address bridgeKey, uint96 stake) private {
-        if (!_isListed(bridgeKey)) {
-            uint256 least = listed == validatorsMax ? Math.max(bondMin, _makeRoom(stake)) : bondMin;
-            uint256 had = _presentStakeBehind(bridgeKey);
-            if (needsAdmission && epoch != 0 && had == 0 && !isAdmitted[msg.sender]) revert NotAdmitted(msg.sender);
-            if (epoch == 0) isAdmitted[msg.sender] = true;
-            _takeRoom(Math.saturatingSub(stake, had), least);
+        bool isListed = _isListed(bridgeKey);
+        if (isListed && _isElsewhere()) return _note(bridgeKey, stake);
+        uint64 from = leftFrom[bridgeKey];
+        uint256 added = isListed || from != 0 ? msg.value : stake;
+        uint256 returning = isListed || from > epoch ? 0 : stake - added;
+        uint256 least = isListed ? 0 : listed == validatorsMax ? Math.max(bondMin, _makeRoom(stake)) : bondMin;
+        if (epoch == 0) isAdmitted[msg.sender] = true;
+        if (needsAdmission && added + returning != 0 && !isAdmitted[msg.sender]) revert NotAdmitted(msg.sender);
+        _takeRoom(NEW_STAKE, added, least);
+        _takeRoom(RETURNING_STAKE, returning, least);
+        if (isListed) {
+            links[bridgeKey].stake = stake;
+        } else {
             _insert(bridgeKey, stake);
             delete settled[bridgeKey];
-        } else if (_isElsewhere()) {
-            return _note(bridgeKey, stake);
-        } else {
-            _takeRoom(msg.value, 0);
-            links[bridgeKey].stake = stake;
         }
         nodes[bridgeKey].bondedAt = uint48(block.timestamp);
     }

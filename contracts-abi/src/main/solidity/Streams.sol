@@ -9,10 +9,12 @@ import {IOutbox} from "./app/IOutbox.sol";
 /// @title The Outbox's streams: a count and a hash chain for each destination ([OUT-1])
 abstract contract Streams is Claims, IOutbox {
     /// @dev Two slots, because every send reads and writes them all.
+    /// @param isMarked set while there may be a pause, a notice or a full backlog, so that other sends need not look
+    /// @param segmentUnits how far the newest segment of the `Backlog` is filled
     struct Stream {
         uint48 count;
-        bool isMarkedPaused;
-        bool isConnected;
+        bool isMarked;
+        uint16 segmentUnits;
         uint56 weiPerGas;
         uint32 messageGas;
         uint96 held;
@@ -29,6 +31,7 @@ abstract contract Streams is Claims, IOutbox {
     /// @notice Who tells other chains of this one's validators; set once.
     address public registry;
     mapping(uint64 destination => Stream) internal streams;
+    mapping(uint64 destination => bool) internal isConnected;
 
     event Sent(
         uint64 indexed destination,
@@ -84,8 +87,12 @@ abstract contract Streams is Claims, IOutbox {
     }
 
     function _tell(uint64 destination, bytes memory payload) internal override {
-        (uint64 index, bytes32 acc) = _extend(destination, address(0), 0, FLAG_SYSTEM, 0, 0, keccak256(payload));
-        emit Sent(destination, index, msg.sender, address(0), 0, FLAG_SYSTEM, 0, 0, payload, acc);
+        _tell(destination, FLAG_SYSTEM, payload);
+    }
+
+    function _tell(uint64 destination, uint8 flags, bytes memory payload) internal {
+        (uint64 index, bytes32 acc) = _extend(destination, address(0), 0, flags, 0, 0, keccak256(payload));
+        emit Sent(destination, index, msg.sender, address(0), 0, flags, 0, 0, payload, acc);
     }
 
     function _extend(
@@ -109,12 +116,8 @@ abstract contract Streams is Claims, IOutbox {
         s.acc = acc;
     }
 
-    function _markPaused(uint64 destination, bool mark) internal override {
-        streams[destination].isMarkedPaused = mark;
-    }
-
     function _isConnected(uint64 destination) internal view override returns (bool) {
-        return streams[destination].isConnected;
+        return isConnected[destination];
     }
 
     function _requireInbox() internal view override {

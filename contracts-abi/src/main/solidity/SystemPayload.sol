@@ -15,6 +15,7 @@ import {EXECUTED, EXPIRED} from "./app/IMessageReceiver.sol";
 /// Confirmation that a stake table was taken up: `04`, epoch (8).
 /// Disturbance, which restarts a notice of replacement: `05`.
 /// Cancellation of a payout: `06`, the hash of the entry that caused it (32).
+/// Notice of replacement: `07`, then 1 if it is announced and 0 if it has ended.
 library SystemPayload {
     uint8 internal constant OUTCOMES = 1;
     uint8 internal constant ANSWER = 2;
@@ -22,6 +23,7 @@ library SystemPayload {
     uint8 internal constant CONFIRMATION = 4;
     uint8 internal constant DISTURBANCE = 5;
     uint8 internal constant CANCELLATION = 6;
+    uint8 internal constant NOTICE = 7;
     uint256 private constant OUTCOMES_BYTES_MIN = 25;
     uint256 private constant ANSWER_HEAD_BYTES = 32;
     uint256 private constant TABLE_HEAD_BYTES = 41;
@@ -39,6 +41,7 @@ library SystemPayload {
         if (kind == CONFIRMATION && payload.length == CONFIRMATION_BYTES) return kind;
         if (kind == DISTURBANCE && payload.length == 1) return kind;
         if (kind == CANCELLATION && payload.length == CANCELLATION_BYTES) return kind;
+        if (kind == NOTICE && payload.length == 2) return kind;
         return 0;
     }
 
@@ -131,7 +134,7 @@ library SystemPayload {
     }
 
     /// @notice Names the refund of a message, by what its answer repeats.
-    function refundOf(uint64 index, bytes calldata sent) internal pure returns (bytes32) {
+    function refundOf(uint64 index, bytes memory sent) internal pure returns (bytes32) {
         return keccak256(abi.encode(index, keccak256(sent)));
     }
 }

@@ -72,11 +72,13 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
     error CallCannotWait();
     error RefundToMissing(address caller);
     error Reentered();
+    /// @notice A forged copy of this very transfer has failed already, so the other chain would skip it. Change the amount.
+    error AlreadyAnswered(uint64 index);
     /// @notice The Outbox's refusal of a cancellation: it does not name this bridge (`setBridge`).
     error OnlyBridge(address caller);
     /// @notice Nothing could come back from that chain: the Inbox no longer trusts its validators.
     error RemoteSetExpired(uint64 chain, uint256 end);
-    /// @notice The administrator has announced that it will replace that chain's validators.
+    /// @notice The administrator of either chain has announced that it will replace the other one's validators.
     error ReplacementPending(uint64 chain);
 
     constructor(Outbox outbox_, address inbox_, address guardian) Guarded(guardian) TokenDirectory(outbox_, inbox_) {}
@@ -129,6 +131,7 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
         bytes memory payload = TransferPayload.encode(t, callGas == 0 ? address(0) : msg.sender, data);
         uint32 gasLimit = arrivalGas(destination) + callGas;
         index = outbox.send{value: fee}(destination, bridge, gasLimit, FLAG_RECEIPT, deadline, payload);
+        _record(destination, index, payload);
         emit TransferSent(destination, index, msg.sender, token, t.recipient, t.amount);
         sending = 0;
         // Who can't take coins could not be refunded: that shows here, even if nothing is over.
@@ -174,6 +177,10 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
         (address bridge, bool paused, bool isAnyLimited) = _readPeer(destination);
         if (bridge == address(0)) revert UnknownPeer(destination);
         bytes32 refund = SystemPayload.refundOf(index, payload);
+        if (origins[destination][refund] != Origin.Sent) {
+            origins[destination][refund] = Origin.Forged;
+            return;
+        }
         if (isRefunded[destination][refund]) return;
         (address token, uint256 readyAt) = _admit(destination, isAnyLimited, t.homeChain, t.homeToken, t.amount);
         if (paused || readyAt > block.timestamp || !_tryPay(token, t.refundTo, t.amount)) {
@@ -183,6 +190,12 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
             isRefunded[destination][refund] = true;
             emit TransferRefunded(destination, index, t.refundTo, token, t.amount);
         }
+    }
+
+    function _record(uint64 destination, uint64 index, bytes memory payload) private {
+        bytes32 refund = SystemPayload.refundOf(index, payload);
+        if (origins[destination][refund] != Origin.Unknown) revert AlreadyAnswered(index);
+        origins[destination][refund] = Origin.Sent;
     }
 
     /// Gas was given: for the recipient's code, or, without data, for a token that is at home here and dear to move. Else a plain
@@ -245,8 +258,7 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
         if (block.timestamp < uint256(peer.checkedUntil) * 1 hours) return;
         uint256 end = Inbox(inbox).tableEnd(other);
         if (block.timestamp > end) revert RemoteSetExpired(other, end);
-        (uint256 announcedAt,) = outbox.replacementOf(other);
-        if (announcedAt != 0) revert ReplacementPending(other);
+        if (outbox.isUnderNotice(other)) revert ReplacementPending(other);
         peer.checkedUntil = uint24(Math.min(end, block.timestamp + 1 days) / 1 hours);
     }
 

@@ -15,6 +15,13 @@ import {ITokenBridge} from "./app/ITokenBridge.sol";
 abstract contract TokenPayouts is TokenDirectory {
     using SafeERC20 for IERC20;
 
+    /// @dev How this bridge came to know of a transfer. One that is `Forged` was answered without having been sent.
+    enum Origin {
+        Unknown,
+        Sent,
+        Forged
+    }
+
     struct Release {
         address token;
         uint64 readyAt;
@@ -36,6 +43,8 @@ abstract contract TokenPayouts is TokenDirectory {
     mapping(uint256 id => bytes32) internal refunds;
     /// @notice Refunds that were paid, by `SystemPayload.refundOf`: none is paid twice, whatever the other chain says.
     mapping(uint64 chain => mapping(bytes32 refund => bool)) public isRefunded;
+    /// @dev By `SystemPayload.refundOf`. Only a transfer that was sent is refunded: the other chain answers forged ones too.
+    mapping(uint64 chain => mapping(bytes32 refund => Origin)) internal origins;
 
     event TransferDelayed(uint64 indexed source, uint64 indexed index, uint256 id, uint256 readyAt);
     event DelayedReleased(uint256 indexed id, address indexed recipient, address token, uint256 amount);
@@ -50,6 +59,12 @@ abstract contract TokenPayouts is TokenDirectory {
     error RecipientNotAllowed(address recipient);
     error PaymentFailed(address to);
     error TooLittleGas(uint256 given, uint256 needed);
+
+    /// @notice Whether this bridge has sent a transfer to another chain.
+    /// @param refund `SystemPayload.refundOf` the transfer
+    function isSent(uint64 other, bytes32 refund) external view returns (bool) {
+        return origins[other][refund] == Origin.Sent;
+    }
 
     /// @inheritdoc ITokenBridge
     function release(uint256 id) external {

@@ -32,6 +32,7 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     uint256 public constant RETRY_GAS = 2_000_000;
 
     bytes4 private constant MIN_GAS_LIMIT = bytes4(keccak256("minGasLimit(uint256)"));
+    bytes4 private constant ALLOW_EXPIRED_SET = bytes4(keccak256("allowExpiredSet()"));
     bytes4 private constant RECEIVE_MESSAGE = bytes4(keccak256("receiveMessage(bytes32,bytes,bytes)"));
     uint256 private constant ADDRESSES_BYTES = 40;
     uint256 private constant REASON_BYTES_MAX = 256;
@@ -134,7 +135,7 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         returns (bytes32 sendId)
     {
         if (msg.value != 0) revert ValueNotSupported();
-        sendId = _post(recipient, payload, _gasOf(attributes));
+        sendId = _post(recipient, payload, attributes);
         emit MessageSent(sendId, Erc7930.format(chainId, msg.sender), recipient, payload, 0, attributes);
     }
 
@@ -194,7 +195,7 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
 
     /// @inheritdoc IGateway
     function supportsAttribute(bytes4 selector) external pure returns (bool) {
-        return selector == MIN_GAS_LIMIT;
+        return selector == MIN_GAS_LIMIT || selector == ALLOW_EXPIRED_SET;
     }
 
     /// @inheritdoc IGateway
@@ -207,11 +208,25 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     }
 
     /// Refuses whatever the Outbox would refuse now, also without credit: the caller may have burnt tokens.
-    function _post(bytes calldata recipient, bytes calldata payload, uint256 gas) private returns (bytes32 sendId) {
+    function _post(bytes calldata recipient, bytes calldata payload, bytes[] calldata attributes)
+        private
+        returns (bytes32 sendId)
+    {
+        (uint256 gas, bool allowsExpiredSet) = _parse(attributes);
         (uint64 destination, address account) = Erc7930.parse(recipient);
         if (account == address(0)) revert InvalidRecipient(recipient);
-        uint256 fee = quote(destination, gas, payload.length);
-        bytes memory envelope = abi.encodePacked(msg.sender, account, payload);
+        return _post(destination, gas, allowsExpiredSet, abi.encodePacked(msg.sender, account, payload));
+    }
+
+    function _post(uint64 destination, uint256 gas, bool allowsExpiredSet, bytes memory envelope)
+        private
+        returns (bytes32 sendId)
+    {
+        uint256 fee = quote(destination, gas, envelope.length - ADDRESSES_BYTES);
+        if (!allowsExpiredSet) {
+            uint256 end = IGatewayBridge(inbox).tableEnd(destination);
+            if (block.timestamp > end) revert RemoteSetExpired(destination, end);
+        }
         address payer = _charge(fee);
         if (payer == address(0)) return _defer(destination, uint32(gas), envelope);
         uint64 index = _dispatch(destination, gas, envelope, fee);
@@ -318,13 +333,20 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
         return msg.data.length == end + 32 ? bytes32(msg.data[end:]) : bytes32(0);
     }
 
-    function _gasOf(bytes[] calldata attributes) private pure returns (uint256 gas) {
+    function _parse(bytes[] calldata attributes) private pure returns (uint256 gas, bool allowsExpiredSet) {
         gas = DEFAULT_GAS;
+        bool hasGas = false;
         for (uint256 i = 0; i < attributes.length; i++) {
             bytes calldata attribute = attributes[i];
-            if (bytes4(attribute) != MIN_GAS_LIMIT) revert UnsupportedAttribute(bytes4(attribute));
-            if (i != 0 || attribute.length != 36) revert InvalidAttribute(attribute);
-            gas = uint256(bytes32(attribute[4:]));
+            if (bytes4(attribute) == MIN_GAS_LIMIT) {
+                if (hasGas || attribute.length != 36) revert InvalidAttribute(attribute);
+                (gas, hasGas) = (uint256(bytes32(attribute[4:])), true);
+            } else if (bytes4(attribute) == ALLOW_EXPIRED_SET) {
+                if (allowsExpiredSet || attribute.length != 4) revert InvalidAttribute(attribute);
+                allowsExpiredSet = true;
+            } else {
+                revert UnsupportedAttribute(bytes4(attribute));
+            }
         }
     }
 
