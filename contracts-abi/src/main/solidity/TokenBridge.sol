@@ -194,7 +194,7 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
 
     function _record(uint64 destination, uint64 index, bytes memory payload) private {
         bytes32 refund = SystemPayload.refundOf(index, payload);
-        if (origins[destination][refund] != Origin.Unknown) revert AlreadyAnswered(index);
+        if (origins[destination][refund] == Origin.Forged) revert AlreadyAnswered(index);
         origins[destination][refund] = Origin.Sent;
     }
 

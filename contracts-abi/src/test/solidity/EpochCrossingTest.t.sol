@@ -191,11 +191,11 @@ contract EpochCrossingTest is World {
         a.outbox.send{value: fee}(B, address(recorder), GAS, 0, 0, "");
         settle();
         for (uint64 epoch = 1; epoch <= 2; epoch++) {
-            assertEq(a.outbox.feesEarned(B, epoch), fee / 2);
+            assertEq(a.outbox.feesEarned(B, epoch), fee / 16);
             for (uint256 i = 0; i < 4; i++) a.outbox.payFees(B, epoch, i);
         }
-        assertEq(validators[0].balance, fee / 2 * stakes[0] / 100 ether);
-        assertEq(vm.addr(newcomer).balance, fee / 2 * 100 ether / (200 ether - stakes[0]));
+        assertEq(validators[0].balance, fee / 16 * stakes[0] / 100 ether);
+        assertEq(vm.addr(newcomer).balance, fee / 16 * 100 ether / (200 ether - stakes[0]));
         assertLt(address(a.outbox).balance - a.outbox.deliveryFeesWaiting(B), 8, "all is paid, and only once");
     }
 }

@@ -49,6 +49,7 @@ contract FeeTest is World {
     Wastrel private there;
     uint256 private weiThere;
     uint256 private weiHere;
+    uint256 private earned;
 
     function bindsBridges() internal pure override returns (bool) {
         return false;
@@ -81,6 +82,14 @@ contract FeeTest is World {
         checkAll(20, 1);
     }
 
+    /// forge-config: default.isolate = true
+    function test_deliveringTheLargestMessagesPays() public {
+        (weiThere, weiHere) = (1, 1);
+        a.outbox.setPrice(B, 1, uint32(a.outbox.messageGasFor(2 * SIGNERS)));
+        check("the first, which is kept     ", 1, 2_000_000, 16, hex"01");
+        check("10 that come back            ", 10, 2_000_000, 2, hex"01");
+    }
+
     function checkAll(uint256 weiThere_, uint256 weiHere_) private {
         (weiThere, weiHere) = (weiThere_, weiHere_);
         uint256 price = weiThere > weiHere ? weiThere : weiHere;
@@ -111,10 +120,17 @@ contract FeeTest is World {
     }
 
     function check(string memory what, uint256 count, uint32 gasLimit, uint8 flags, bytes memory payload) private {
+        earned = earnedByDelivering();
         (uint256 fee, uint256 gasThere, uint256 gasHere) = carry(count, gasLimit, flags, payload);
         (uint256 costThere, uint256 costHere) = (gasThere * weiThere, gasHere * weiHere);
         console.log(string.concat(what, column(fee), column(costThere), column(costHere)));
         assertGe(fee, costThere + costHere, what);
+        assertGe(earnedByDelivering() - earned, costThere, string.concat("delivering pays: ", what));
+    }
+
+    /// @dev The submitter is no validator, so its part of the fees waits.
+    function earnedByDelivering() private view returns (uint256) {
+        return a.outbox.deliveryFeesWaiting(B);
     }
 
     function column(uint256 value) private pure returns (string memory text) {

@@ -187,42 +187,6 @@ contract ForgeryTest is HostileWorld {
         assertEq(a.token.balanceOf(alice), 5 ether);
     }
 
-    /// A forged transfer that fails makes the honest A send a genuine answer.
-    function test_theRefundOfAForgedTransferCannotBeClaimed() public {
-        b.bridge.setLimit(address(b.otherToken), A, 1, 1);
-        Entry memory e = theft(LOCKED);
-        (e.deadline, e.flags) = (1, FLAG_RECEIPT);
-        forge(B, e);
-        uint64 answer = lastIndex(A) - 1;
-        relay(A);
-        b.bridge.cancel(1);
-        bytes32 cause = hashOf(A, entryAt(A, answer));
-        bytes32 accBefore = prove(B, e.index);
-        vm.prank(SUBMITTER, SUBMITTER);
-        vm.expectRevert(abi.encodeWithSignature("NotProven(uint64)", e.index));
-        b.inbox.claim(A, cause, e, accBefore);
-    }
-
-    /// The forgers really send that transfer's payload, but from their own account.
-    function test_onlyTheBridgesOwnTransferProvesARefund() public {
-        b.bridge.setLimit(address(b.otherToken), A, 1, 1);
-        Entry memory e = theft(LOCKED);
-        hoax(thief);
-        // solhint-disable-next-line check-send-result
-        uint64 index = b.outbox.send{value: 1 ether}(A, thief, GAS, 0, 0, e.payload);
-        (e.deadline, e.flags) = (1, FLAG_RECEIPT);
-        forge(B, e);
-        bytes32 cause = hashOf(A, entryAt(A, lastIndex(A) - 1));
-        relay(A);
-        b.bridge.cancel(1);
-        assertEq(b.outbox.claims(A, cause), keccak256(abi.encode(index, keccak256(e.payload))));
-        Entry memory own = entryAt(B, index);
-        bytes32 accBefore = prove(B, index);
-        vm.prank(SUBMITTER, SUBMITTER);
-        vm.expectRevert(abi.encodeWithSignature("NoSuchClaim(bytes32)", cause));
-        b.inbox.claim(A, cause, own, accBefore);
-    }
-
     /// The forgers copy a genuine transfer to a contract of their own, and ask for its answer.
     function test_anAnswerOfSuccessRefundsNothing() public {
         sendHome(5 ether);

@@ -176,6 +176,29 @@ contract GatewayTest is HostileWorld {
         }
     }
 
+    function test_nothingIsSentTowardsAnExpiredSetUnlessTheSenderAllowsIt() public {
+        vm.warp(b.inbox.tableEnd(A));
+        atB.sendMessage(to, "", new bytes[](0));
+        pass(1);
+        refused(IGateway.RemoteSetExpired.selector);
+        atB.sendMessage(to, "", new bytes[](0));
+        bytes[] memory attributes = new bytes[](2);
+        (attributes[0], attributes[1]) = (abi.encodeWithSignature("allowExpiredSet()"), gasOf(50_000)[0]);
+        assertTrue(atB.supportsAttribute(bytes4(attributes[0])));
+        assertTrue(atB.isUnpaid(atB.sendMessage(to, "", attributes)));
+        attributes[1] = attributes[0];
+        refused(IGateway.InvalidAttribute.selector);
+        atB.sendMessage(to, "", attributes);
+    }
+
+    function test_aNoticeStopsNoMessage() public {
+        a.outbox.announceReplacement(B);
+        b.outbox.announceReplacement(A);
+        settle();
+        deposit(bob, address(app), fee);
+        assertEq(post(bob), 0, "it has left");
+    }
+
     function test_onlyOneWellFormedGasAttributeIsSupported() public {
         assertTrue(atB.supportsAttribute(0x39f87ba1));
         assertFalse(atB.supportsAttribute(0));

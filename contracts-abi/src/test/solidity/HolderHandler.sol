@@ -21,14 +21,49 @@ import {WaryHolder} from "./WaryHolder.sol";
 abstract contract HolderHandler is WaryHolder {
     /// @dev A chain that exists only in what the administrators say.
     uint64 internal constant C = 1003;
+    /// @dev What Bob deposits.
+    uint256 internal constant BOBS = 500 ether;
     uint256 private constant THIEF_KEY = 0xbad;
+    uint256 private constant FLOOD_MESSAGES = 20;
 
     address internal thief = vm.addr(THIEF_KEY);
     mapping(uint64 chain => Council) internal councils;
 
+    /// @dev Whether the thief fills a stream every day.
+    mapping(uint64 source => bool) internal isFlooded;
+    mapping(uint64 source => uint32) private messageGasOf;
+    uint256 private rotations;
+
+    /// @dev The first move of a run also decides at which price the bridge opens.
     modifier move() {
         vm.recordLogs();
+        uint56[4] memory prices = [uint56(0), 1, 1 gwei, 1e6 gwei];
+        if (connectedAt == 0) open(prices[uint256(keccak256(msg.data)) % prices.length]);
         _;
+        readLogs();
+    }
+
+    function bindsBridges() internal pure override returns (bool) {
+        return false;
+    }
+
+    /// @dev Both deposits are still on their way when the first move is made.
+    function open(uint56 weiPerGas) internal {
+        vm.recordLogs();
+        connectedAt = time();
+        for (uint64 id = A; id <= B; id++) {
+            Side storage here = sideOf(id);
+            messageGasOf[id] = 550_000;
+            here.outbox.setPrice(other(id), weiPerGas, 550_000);
+            here.bridge.bindPeer(other(id), address(sideOf(other(id)).bridge));
+            councils[id] = Council(deployShipped("Council", abi.encode(here.registry)));
+        }
+        exitFeeMax = 2 * b.bridge.quote(A, 0, 0);
+        a.token.mint(bob, BOBS);
+        vm.prank(bob);
+        a.token.approve(address(a.bridge), BOBS);
+        transfer(a, bob, address(a.token), bob, BOBS);
+        trySend(a, FUNDS / 2, 0);
         readLogs();
     }
 
@@ -102,15 +137,52 @@ abstract contract HolderHandler is WaryHolder {
         rule(here, address(here.bridge), data);
     }
 
-    /// @notice Doubles the price, or tries any other.
-    function price(bool atA, uint56 weiPerGas, uint32 messageGas, bool doubles) public move {
+    /// @notice Tries a price of zero, the least, an ordinary one, the first times two to ten, or any other; and with it the
+    /// least, the most, or any gas for a message.
+    function price(bool atA, uint56 weiPerGas, uint32 messageGas, uint8 how) public move {
         Side storage here = side(atA);
         uint64 chain = other(here.id);
-        if (doubles) {
-            uint256 present = here.outbox.quote(chain, 1, 0, 0) - here.outbox.quote(chain, 0, 0, 0);
-            (weiPerGas, messageGas) = (uint56(2 * present), 550_000);
+        (, uint256 centre,) = here.outbox.priceBounds(chain);
+        weiPerGas = [0, 1, 1 gwei, uint56(centre * (2 + weiPerGas % 9)), weiPerGas][how % 5];
+        messageGas = [550_000, type(uint32).max, messageGas][how / 5 % 3];
+        bytes memory data = abi.encodeCall(Prices.setPrice, (chain, weiPerGas, messageGas));
+        if (rule(here, address(here.outbox), data)) messageGasOf[here.id] = messageGas;
+    }
+
+    /// @notice The thief, who can pay any fee, starts or stops filling a stream.
+    function flood(bool fromA, uint8 how) public move {
+        isFlooded[side(fromA).id] = how % 4 != 0;
+        beforeHerTurn();
+    }
+
+    /// @dev Each message of a flood weighs the gas that it is priced for, so that a few stand for thousands.
+    function beforeHerTurn() internal virtual override {
+        for (uint64 id = A; id <= B; id++) {
+            bytes memory data = abi.encodeCall(Outbox.send, (other(id), address(1), 10_000, 0, 0, ""));
+            uint256 count = isFlooded[id] && !isReplaced && messageGasOf[id] > 1e8 ? FLOOD_MESSAGES : 0;
+            for (uint256 i = 0; i < count; i++) {
+                hoax(thief, 1e28);
+                (bool isSent, bytes memory index) = address(sideOf(id).outbox).call{value: 1e28}(data);
+                if (!isSent) break;
+                weightOf[id][abi.decode(index, (uint64))] = messageGasOf[id];
+            }
         }
-        rule(here, address(here.outbox), abi.encodeCall(Prices.setPrice, (chain, weiPerGas, messageGas)));
+    }
+
+    /// @notice The weakest validator gives its bond another key.
+    function rotate(bool atA) public move {
+        StakeRegistry registry = side(atA).registry;
+        StakeRegistry.Validator[] memory all = registry.candidates();
+        uint256 key = 0x1000 + rotations++;
+        secretOf[vm.addr(key)] = key;
+        bytes memory proof = proofOf(registry, owner, key);
+        vm.prank(vm.addr(key));
+        registry.awake();
+        for (uint256 i = 0; i < all.length; i++) {
+            if (all[i].stake != stakes[3]) continue;
+            vm.prank(owner);
+            registry.replaceKey(all[i].bridgeKey, vm.addr(key), proof);
+        }
     }
 
     function announce(bool atA, bool withdraws) public move {

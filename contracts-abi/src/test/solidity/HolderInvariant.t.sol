@@ -1,20 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-import {Council} from "mallard/Council.sol";
 import {HolderHandler} from "./HolderHandler.sol";
 
 /// Whatever administrators, guardians and councils call, and however long they wait, a holder who exits when warned keeps her
 /// funds. Validators are honest, so no slashable certificate exists. Bob deposits too, and ignores all warnings.
 contract HolderInvariant is HolderHandler {
-    uint256 private constant BOBS = 500 ether;
     bool private constant AT_A = true;
     bool private constant AT_B = false;
 
     function setUp() public override {
         super.setUp();
-        begin();
-        bytes4[16] memory moves = [
+        bytes4[21] memory moves = [
             this.cross.selector,
             this.cross.selector,
             this.deliver.selector,
@@ -25,6 +22,11 @@ contract HolderInvariant is HolderHandler {
             this.cancel.selector,
             this.cancel.selector,
             this.price.selector,
+            this.price.selector,
+            this.price.selector,
+            this.flood.selector,
+            this.flood.selector,
+            this.rotate.selector,
             this.announce.selector,
             this.replace.selector,
             this.invent.selector,
@@ -38,18 +40,6 @@ contract HolderInvariant is HolderHandler {
         targetSelector(FuzzSelector(address(this), selectors));
     }
 
-    /// Both deposits are still on their way when the first move is made.
-    function begin() private move {
-        connectedAt = time();
-        councils[A] = Council(deployShipped("Council", abi.encode(a.registry)));
-        councils[B] = Council(deployShipped("Council", abi.encode(b.registry)));
-        a.token.mint(bob, BOBS);
-        vm.prank(bob);
-        a.token.approve(address(a.bridge), BOBS);
-        transfer(a, bob, address(a.token), bob, BOBS);
-        trySend(a, FUNDS / 2, 0);
-    }
-
     /// Her funds are in her account, reserved for her, or in escrow; after a replacement, all are in her account.
     function isWhole() private view returns (bool) {
         uint256 home = a.token.balanceOf(alice);
@@ -61,6 +51,7 @@ contract HolderInvariant is HolderHandler {
     }
 
     function invariant_aHolderWhoExitsWhenWarnedLosesNothing() public view {
+        if (connectedAt == 0) return;
         assertTrue(isWhole(), "the holder's funds are safe");
         if (isReplaced) return;
         assertGe(a.inbox.tableEnd(B), time(), "no pause outlasts B's set");
@@ -70,7 +61,7 @@ contract HolderInvariant is HolderHandler {
     /// The escrow really is hers: once the roles stop interfering, she gets exactly her funds within the notice's 30 days.
     function afterInvariant() public move {
         if (isReplaced) return;
-        isLeaving = true;
+        (isLeaving, isFlooded[A], isFlooded[B]) = (true, false, false);
         live(30 days);
         assertEq(a.token.balanceOf(alice), FUNDS, "she is paid once");
     }
@@ -149,7 +140,7 @@ contract HolderInvariant is HolderHandler {
         a.token.mint(alice, FUNDS);
         vm.prank(alice);
         a.token.approve(address(a.bridge), FUNDS);
-        begin();
+        open(1 gwei);
 
         limit(AT_B, 0, 0, 0);
         announce(AT_A, false);

@@ -263,18 +263,18 @@ contract InboxTest is World {
         a.outbox.send{value: fee}(B, address(recorder), GAS, 0, 0, "");
         a.outbox.send{value: fee}(B, makeAddr("no code"), GAS, 0, 0, "");
         settle();
-        assertEq(a.outbox.feesEarned(B, EPOCH), fee, "the other half is for delivering");
+        assertEq(a.outbox.feesEarned(B, EPOCH), fee / 8, "the rest is for delivering");
         assertEq(a.outbox.feesHeld(B), 0);
         for (uint256 i = 0; i < 4; i++) {
             vm.prank(makeAddr("anybody"));
             a.outbox.payFees(B, EPOCH, i);
-            assertEq(validators[i].balance, fee * stakes[i] / 100 ether);
+            assertEq(validators[i].balance, fee / 8 * stakes[i] / 100 ether);
             vm.expectRevert(abi.encodeWithSelector(Fees.NothingDue.selector, validators[i]));
             a.outbox.payFees(B, EPOCH, i);
         }
         assertEq(SUBMITTER.balance, 0, "who delivers, or copies a delivery, earns nothing by it");
-        assertEq(a.outbox.deliveryFeesWaiting(B), fee);
-        assertLt(address(a.outbox).balance - fee, 4, "what else is left is rounding");
+        assertEq(a.outbox.deliveryFeesWaiting(B), fee / 8 * 15);
+        assertLt(address(a.outbox).balance - fee / 8 * 15, 4, "what else is left is rounding");
         vm.expectRevert(abi.encodeWithSelector(Fees.NothingDue.selector, address(0)));
         a.outbox.payFees(B, EPOCH, 4);
         vm.expectRevert(abi.encodeWithSelector(RemoteSets.UnknownSource.selector, 7));

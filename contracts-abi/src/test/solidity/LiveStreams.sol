@@ -4,12 +4,14 @@ pragma solidity 0.8.37;
 import {Vm} from "forge-std/Vm.sol";
 import {Claims} from "mallard/Claims.sol";
 import {Inbox} from "mallard/Inbox.sol";
+import {StakeRegistry} from "mallard/StakeRegistry.sol";
 import {Streams} from "mallard/Streams.sol";
 import {Certificate, Entry} from "mallard/Types.sol";
 import {TokenWorld} from "./TokenWorld.sol";
 
 /// @title Honest validators, who end epochs and relay whenever the contracts let them
-/// @notice Unlike `World`, they never renew a set, and they follow claims and ignore streams to a third chain.
+/// @notice Unlike `World`, they never renew a set, they deliver only so much gas a day, and they follow claims and ignore
+/// streams to a third chain.
 abstract contract LiveStreams is TokenWorld {
     struct Claim {
         uint64 here;
@@ -23,7 +25,16 @@ abstract contract LiveStreams is TokenWorld {
         bytes32 acc;
     }
 
+    /// @dev The least that a chain must execute for the holder's guarantee (docs/SECURITY.md).
+    uint256 private constant GAS_A_DAY = 15_000_000_000;
+
     mapping(uint64 source => mapping(uint64 index => Logged)) internal logged;
+    /// @dev The gas of the entries that stand for many messages each. All others count as free.
+    mapping(uint64 source => mapping(uint64 index => uint256)) internal weightOf;
+    /// @dev Until when the destination is busy with what it has been given.
+    mapping(uint64 source => uint256) private busyUntil;
+    /// @dev Whether the source's validators have signed a forgery, behind which no true entry is accepted.
+    mapping(uint64 source => bool) internal isDiverged;
     mapping(uint64 source => mapping(bytes32 subject => uint64 index)) private indexOf;
     Claim[] private openClaims;
     /// @dev Claims that succeeded.
@@ -97,22 +108,33 @@ abstract contract LiveStreams is TokenWorld {
         (ok,) = target.call(data);
     }
 
-    /// @dev Delivers all that waits in one direction. Validators stop serving a bridge once its administrator has taken it.
+    /// @dev Delivers what waits in one direction, as far as the gas of the past day reaches. Validators stop serving a bridge
+    /// once its administrator has taken it.
     function carry(uint64 source) internal {
         readLogs();
         Inbox inbox = inboxFor(source);
-        if (isReplaced || inbox.isPaused(source)) return;
+        if (isReplaced || isDiverged[source] || inbox.isPaused(source)) return;
         (uint64 count,,,) = inbox.stream(source);
-        for (uint64 last = countOf(source); count < last; count++) {
-            assertTrue(tryDeliver(source, other(source), logged[source][count + 1].entry, keys), "stream is live");
+        if (busyUntil[source] < time() - 1 days) busyUntil[source] = time() - 1 days;
+        for (uint64 last = countOf(source); count < last && busyUntil[source] <= time(); count++) {
+            busyUntil[source] += weightOf[source][count + 1] * 1 days / GAS_A_DAY;
+            Entry memory next = logged[source][count + 1].entry;
+            assertTrue(tryDeliver(source, other(source), next, trustedKeys(source)), "stream is live");
         }
+    }
+
+    /// @dev The keys of the source's validators whom the destination trusts now.
+    function trustedKeys(uint64 source) internal view returns (uint256[] memory) {
+        (,, uint64 epoch,) = inboxFor(source).stream(source);
+        return secretsOf(source, epoch);
     }
 
     function endEpochIfDue(Side storage here) internal {
         (, uint64 startedAt) = here.registry.epochs(here.registry.epoch());
         if (time() < startedAt + 15 days) return;
-        for (uint256 i = 0; i < validators.length; i++) {
-            vm.prank(validators[i]);
+        StakeRegistry.Validator[] memory all = here.registry.candidates();
+        for (uint256 i = 0; i < all.length; i++) {
+            vm.prank(all[i].bridgeKey);
             here.registry.awake();
         }
         here.registry.endEpoch();

@@ -189,8 +189,8 @@ contract OutboxTest is World {
         a.outbox.setPrice(B, 1, type(uint32).max);
         startHoax(makeAddr("dapp"), 1 ether);
         for (uint256 i = 0; i < 17; i++) a.outbox.send{value: 1e12}(B, address(1), GAS, 0, 0, "");
-        uint256 waiting = a.outbox.feesHeld(B);
-        assertGt(waiting, most);
+        uint256 waiting = a.outbox.backlog(B);
+        assertEq(waiting, most);
         bytes memory reason = abi.encodeWithSelector(IOutboxErrors.BacklogTooLarge.selector, waiting, most);
         vm.expectRevert(reason);
         a.outbox.send{value: 1e12}(B, address(1), GAS, 0, 0, "");
@@ -198,7 +198,7 @@ contract OutboxTest is World {
         a.outbox.quote(B, GAS, 0, 0);
         vm.stopPrank();
         vm.prank(address(a.inbox));
-        assertEq(a.outbox.sendSystem(B, hex"04"), 18);
+        assertEq(a.outbox.sendSystem(B, hex"04"), 19, "behind the disturbance");
     }
 
     /// The more waits, the dearer: a surcharge that nobody gets, and that has a ceiling.

@@ -10,14 +10,15 @@ abstract contract Shipped is Test {
         return keccak256(bytes(vm.envOr("FOUNDRY_PROFILE", string("default")))) != keccak256("default");
     }
 
-    /// @dev `MALLARD_CONTRACTS` names a folder with the bytecode of version 1, to see which tests fail on it.
+    /// @dev `MALLARD_CONTRACTS` names a folder under target/solidity with a release's bytecode, to see which tests fail on
+    /// it. For version 1, also set `MALLARD_CONTRACTS_V1`.
     function isVersion2() internal view returns (bool) {
-        return !vm.envExists("MALLARD_CONTRACTS");
+        return !vm.envExists("MALLARD_CONTRACTS_V1");
     }
 
     function shippedCode(string memory name) internal view returns (bytes memory) {
         string memory folder = isOlderEvm() ? "target/solidity/istanbul/" : "target/solidity/";
-        if (!isVersion2()) folder = string.concat(vm.envString("MALLARD_CONTRACTS"), "/");
+        if (vm.envExists("MALLARD_CONTRACTS")) folder = string.concat(vm.envString("MALLARD_CONTRACTS"), "/");
         return vm.parseBytes(vm.readFile(string.concat(folder, name, ".bin")));
     }
 

@@ -7,7 +7,7 @@ import {Evidence} from "mallard/Evidence.sol";
 import {Guarded} from "mallard/Guarded.sol";
 import {StakeLimits} from "mallard/StakeLimits.sol";
 import {StakeRegistry} from "mallard/StakeRegistry.sol";
-import {Entry} from "mallard/Types.sol";
+import {Certificate, Entry} from "mallard/Types.sol";
 import {World} from "./World.sol";
 
 /// [EPOCH-2] [DLV-4] With the default rules on A, and admission on B: who gets stake, the council, and fees.
@@ -122,6 +122,26 @@ contract StakeLimitsTest is World {
         assertEq(count, 2, "certified by the 60 that are left");
     }
 
+    /// The remote Inbox still trusts the former set, of which too few are left to certify the new one.
+    function test_anEpochThatTheOthersForceNeedsAReplacementToo() public {
+        hoax(owner);
+        a.registry.addStake{value: 10 ether}(validators[1]);
+        pass(8 days);
+        hoax(owner);
+        a.registry.addStake{value: 10 ether}(validators[2]);
+        pass(1 days);
+        hoax(owner);
+        a.registry.addStake{value: 1 ether}(validators[3]);
+        pass(1 days);
+        for (uint256 i = 1; i < validators.length; i++) wake(validators[i]);
+        a.registry.endEpoch();
+        Entry[] memory entries = entriesOf(A, 1, 1);
+        Certificate memory c = certify(A, 1, ALL - 1);
+        vm.prank(SUBMITTER, SUBMITTER);
+        vm.expectPartialRevert(bytes4(keccak256("NotEnoughStake(uint256,uint256)")));
+        b.inbox.deliver(A, entries, c);
+    }
+
     function test_halfOfTheStakeDoesNotDropTheOtherHalf() public {
         pass(365 days);
         wake(validators[0]);
@@ -176,19 +196,19 @@ contract StakeLimitsTest is World {
         who %= 4;
         uint256 fee = deliveredBy(validators[who]);
         for (uint256 i = 0; i < validators.length; i++) {
-            assertEq(validators[i].balance, fee / 2 * stakes[i] / 100 ether + (i == who ? fee / 2 : 0));
+            assertEq(validators[i].balance, fee / 16 * stakes[i] / 100 ether + (i == who ? fee / 16 * 15 : 0));
         }
         (, uint256 due) = a.outbox.feesDue(B, 1, who);
         assertEq(due, 0);
-        assertEq(a.outbox.deliveryFeesPaid(B, 1, validators[who]), fee / 2);
+        assertEq(a.outbox.deliveryFeesPaid(B, 1, validators[who]), fee / 16 * 15);
     }
 
     function test_anOutsiderEarnsNothingByDelivering() public {
         uint256 fee = deliveredBy(outsider);
-        assertEq(validators[0].balance, fee / 2 * 40 / 100, "nor do idle validators earn more by it");
+        assertEq(validators[0].balance, fee / 16 * 40 / 100, "nor do idle validators earn more by it");
         assertEq(outsider.balance, 0);
         deliveredBy(validators[3]);
-        assertEq(validators[3].balance, fee / 10 + fee, "the next validator that delivers gets that half too");
+        assertEq(validators[3].balance, fee / 80 + fee / 8 * 15, "the next validator that delivers gets that part too");
         assertEq(address(a.outbox).balance, 0);
     }
 }

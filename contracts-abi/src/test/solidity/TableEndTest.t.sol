@@ -19,7 +19,6 @@ contract TableEndTest is World {
     function setUp() public override {
         super.setUp();
         recorder = new Recorder();
-        b.outbox.announceReplacement(A);
         send();
         send();
         for (uint256 i = 0; i < 2; i++) {
@@ -28,7 +27,9 @@ contract TableEndTest is World {
             endEpoch(a);
             send();
         }
-        vm.warp(b.inbox.tableEnd(A) + 1);
+        vm.warp(b.inbox.tableEnd(A) - 1 days);
+        b.outbox.announceReplacement(A);
+        pass(1 days + 1);
         collect();
     }
 

@@ -244,10 +244,14 @@ contract TokenBridgeTest is TokenWorld {
     }
 
     function arriveAtA(uint64 source, bytes memory payload, bool byReceipt, bytes4 reason) private {
+        uint256 escrowed = a.bridge.escrowed(address(a.token), B);
         vm.prank(address(a.inbox));
-        vm.expectPartialRevert(reason);
+        // A refund of a transfer that was never sent is ignored.
+        if (!byReceipt || reason == TransferPayload.MalformedTransfer.selector) vm.expectPartialRevert(reason);
         if (byReceipt) a.bridge.onReceipt(source, 1, 2, "", payload);
         else a.bridge.onMessageDelivered(source, 1, address(b.bridge), payload);
+        assertEq(a.bridge.escrowed(address(a.token), B), escrowed);
+        assertEq(a.token.balanceOf(bob) + a.otherToken.totalSupply() + a.bridge.delayedCount(), 0);
     }
 
     function test_reenteringTheMeasurementIsRefused() public {

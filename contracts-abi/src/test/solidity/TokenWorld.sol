@@ -13,12 +13,17 @@ abstract contract TokenWorld is World {
 
     function setUp() public virtual override {
         super.setUp();
-        a.outbox.setPrice(B, 1 gwei, 550_000);
-        b.outbox.setPrice(A, 1 gwei, 550_000);
+        a.outbox.setPrice(B, ordinaryPrice(), 550_000);
+        b.outbox.setPrice(A, ordinaryPrice(), 550_000);
         vm.deal(alice, 1000 ether);
         a.token.mint(alice, 1000 ether);
         vm.prank(alice);
         a.token.approve(address(a.bridge), type(uint256).max);
+    }
+
+    /// @dev In wei for a unit of gas.
+    function ordinaryPrice() internal pure virtual returns (uint56) {
+        return 1 gwei;
     }
 
     /// @dev Sends as somebody who asks for the fee first; the fee is given to them, so that balances tell of transfers only.

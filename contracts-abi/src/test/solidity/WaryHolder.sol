@@ -7,9 +7,9 @@ import {LiveStreams} from "./LiveStreams.sol";
 /// @title Alice, whose token is at home on A. She looks at both chains once a day, and exits when warned
 abstract contract WaryHolder is LiveStreams {
     uint256 internal constant FUNDS = 1000 ether;
-    /// @dev Wei that she can pay for a transfer: about a hundred times the first fee.
-    uint256 private constant FEE_MAX = 0.075 ether;
 
+    /// @dev Wei that she can pay to go home when warned: twice the first fee, and so nothing where messages were free.
+    uint256 internal exitFeeMax;
     uint256 internal connectedAt;
     bool internal isLeaving;
 
@@ -27,8 +27,15 @@ abstract contract WaryHolder is LiveStreams {
     function trySend(Side storage from, uint256 amount, uint64 deadline) internal {
         address token = from.id == A ? address(a.token) : address(b.otherToken);
         uint64 to = other(from.id);
-        uint256 fee = from.bridge.quote(to, 0, 0);
-        if (amount == 0 || fee > FEE_MAX) return;
+        if (amount == 0) return;
+        uint256 fee = 0;
+        try from.bridge.quote(to, 0, 0) returns (uint256 quoted) {
+            fee = quoted;
+        } catch {
+            return;
+        }
+        if (from.id == B && !isLeaving && fee > exitFeeMax) return;
+        vm.deal(alice, fee);
         // solhint-disable-next-line check-send-result
         bytes memory data = abi.encodeCall(TokenBridge.send, (token, to, alice, amount, deadline, 0, "", alice));
         vm.prank(alice, alice);
@@ -54,11 +61,15 @@ abstract contract WaryHolder is LiveStreams {
             claimAll();
             releaseAll(a);
             releaseAll(b);
+            beforeHerTurn();
             if (isWarned()) trySend(b, b.otherToken.balanceOf(alice), 0);
             carry(B);
             carry(A);
         }
     }
+
+    /// @dev What others do every day, just before she acts.
+    function beforeHerTurn() internal virtual;
 
     /// @dev What waits on A to be paid to her.
     function reserved() internal view returns (uint256 sum) {
