@@ -298,6 +298,20 @@ func TestSendingWaitsForReceipts(t *testing.T) {
 	w.expect(nil, w.send(2))
 }
 
+func TestANoticeIsSkippedAndASystemEntryMayAskForAReceipt(t *testing.T) {
+	w := newWorld(t)
+	sent, confirmed := w.link().Sent, w.link().Confirmed
+	w.expect(nil, w.deliver(w.next(theirs, 1, system([]byte{7, 1}))))
+	same(w, sent, w.link().Sent)
+
+	asking := system([]byte{kindConfirmation}, packed(0, 8))
+	asking.Flags |= flagReceipt
+	w.expect(nil, w.deliver(w.next(theirs, 1, asking)))
+	same(w, sent+1, w.link().Sent)
+	same(w, string(outcomes(2, executed).Payload), string(w.lastSent().Payload))
+	same(w, confirmed, w.link().Confirmed)
+}
+
 func TestADeliveryThatEndsAtOnceKeepsNoOtherOutOfTheMempool(t *testing.T) {
 	w := newWorld(t)
 	d := w.next(theirs, 1, entry{})

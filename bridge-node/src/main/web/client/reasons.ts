@@ -11,6 +11,17 @@ const SENTENCES: Record<string, [text: string, remedy: string]> = {
   FeeTooLow: ['The price has risen meanwhile.', 'Try again for a new quote.'],
   ValueTooLow: ['The price has risen meanwhile.', 'Try again for a new quote.'],
   BacklogTooLarge: ['Too many messages wait on this way.', 'Try again in some minutes.'],
+  ReplacementPending: [
+    'The bridge takes no deposits while a replacement of a validator set is announced on either chain.',
+    'Wait until the announcement is used or withdrawn. Wrapped tokens can still return to their origin chain.',
+  ],
+  RemoteSetExpired: [
+    'The validator set of the other chain has expired, so nothing could come back.',
+    'Wait until the administrator has replaced it.',
+  ],
+  AlreadyAnswered: ['A forged copy of this transfer has failed, so the other chain would skip it.', 'Change the amount.'],
+  NoticeLapsed: ['The announcement of this replacement has lapsed.', 'Announce it again, or withdraw it.'],
+  InsideDelivery: ['Governance cannot execute inside a delivery.', 'Send it in a transaction of its own.'],
   RecipientNotAllowed: [
     'This address would keep the tokens for ever.',
     'Name the account of a person, or a contract that takes tokens.',

@@ -23,7 +23,25 @@ public record ContractsVersion(long major, long minor) {
   public static final ContractsVersion UNVERSIONED = new ContractsVersion(1, 0);
 
   /** What this program deploys. */
-  public static final ContractsVersion CURRENT = new ContractsVersion(2, 0);
+  public static final ContractsVersion CURRENT = new ContractsVersion(2, 1);
+
+  private static final List<String> WEAKNESSES_OF_1 =
+      List.of(
+          "the administrator can take locked tokens without notice, and destroy delayed payouts",
+          "an owner who bonds 2/3 of the stake can become the administrator within a day",
+          "a forgery in the first epoch cannot be slashed, and any forgery ends the stream",
+          "deposits are accepted after the remote validator set has expired",
+          "a bridge key that also serves another deployment can be slashed for true statements");
+
+  private static final List<String> WEAKNESSES_OF_2_0 =
+      List.of(
+          "where the price is near zero, the administrator can block exits during a notice, and then take locked tokens",
+          "a forged transfer is refunded, which mints wrapped tokens despite the other chain's rate limit and pause",
+          "an announced replacement never lapses, and the other chain takes deposits meanwhile",
+          "an owner can pass the stake cap and admission with rotated keys, or use up the cap without new stake",
+          "forgers can execute the council's replacement inside their own delivery, and stay trusted",
+          "delivering a large message can earn a validator less than not delivering it",
+          "the gateway of release 0.2.0 sends towards an expired validator set, with no refund");
 
   /** Sends one request. */
   @FunctionalInterface
@@ -71,24 +89,29 @@ public record ContractsVersion(long major, long minor) {
 
   /** Whether the deployment has a function or rule that earlier versions lack. */
   public boolean has(ContractsFeature feature) {
-    return major >= feature.sinceMajor();
+    return isAtLeast(feature.sinceMajor(), feature.sinceMinor());
   }
 
-  /** False for version 1, which has the {@link #weaknesses}. */
+  /** Whether an earlier release deployed it. Its contracts cannot be mixed with current ones. */
+  public boolean isOutdated() {
+    return !isAtLeast(CURRENT.major, CURRENT.minor);
+  }
+
+  private boolean isAtLeast(long otherMajor, long otherMinor) {
+    return major > otherMajor || (major == otherMajor && minor >= otherMinor);
+  }
+
+  /** False for version 1, which gives holders no notice. See also {@link #weaknesses}. */
   public boolean protectsHolders() {
     return major >= 2;
   }
 
   /** What holders and operators of such a deployment must be told; one sentence each. */
   public List<String> weaknesses() {
-    return protectsHolders()
-        ? List.of()
-        : List.of(
-            "the administrator can take locked tokens without notice, and destroy delayed payouts",
-            "an owner who bonds 2/3 of the stake can become the administrator within a day",
-            "a forgery in the first epoch cannot be slashed, and any forgery ends the stream",
-            "deposits are accepted after the remote validator set has expired",
-            "a bridge key that also serves another deployment can be slashed for true statements");
+    if (!protectsHolders()) {
+      return WEAKNESSES_OF_1;
+    }
+    return isAtLeast(2, 1) ? List.of() : WEAKNESSES_OF_2_0;
   }
 
   /** Why this program must not use the deployment, with the remedy. */

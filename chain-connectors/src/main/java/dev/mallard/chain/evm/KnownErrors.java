@@ -97,6 +97,12 @@ final class KnownErrors {
         "the Inbox is being rewound to entry {0}: any account can finish that with Inbox.unwind");
     add(Inbox.ENTRYISVOID_ERROR, "this entry is void: the Inbox was rewound after a forgery");
     add(Inbox.PAYOUTCANCELLED_ERROR, "the destination's administrator cancelled the payout");
+    add(
+        Inbox.INSIDEDELIVERY_ERROR,
+        "governance cannot execute inside a delivery: send it in a transaction of its own");
+    add(
+        Inbox.UNKNOWNSYSTEMENTRY_ERROR,
+        "the Inbox skipped a system entry that its version does not know; no message or transfer is affected");
   }
 
   private static void outbox() {
@@ -140,6 +146,9 @@ final class KnownErrors {
         Outbox.NOTANNOUNCED_ERROR,
         "no replacement of the validator set of chain {0} is announced: propose Outbox.announceReplacement first");
     add(Outbox.NOTICERUNS_ERROR, "the notice of the replacement runs until {0 time}");
+    add(
+        Outbox.NOTICELAPSED_ERROR,
+        "the announcement lapsed at {0 time}: a replacement needs Outbox.announceReplacement and its notice again");
     add(
         Outbox.NOSUCHCLAIM_ERROR,
         "no such claim is open: it was settled, or its cancellation has not arrived");
@@ -185,13 +194,16 @@ final class KnownErrors {
         "the bridge may take {1} of the token, and {2} are needed: approve them");
     add(
         TokenBridge.REMOTESETEXPIRED_ERROR,
-        "the validator set of chain {0} expired at {1 time}, so nothing could come back: deposits are closed");
+        "the validator set of chain {0} expired at {1 time}, so nothing could come back: deposits are closed, and a gateway message needs allowExpiredSet()");
     add(
         TokenBridge.REPLACEMENTPENDING_ERROR,
-        "the administrator has announced a replacement of the validator set of chain {0}: deposits are closed");
+        "a replacement of a validator set is announced here or on chain {0}: deposits are closed");
     add(
         TokenBridge.PAYOUTVOID_ERROR,
         "payout {0} is void: its entry was rewound, a rewind is not finished, or it repeats a refund");
+    add(
+        TokenBridge.ALREADYANSWERED_ERROR,
+        "a forged copy of this transfer has failed as entry {0}, so the other chain would skip it: change the amount");
     add(TokenBridge.NOTDELAYED_ERROR, "no payout {0} is waiting");
     add(TokenBridge.TOOLITTLEGAS_ERROR, "the call has {0} gas, and {1} are needed");
     add(
@@ -236,7 +248,7 @@ final class KnownErrors {
         "the next validator set has {0} wei of stake with a heartbeat, and {1} are needed: nodes are offline, or too much stake is leaving");
     add(
         StakeRegistry.BONDTOOFAST_ERROR,
-        "a bond of {0} wei is more than the {1} that may be added now: bond less, and the rest later");
+        "a bond of {0} wei is more than the {1} that may be added now: bond less, and the rest later; a bond that returns to the set must wait until all of it fits");
     add(
         StakeRegistry.NOTADMITTED_ERROR,
         "{0} is not admitted as a validator: ask the administrator");
@@ -266,7 +278,7 @@ final class KnownErrors {
         "the recipient is no canonical ERC-7930 address of an account on an EVM chain");
     add(
         Gateway.UNSUPPORTEDATTRIBUTE_ERROR,
-        "the gateway supports no attribute but minGasLimit(uint256)");
+        "the gateway supports only the attributes minGasLimit(uint256) and, unless release 0.2.0 deployed it, allowExpiredSet()");
     add(Gateway.INVALIDATTRIBUTE_ERROR, "an attribute is malformed");
     add(
         Gateway.VALUENOTSUPPORTED_ERROR,

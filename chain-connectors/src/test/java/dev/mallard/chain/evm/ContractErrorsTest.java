@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.contracts.Council;
+import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -84,6 +86,12 @@ final class ContractErrorsTest {
             Inbox.SOURCEEXISTS_ERROR,
             Outbox.CANNOTOPEN_ERROR,
             Outbox.NOTICERUNS_ERROR,
+            Outbox.NOTICELAPSED_ERROR,
+            TokenBridge.ALREADYANSWERED_ERROR,
+            Inbox.INSIDEDELIVERY_ERROR,
+            Council.INSIDEDELIVERY_ERROR,
+            Inbox.UNKNOWNSYSTEMENTRY_ERROR,
+            Gateway.REMOTESETEXPIRED_ERROR,
             Outbox.NOTANNOUNCED_ERROR,
             Outbox.ALREADYANNOUNCED_ERROR,
             Outbox.NOSUCHCLAIM_ERROR,

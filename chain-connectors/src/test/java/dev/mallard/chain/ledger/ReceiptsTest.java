@@ -117,6 +117,20 @@ final class ReceiptsTest {
   }
 
   @Test
+  @Tag("DLV-4")
+  void aNoticeIsIgnoredAndASystemEntryThatAsksForAReceiptGetsOne() throws IOException {
+    Bytes epochZero = Bytes.concatenate(Bytes.of(4), Bytes.ofUnsignedLong(0));
+    deliver(
+        NextBlock.systemEntry(CHAIN, Bytes.of(7, 1)).at(1, 0),
+        NextBlock.systemEntry(CHAIN, epochZero).at(2, OutboxEntry.RECEIPT));
+    assertEquals(
+        List.of("0x01" + "0000000000000001" + "00".repeat(16) + "0101"),
+        desk.blocks().newest().sentTo(CHAIN).entries().stream()
+            .map(entry -> entry.payload().toHexString())
+            .toList());
+  }
+
+  @Test
   @Tag("EPOCH-5")
   void theFirstValidatorsAreNotBelievedForEver() throws IOException {
     now = Instant.ofEpochSecond(2_001);
