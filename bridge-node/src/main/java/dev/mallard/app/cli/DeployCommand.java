@@ -302,7 +302,7 @@ public final class DeployCommand extends BaseCommand {
         begun.isPresent() ? begun.get() : ContractDeployment.plan(chain, rpc, admin, List.of());
     if (ContractDeployment.isAbandoned(new ChainEnd(places, chain, admin))) {
       println(
-          "An earlier release left version 1 contracts unfinished. They hold nothing, so the"
+          "An earlier release left its contracts unfinished. They hold nothing, so the"
               + " deployment begins again, at new addresses.");
       places = ContractDeployment.plan(chain, rpc, admin, places.tokens()).with(places.listing());
     }

@@ -107,7 +107,7 @@ public final class CouncilClient {
     steps.add(
         new Step(
             "deploy the Council at " + place,
-            1_300_000,
+            1_600_000,
             () -> end.chain().hasCode(place),
             () -> end.chain().deploy(end.admin(), Council.BINARY, List.of(registry))));
     administered.forEach((name, contract) ->

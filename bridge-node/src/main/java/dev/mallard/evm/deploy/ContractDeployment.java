@@ -65,7 +65,8 @@ public record ContractDeployment(
    * deployment was never usable, and versions cannot be mixed, so it must begin again.
    */
   public static boolean isAbandoned(ChainEnd end) throws IOException {
-    return isVersion1(end)
+    return end.has(end.outbox())
+        && end.version().isOutdated()
         && !end.has(end.bridge())
         && !isNonZero(ask(end.outbox().inbox()))
         && end.isAdmin();
@@ -103,6 +104,12 @@ public record ContractDeployment(
 
   /** All steps, also those that are done. */
   public TransactionPlan work() throws IOException {
+    if (end.has(end.outbox()) && !end.has(end.bridge()) && end.version().isOutdated()) {
+      throw new IOException(
+          "an earlier release left version "
+              + end.version()
+              + " contracts unfinished, and versions cannot be mixed: deploy again with another file");
+    }
     boolean isElsewhere = rules.stakePlace() == RegistryRules.StakePlace.STAKING_MODULE;
     BridgeAddress staking = isElsewhere ? fifthPlace() : BridgeAddress.ZERO;
     ChainFile file = end.file();
@@ -112,11 +119,11 @@ public record ContractDeployment(
     List<Step> steps = new ArrayList<>();
     steps.addAll(
         List.of(
-            deploy("Outbox", 4_100_000, file.outbox(), Outbox.BINARY, List.of(guards)),
-            deploy("Inbox", 5_100_000, file.inbox(), Inbox.BINARY, List.of(outbox, guards)),
+            deploy("Outbox", 4_600_000, file.outbox(), Outbox.BINARY, List.of(guards)),
+            deploy("Inbox", 5_300_000, file.inbox(), Inbox.BINARY, List.of(outbox, guards)),
             deploy(
                 "StakeRegistry",
-                5_300_000,
+                5_500_000,
                 file.registry(),
                 StakeRegistry.BINARY,
                 List.of(
@@ -130,7 +137,7 @@ public record ContractDeployment(
                     new Uint64(rules.evidence().toSeconds()))),
             deploy(
                 "TokenBridge",
-                5_700_000,
+                5_800_000,
                 file.bridge(),
                 TokenBridge.BINARY,
                 List.of(outbox, inbox, guards))));

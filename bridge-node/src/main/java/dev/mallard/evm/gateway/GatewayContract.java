@@ -4,7 +4,6 @@ import static dev.mallard.evm.client.ContractViews.ask;
 import static dev.mallard.evm.client.ContractViews.askAddress;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
-import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.config.Eip55;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.GatewayInstaller;
@@ -31,11 +30,11 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
 /**
- * A chain's ERC-7786 gateway, verified: its CREATE2 address shows that this release's creation code
+ * A chain's ERC-7786 gateway, verified: its CREATE2 address shows that a release's creation code
  * made it, for the chain file's Outbox.
  */
 public final class GatewayContract {
-  private static final long DEPLOY_GAS = 2_800_000;
+  private static final long DEPLOY_GAS = 2_900_000;
   private static final long CALL_GAS = 70_000;
   private static final byte[] SALT = new byte[32];
 
@@ -78,7 +77,7 @@ public final class GatewayContract {
     Optional<BridgeAddress> installer =
         ContractViews.address(chain, address.get().toHex(), contract.installer());
     if (admin.isPresent() && installer.isPresent()) {
-      for (EvmVersion build : List.of(EvmVersion.CANCUN, EvmVersion.ISTANBUL)) {
+      for (String build : GatewayBuilds.all()) {
         byte[] code = creationCode(build, side.file(), admin.get().toHex());
         if (place(installer.get().toHex(), code).equals(address.get())) {
           return Optional.of(new GatewayContract(side, contract, admin.get()));
@@ -114,7 +113,8 @@ public final class GatewayContract {
   /** The same at once; the chain file that names it. */
   public static ChainFile install(ChainEnd end) throws IOException {
     ChainClient chain = end.chain();
-    byte[] code = creationCode(chain.profile().evmVersion(), end.file(), end.admin().address());
+    String build = ContractBuild.code(chain.profile().evmVersion(), Gateway.BINARY);
+    byte[] code = creationCode(build, end.file(), end.admin().address());
     String installer =
         chain.deploy(end.admin(), GatewayInstaller.BINARY, List.of(new DynamicBytes(code)));
     return end.file().withGateway(place(installer, code));
@@ -127,10 +127,9 @@ public final class GatewayContract {
         + "; it can only link each other chain once, also after a hand-over";
   }
 
-  private static byte[] creationCode(EvmVersion build, ChainFile file, String admin)
-      throws IOException {
+  private static byte[] creationCode(String build, ChainFile file, String admin) {
     return Numeric.hexStringToByteArray(
-        ContractBuild.code(build, Gateway.BINARY)
+        build
             + FunctionEncoder.encodeConstructor(
                 List.of(new Address(file.outbox().toHex()), new Address(admin))));
   }

@@ -29,7 +29,7 @@ import org.web3j.utils.Numeric;
 public record TransferCalls(
     DeployedChain here, ChainFile there, TransferRequest request, BridgeAddress sender) {
   private static final long APPROVE_GAS = 60_000;
-  private static final long SEND_GAS = 300_000;
+  private static final long SEND_GAS = 325_000;
 
   /**
    * One call from the account.

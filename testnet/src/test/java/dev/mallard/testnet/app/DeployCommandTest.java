@@ -187,6 +187,18 @@ final class DeployCommandTest {
   }
 
   @Test
+  void version20IsFinishedOnlyIfAllOfItsContractsAreThere() throws Exception {
+    chain.beginVersion20(1);
+    assertTrue(Typed.run(chain.deployCommand()).contains("begins again"));
+    assertEquals(ContractsVersion.CURRENT, chain.deployed().version());
+
+    chain.beginVersion20(4);
+    Typed.run(chain.deployCommand());
+    assertEquals(ReleasedContracts.VERSION_2_0.weaknesses().size(), warnings().size());
+    assertEquals(ReleasedContracts.VERSION_2_0, chain.deployed().version());
+  }
+
+  @Test
   void theCouncilOfAnotherRegistryIsAnError() throws Exception {
     Typed.run(chain.deployCommand());
     Address other = new Address(chain.file().registry().toHex());

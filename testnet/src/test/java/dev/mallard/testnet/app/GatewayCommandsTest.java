@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.contracts.Gateway;
+import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.gateway.GatewayContract;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.localnet.ReleasedContracts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -27,6 +30,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.DynamicBytes;
+import org.web3j.crypto.ContractUtils;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
@@ -89,6 +96,35 @@ final class GatewayCommandsTest {
     assertSays(Typed.run(asUser("withdraw", own)), "credit is now 0 ");
     assertEquals(BigInteger.ZERO, a.client.balance(gateway(a).getContractAddress()));
     assertSays(Typed.run(asUser("pay", send())), "sent 31451-31452-2");
+  }
+
+  @Test
+  void aNewDeploymentConnectsToVersion20AndLinksTheGatewayOfItsRelease() throws Exception {
+    rewind();
+    a.beginVersion20(4);
+    for (SetupChain chain : List.of(a, b)) {
+      chain.deploy(2);
+      FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
+    }
+    assertEquals(ReleasedContracts.VERSION_2_0, a.deployed().version());
+    installReleased(ReleasedContracts.istanbulBinaryOf20(Gateway.class));
+    assertTrue(GatewayContract.find(a.deployed()).isPresent());
+    installReleased(ReleasedContracts.binary(ReleasedContracts.VERSION_2_0, Gateway.class));
+
+    assertSays(connect("--hand-over"), LINKED);
+    assertSays(Typed.run(asUser("pay", send())), "sent 31451-31452-1");
+  }
+
+  /** Deploys a gateway on chain A as release 0.2.0 does, and names it in the chain file. */
+  private void installReleased(String binary) throws IOException {
+    String arguments =
+        FunctionEncoder.encodeConstructor(
+            List.of(new Address(a.file().outbox().toHex()), new Address(a.admin().address())));
+    byte[] code = Numeric.hexStringToByteArray(binary + arguments);
+    String installer =
+        a.client.deploy(a.admin(), GatewayInstaller.BINARY, List.of(new DynamicBytes(code)));
+    String gateway = ContractUtils.generateCreate2ContractAddress(installer, new byte[32], code);
+    Files.writeString(a.path, a.file().withGateway(BridgeAddress.fromHex(gateway)).toToml());
   }
 
   @ParameterizedTest
@@ -187,15 +223,21 @@ final class GatewayCommandsTest {
     assertEquals(2, Typed.execute(("gateway " + line).split(" ", -1)));
   }
 
-  /** On chains without earlier logs. */
-  private void deploy(int version) throws Exception {
+  /** Returns both chains to their state before any deployment. */
+  private void rewind() throws IOException {
     if (!snapshots.isEmpty()) {
       a.rpc.order("evm_revert", snapshots.getFirst());
       b.rpc.order("evm_revert", snapshots.getLast());
     }
     snapshots = List.of(a.rpc.ask("evm_snapshot"), b.rpc.ask("evm_snapshot"));
+    a.reset();
+    b.reset();
+  }
+
+  /** On chains without earlier logs. */
+  private void deploy(int version) throws Exception {
+    rewind();
     for (SetupChain chain : List.of(a, b)) {
-      chain.reset();
       chain.deploy(version);
       FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
     }

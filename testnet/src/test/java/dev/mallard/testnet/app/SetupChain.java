@@ -92,6 +92,13 @@ final class SetupChain implements AutoCloseable {
         1, plan(), client, admin(), RegistryRules.usual(BigInteger.ONE), contracts);
   }
 
+  /** The same for release 0.2.0. */
+  void beginVersion20(int contracts) throws IOException {
+    RegistryRules rules = RegistryRules.usual(BigInteger.ONE);
+    ReleasedContracts.deploy(
+        ReleasedContracts.VERSION_2_0, plan(), client, admin(), rules, contracts);
+  }
+
   ChainFile file() throws IOException {
     return ChainFile.read(path);
   }

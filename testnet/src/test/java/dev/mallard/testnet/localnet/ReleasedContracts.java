@@ -1,5 +1,6 @@
 package dev.mallard.testnet.localnet;
 
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -11,14 +12,21 @@ import dev.mallard.evm.deploy.RegistryRules;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.jar.JarFile;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.abi.datatypes.generated.Uint96;
 
-/** The version 1 contracts of release 1b2c32ae, from its committed jar. */
+/** The contracts of releases 1b2c32ae (version 1) and 46f7d67f (2.0), from their committed jars. */
 public final class ReleasedContracts {
+  /** What release 0.2.0 deploys. */
+  public static final ContractsVersion VERSION_2_0 = new ContractsVersion(2, 0);
+
+  private static final String JAR_OF_2_0 =
+      "testnet/src/test/fixtures/46f7d67f/contracts-abi-0.2.0.jar";
   private static final String JAR =
       "testnet/src/test/fixtures/1b2c32ae/contracts-abi-0.1.0-SNAPSHOT.jar";
   private static final List<Class<?>> WRAPPERS =
@@ -27,9 +35,21 @@ public final class ReleasedContracts {
   private ReleasedContracts() {}
 
   /** Deploys the first {@code count} of a planned file's four contracts, and calls none of them. */
-  @SuppressWarnings("rawtypes") // as web3j's encoder takes them
   public static void deploy(
       int major, ChainFile file, ChainClient chain, Wallet admin, RegistryRules rules, int count)
+      throws IOException {
+    deploy(versionOf(major), file, chain, admin, rules, count);
+  }
+
+  /** The same for an exact version. */
+  @SuppressWarnings("rawtypes") // as web3j's encoder takes them
+  public static void deploy(
+      ContractsVersion version,
+      ChainFile file,
+      ChainClient chain,
+      Wallet admin,
+      RegistryRules rules,
+      int count)
       throws IOException {
     Address guardian = new Address(admin.address());
     Address outbox = new Address(file.outbox().toHex());
@@ -48,13 +68,19 @@ public final class ReleasedContracts {
                 new Uint64(rules.evidence().toSeconds())),
             List.of(outbox, new Address(file.inbox().toHex()), guardian));
     for (int i = 0; i < count; i++) {
-      chain.deploy(admin, binary(major, WRAPPERS.get(i)), arguments.get(i));
+      chain.deploy(admin, binary(version, WRAPPERS.get(i)), arguments.get(i));
     }
   }
 
   /** A contract's creation code in hex: the release's for version 1, otherwise the current one. */
   public static String binary(int major, Class<?> wrapper) throws IOException {
-    URL[] jar = {Checkout.find(JAR).orElseThrow().toUri().toURL()};
+    return binary(versionOf(major), wrapper);
+  }
+
+  /** A contract's creation code in hex, in a released or the current version. */
+  public static String binary(ContractsVersion version, Class<?> wrapper) throws IOException {
+    String path = version.equals(VERSION_2_0) ? JAR_OF_2_0 : JAR;
+    URL[] jar = {Checkout.find(path).orElseThrow().toUri().toURL()};
     try (URLClassLoader release =
         new URLClassLoader(jar, ReleasedContracts.class.getClassLoader()) {
           @Override
@@ -64,10 +90,24 @@ public final class ReleasedContracts {
                 : super.loadClass(name, resolve);
           }
         }) {
-      Class<?> chosen = major == 1 ? release.loadClass(wrapper.getName()) : wrapper;
+      Class<?> chosen = version.isOutdated() ? release.loadClass(wrapper.getName()) : wrapper;
       return (String) chosen.getField("BINARY").get(null);
     } catch (ReflectiveOperationException missing) {
       throw new IOException("no code of " + wrapper.getSimpleName(), missing);
     }
+  }
+
+  /** A contract's creation code in hex, in the Istanbul build of version 2.0. */
+  public static String istanbulBinaryOf20(Class<?> wrapper) throws IOException {
+    String name = "dev/mallard/contracts/istanbul/" + wrapper.getSimpleName() + ".bin";
+    try (JarFile jar = new JarFile(Checkout.find(JAR_OF_2_0).orElseThrow().toFile())) {
+      byte[] code = jar.getInputStream(jar.getEntry(name)).readAllBytes();
+      return new String(code, StandardCharsets.US_ASCII);
+    }
+  }
+
+  /** Version 1 for 1, and otherwise the current one. */
+  public static ContractsVersion versionOf(int major) {
+    return major == 1 ? ContractsVersion.UNVERSIONED : ContractsVersion.CURRENT;
   }
 }
