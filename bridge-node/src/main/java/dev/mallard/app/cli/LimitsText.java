@@ -102,7 +102,7 @@ final class LimitsText {
               cap
                   + " The bond of "
                   + amount(own.bonded())
-                  + " would come back as new stake at once: withdraw it when it is free, and join again");
+                  + " is too large to come back at once: withdraw it when it is free, and join again");
     };
   }
 

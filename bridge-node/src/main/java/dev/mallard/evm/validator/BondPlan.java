@@ -1,5 +1,7 @@
 package dev.mallard.evm.validator;
 
+import static dev.mallard.chain.evm.ContractsFeature.RETURNING_BONDS;
+
 import dev.mallard.evm.validator.EpochOutlook.Member;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -32,14 +34,21 @@ public sealed interface BondPlan {
   record TooLarge() implements BondPlan {}
 
   /**
-   * Mirrors the registry's rule.
+   * Mirrors the registry's rule. The registry does not report how much of the allowance for
+   * returning bonds is in use, so it may still refuse a return for a while.
    *
    * @param wanted in all
    * @param bondMin the registry's least bond
    * @param places how many validators the registry takes
+   * @param leftFrom the first epoch without the key; 0 if it has not left one
    */
   static BondPlan of(
-      EpochOutlook outlook, Member own, BigInteger wanted, BigInteger bondMin, long places) {
+      EpochOutlook outlook,
+      Member own,
+      BigInteger wanted,
+      BigInteger bondMin,
+      long places,
+      long leftFrom) {
     StakeLimits.Cap cap = outlook.limits().flatMap(StakeLimits::cap).orElse(null);
     if (cap == null) {
       return new Whole();
@@ -47,6 +56,12 @@ public sealed interface BondPlan {
     BigInteger target = wanted.max(own.bonded());
     BigInteger free = own.isListed() ? own.bonded() : own.stakeBehind();
     BigInteger place = own.isListed() ? BigInteger.ZERO : price(outlook, bondMin, places);
+    if (!own.isListed() && outlook.version().has(RETURNING_BONDS)) {
+      free = leftFrom == 0 ? BigInteger.ZERO : own.bonded();
+      if (leftFrom <= outlook.epoch() && free.compareTo(cap.allowance().max(place)) > 0) {
+        return new TooLarge();
+      }
+    }
     // While none of the allowance is used, the price of a place is taken even if it is higher.
     BigInteger room = cap.room().equals(cap.allowance()) ? cap.room().max(place) : cap.room();
     if (target.subtract(free).compareTo(room) <= 0) {

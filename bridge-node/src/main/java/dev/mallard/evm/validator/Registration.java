@@ -1,5 +1,6 @@
 package dev.mallard.evm.validator;
 
+import static dev.mallard.chain.evm.ContractsFeature.RETURNING_BONDS;
 import static dev.mallard.evm.client.ContractViews.ask;
 import static dev.mallard.evm.client.ContractViews.askAddress;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
@@ -108,8 +109,14 @@ public final class Registration {
     if (isRegistered() && isReplaced()) {
       throw replaced();
     }
-    boolean isNew = outlook.epoch() > 0 && !own.isListed() && own.stakeBehind().signum() == 0;
-    if (isNew
+    long leftFrom = ask(registry.leftFrom(key.toHex())).longValueExact();
+    boolean isTopUp = !isStakeElsewhere() && bond.compareTo(own.bonded()) > 0;
+    boolean bringsStake =
+        outlook.version().has(RETURNING_BONDS)
+            ? isTopUp || (!own.isListed() && leftFrom <= outlook.epoch())
+            : !own.isListed() && own.stakeBehind().signum() == 0;
+    if (outlook.epoch() > 0
+        && bringsStake
         && outlook.limits().filter(StakeLimits::needsAdmission).isPresent()
         && !ask(registry.isAdmitted(owner.address()))) {
       throw new IOException(
@@ -121,7 +128,7 @@ public final class Registration {
               + " true`, and repeat this command once that is carried out");
     }
     long places = ask(registry.validatorsMax()).longValueExact();
-    return BondPlan.of(outlook, own, bond, bondMin(), places);
+    return BondPlan.of(outlook, own, bond, bondMin(), places, leftFrom);
   }
 
   private IOException replaced() {

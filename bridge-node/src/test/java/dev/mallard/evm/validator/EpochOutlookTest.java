@@ -80,6 +80,34 @@ final class EpochOutlookTest {
 
   private static BondPlan planInFullSet(long room, long wanted) {
     EpochOutlook outlook = outlook(50, room, member(60, 30), member(40, 30));
-    return BondPlan.of(outlook, member(0, 30), BigInteger.valueOf(wanted), BigInteger.ONE, 2);
+    return BondPlan.of(outlook, member(0, 30), BigInteger.valueOf(wanted), BigInteger.ONE, 2, 0);
+  }
+
+  @Test
+  void aReturningBondLeavesTheAllowanceForNewStakeAlone() {
+    assertEquals(new BondPlan.Whole(), planReturn(10, 10, 1));
+    assertEquals(new BondPlan.Part(BigInteger.TEN, after(2)), planReturn(10, 12, 1));
+    assertEquals(new BondPlan.TooLarge(), planReturn(11, 11, 1));
+    assertEquals(new BondPlan.Whole(), planReturn(11, 11, 2), "it left in this epoch");
+  }
+
+  /** In epoch 1, while all of the allowance for new stake is in use. */
+  private static BondPlan planReturn(long bonded, long wanted, long leftFrom) {
+    Member left =
+        new Member(
+            BridgeAddress.ZERO,
+            BigInteger.ZERO,
+            BigInteger.ZERO,
+            BigInteger.valueOf(bonded),
+            false,
+            false,
+            false,
+            NOW,
+            true,
+            after(30),
+            false,
+            Optional.empty());
+    EpochOutlook outlook = outlook(50, 0, member(100, 30));
+    return BondPlan.of(outlook, left, BigInteger.valueOf(wanted), BigInteger.ONE, 5, leftFrom);
   }
 }

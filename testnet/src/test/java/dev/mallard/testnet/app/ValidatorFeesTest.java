@@ -154,19 +154,19 @@ final class ValidatorFeesTest {
     remote.sendAs(
         remote.inbox.getContractAddress(),
         remote.outbox,
-        remote.outbox.creditDelivery(HOME_ID, BigInteger.ONE, coins(8), node.key()));
-    assertRow(Typed.run(fees()), "1 2 4 0 6");
+        remote.outbox.creditDelivery(HOME_ID, BigInteger.ONE, coins(64), node.key()));
+    assertRow(Typed.run(fees()), "1 2 60 0 62");
 
     assertSays(claim("--dry-run"), "claim the fees of epoch 1");
     assertEquals(BigInteger.ZERO, client.balance(node.key()));
-    assertSays(claim(), "Claimed 6 native tokens");
-    assertEquals(coins(6), client.balance(node.key()));
+    assertSays(claim(), "Claimed 62 native tokens");
+    assertEquals(coins(62), client.balance(node.key()));
 
     BigInteger nonce = client.nonce(Wallet.open(client, 1).address());
-    assertRow(claim(), "1 2 4 6 0");
+    assertRow(claim(), "1 2 60 62 0");
     assertEquals(nonce, client.nonce(Wallet.open(client, 1).address()));
     credit(1, coins(4));
-    assertRow(Typed.run(fees()), "1 3 4 6 1");
+    assertRow(Typed.run(fees()), "1 3 60 62 1");
     assertHas(
         JsonReport.of(0, fees()),
         "/accounts/0/epochs/0/byStake='" + coins(3) + "'",
@@ -176,7 +176,7 @@ final class ValidatorFeesTest {
     assertHas(
         JsonReport.of(0, fees("--claim", "--key", payer, "--yes")),
         "/accounts/0/claimed='" + COIN + "'");
-    assertEquals(coins(7), client.balance(node.key()));
+    assertEquals(coins(63), client.balance(node.key()));
   }
 
   @Test

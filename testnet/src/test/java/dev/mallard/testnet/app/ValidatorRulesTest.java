@@ -174,6 +174,7 @@ final class ValidatorRulesTest {
     contracts.send(contracts.registry, contracts.registry.admit(account, false));
     on(first, "leave");
     on(first, "join");
+    assertSays(refused(first, "join", "--bond", "11"), "StakeRegistry.admit " + account + " true");
 
     Home late = node(contracts);
     assertSays(refused(late, "join", "--fund", "1"), "StakeRegistry.admit " + account + " true");
