@@ -8,20 +8,27 @@ const POLL_MILLIS = 30_000;
 
 type Item = GovernanceNotice & { chain: number };
 
-/** Above every view: an announced replacement in full, other notices folded. */
+/** Above every view: announced and lapsed replacements in full, other notices folded. */
 export function GovernanceBanner(): JSX.Element | null {
   const mallard = useCell(bridge);
   const { value } = useAnswer((signal) => mallard.governance(signal), [mallard], POLL_MILLIS);
   const chains = value?.chains ?? [];
-  const items = chains.flatMap(({ chain, notices }) => notices.map((notice) => ({ ...notice, chain })));
+  const all = chains.flatMap(({ chain, notices }) => notices.map((notice) => ({ ...notice, chain })));
+  const items = all.filter((item) => !isRepeated(item, all));
   if (items.length === 0) return null;
   const replacements = items.filter(({ kind }) => kind === 'replacement');
-  const others = items.filter(({ kind }) => kind !== 'replacement');
+  const closures = items.filter(({ kind }) => kind === 'remote_replacement' || kind === 'lapsed');
+  const others = items.filter((item) => !replacements.includes(item) && !closures.includes(item));
   const { deployment } = mallard;
   return (
     <aside class="governance" aria-label="Governance">
       {replacements.map((item) => (
         <Replacement key={item.text} item={item} deployment={deployment} />
+      ))}
+      {closures.map(({ chain, kind, text }) => (
+        <div key={text} class={kind === 'lapsed' ? 'notice waits' : 'notice bad'} role="alert">
+          <b>{nameOf(deployment, chain)}:</b> {sentence(text)}
+        </div>
       ))}
       {others.length > 0 && (
         <details class="notice waits">
@@ -36,6 +43,17 @@ export function GovernanceBanner(): JSX.Element | null {
         </details>
       )}
     </aside>
+  );
+}
+
+/** Whether the item only reports an announcement that the announcing chain's own notice shows in more detail. */
+function isRepeated(item: Item, all: Item[]): boolean {
+  return (
+    item.kind === 'remote_replacement' &&
+    all.some(
+      ({ kind, chain, remote }) =>
+        (kind === 'replacement' || kind === 'lapsed') && chain === item.remote && remote === item.chain,
+    )
   );
 }
 

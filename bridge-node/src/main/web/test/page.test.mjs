@@ -408,6 +408,24 @@ test('an announced replacement warns holders in every view, and other notices st
   }
 });
 
+test('a lapsed announcement and one on the other chain are shown unfolded', FAKE_ONLY, async () => {
+  const lapsed = 'the announcement lapsed; any account can run `mallard council call Outbox.withdrawReplacement 31338`';
+  world.announce([
+    { kind: 'remote_replacement', remote: 5, text: 'the administrator of chain 5 has announced a replacement' },
+    { kind: 'lapsed', remote: 31338, text: lapsed },
+  ]);
+  try {
+    const page = await open();
+    const alerts = page.getByRole('complementary', { name: 'Governance' }).getByRole('alert');
+    await alerts.getByText('chain 5 has announced a replacement').waitFor();
+    await alerts.getByText('Outbox.withdrawReplacement 31338').waitFor();
+    await checkAccess(page, 'lapsed announcement');
+    await close(page);
+  } finally {
+    world.announce([]);
+  }
+});
+
 test('“Max” sends the native token’s balance less fee and gas', async () => {
   const page = await open();
   await connectWallet(page);

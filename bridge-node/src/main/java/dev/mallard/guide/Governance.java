@@ -21,6 +21,10 @@ public record Governance(String version, List<Notice> notices) {
   public enum Kind {
     /** The administrator has announced that it will replace a remote validator set. */
     REPLACEMENT,
+    /** The remote chain has reported that its administrator will replace this chain's set. */
+    REMOTE_REPLACEMENT,
+    /** An announcement was not used in time. It keeps deposits closed until it is withdrawn. */
+    LAPSED,
     /** The Inbox is being rewound after a replacement. */
     REWIND,
     /** A remote validator set has expired, or is about to. */
@@ -43,7 +47,7 @@ public record Governance(String version, List<Notice> notices) {
    *
    * @param remote the other chain of the connection, if it concerns only one
    * @param time by the chain's clock: when a replacement or an approved proposal becomes possible,
-   *     a set expires, or a pause ends
+   *     a set expires, a pause ends, or an announcement lapsed
    * @param text without control characters; a proposer may have chosen a part of it
    */
   public record Notice(Kind kind, Optional<RsmId> remote, Optional<Instant> time, String text) {}

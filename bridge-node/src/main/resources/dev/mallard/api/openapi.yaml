@@ -544,11 +544,12 @@ components:
       properties:
         kind:
           type: string
-          enum: [replacement, rewind, expiry, pause, proposal, weakness]
+          description: "`remote_replacement`: the other chain has reported its announcement. `lapsed`: an announcement was not used in time, and any account may withdraw it. Both close deposits."
+          enum: [replacement, remote_replacement, lapsed, rewind, expiry, pause, proposal, weakness]
         remote: { type: integer, description: "The other chain, if the notice concerns one connection." }
         dueAt:
           type: string
-          description: By the chain's clock, when a replacement or an approved proposal becomes possible, a set expires, or a pause ends.
+          description: By the chain's clock, when a replacement or an approved proposal becomes possible, a set expires, a pause ends, or an announcement lapsed.
         dueMillis: { type: integer }
         text: { type: string, description: A proposer may have chosen a part of it. Show it as text. }
     DeployedChain:

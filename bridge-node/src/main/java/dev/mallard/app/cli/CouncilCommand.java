@@ -158,7 +158,11 @@ public final class CouncilCommand extends CommandGroup {
       name = "call",
       description = "Make a call without a vote: as guardian, or as an administrator with a key.",
       mixinStandardHelpOptions = true,
-      footer = {"", "It takes the same calls as `mallard council propose`, with the same checks."})
+      footer = {
+        "",
+        "It takes the same calls as `mallard council propose`, with the same checks.",
+        "Any account may call Outbox.withdrawReplacement once an announcement has lapsed."
+      })
   int call(
       @Parameters(
               paramLabel = "WHAT",

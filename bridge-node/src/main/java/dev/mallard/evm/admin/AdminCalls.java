@@ -14,6 +14,7 @@ import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.RemoteSet;
+import dev.mallard.evm.client.ReplacementNotice;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.evm.client.TransactionPlan;
@@ -252,6 +253,11 @@ public final class AdminCalls {
 
   private void verifyReplacement(Given given, DeployedChain there, String subject)
       throws IOException {
+    ReplacementNotice notice = ReplacementNotice.read(here, here.version(), there.number());
+    if (notice.isLapsed(ChainTime.now(here.chain()))) {
+      throw new IOException(
+          notice.describeLapse() + ": start the notice again with Outbox.announceReplacement");
+    }
     Divergence divergence = Divergence.read(there, here);
     if (given.call().name().equals(REANCHOR)) {
       if (!divergence.hasDiverged() && !divergence.hasForgedSet()) {

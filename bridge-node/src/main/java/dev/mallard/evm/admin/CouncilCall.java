@@ -53,7 +53,7 @@ public record CouncilCall(
       Inbox.setAdmin address account : gives the Inbox another administrator, irreversibly
       Inbox.setGuardian address account : says who may pause the Inbox for a while
       Inbox.setPaused uint64 chain, bool paused : as guardian, stops or resumes deliveries from that chain
-      Outbox.announceReplacement uint64 chain : starts the notice after which that chain's validator set may be replaced; deposits to it stop
+      Outbox.announceReplacement uint64 chain : starts the notice after which that chain's validator set may be replaced; deposits to it stop, and from version 2.1 also those from it
       Outbox.open uint64 chain, address outbox, address inbox : names that chain's contracts, irreversibly; before Inbox.addSource
       Outbox.prolongPause uint64 chain : sends nothing to that chain for as long again
       Outbox.setAdmin address account : gives the Outbox another administrator, irreversibly
@@ -62,7 +62,7 @@ public record CouncilCall(
       Outbox.setGuardian address account : says who may pause the Outbox for a while
       Outbox.setPaused uint64 chain, bool paused : as guardian, stops or resumes sending to that chain
       Outbox.setPrice uint64 chain, uint56 weiPerGas, uint32 messageGas : a message there costs WEIPERGAS for each unit of gas: its own, and MESSAGEGAS more
-      Outbox.withdrawReplacement uint64 chain : ends the notice without a replacement
+      Outbox.withdrawReplacement uint64 chain : ends the notice without a replacement; from version 2.1, any account may call it once the announcement has lapsed
       StakeRegistry.admit address owner, bool admitted : lets an account bond stake, or no longer, where admission is required
       TokenBridge.bindPeer uint64 chain, address bridge : connects that chain's TokenBridge, irreversibly
       TokenBridge.cancel uint256 payment : cancels a delayed payout, because it was forged

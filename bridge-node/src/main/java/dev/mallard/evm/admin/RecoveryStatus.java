@@ -1,7 +1,6 @@
 package dev.mallard.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
-import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.evm.client.ContractViews.ask;
 import static dev.mallard.evm.client.ContractViews.isNonZero;
@@ -10,6 +9,7 @@ import static dev.mallard.evm.client.RemoteSetStatus.time;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.ReplacementNotice;
 import dev.mallard.evm.recovery.AcceptedHistory;
 import dev.mallard.evm.recovery.AcceptedHistory.Held;
 import dev.mallard.evm.recovery.Divergence;
@@ -41,6 +41,8 @@ public final class RecoveryStatus {
   private final List<BridgeAddress> slashable;
   private final boolean hasForgedSet;
   private final OptionalLong rewind;
+  private final ReplacementNotice notice;
+  private final boolean isLapsed;
 
   /** Reads what the comparison leaves open. */
   public RecoveryStatus(Divergence divergence) throws IOException {
@@ -54,6 +56,8 @@ public final class RecoveryStatus {
     this.slashable = certificates.canBeJudged() ? certificates.slashable() : List.of();
     this.hasForgedSet = divergence.hasForgedSet();
     this.rewind = Rewind.target(divergence);
+    this.notice = ReplacementNotice.read(destination, destination.version(), source.number());
+    this.isLapsed = notice.isLapsed(ChainTime.now(destination.chain()));
   }
 
   /** Whether nothing is left to do. */
@@ -180,6 +184,10 @@ public final class RecoveryStatus {
     if (!divergence.falseDeliveries().isEmpty() && !certificates.canBeJudged()) {
       lines.add("  no signer can be slashed: the source's Outbox does not know this Inbox");
     }
+    if (isLapsed) {
+      String remedy = needsAnchor() ? "" : "; " + notice.describeWithdrawal();
+      lines.add("  " + notice.describeLapse() + remedy);
+    }
     if (!isSound()) {
       lines.add("  Next: " + next());
     }
@@ -213,7 +221,7 @@ public final class RecoveryStatus {
       return "any account runs `mallard recover unwind`";
     }
     boolean isPaused = ask(destination.bridge().isPaused(source.number()));
-    boolean isAnnounced = destination.version().has(NOTICE) && readyAt().signum() != 0;
+    boolean isAnnounced = notice.readyAt().isPresent() && !isLapsed;
     boolean isUrgent = !payouts.isEmpty() || !slashable.isEmpty();
     if (needsAnchor() && isUrgent && !isAnnounced && canPause(destination, source)) {
       return "the guardian holds payouts: " + pausing(destination, source, true);
@@ -250,7 +258,9 @@ public final class RecoveryStatus {
         ? "wait until the notice ends at "
             + time(readyAt())
             + "; a pause or cancellation restarts it"
-        : "the notice has passed: " + administering(destination, "Inbox.reanchor " + source.id());
+        : "the notice has passed: "
+            + administering(destination, "Inbox.reanchor " + source.id())
+            + notice.lapsesAt().map(last -> "; it must execute by " + time(last)).orElse("");
   }
 
   /** Such payouts become void in time, and cancelling them now would restart the notice. */
@@ -274,8 +284,8 @@ public final class RecoveryStatus {
         : "TokenBridge.cancelRange " + source.id() + " " + first + " " + last;
   }
 
-  private BigInteger readyAt() throws IOException {
-    return ask(destination.outbox().replacementOf(source.number())).component2();
+  private BigInteger readyAt() {
+    return notice.readyAt().orElseThrow();
   }
 
   /** Not during a pause, nor in the rest after one. */

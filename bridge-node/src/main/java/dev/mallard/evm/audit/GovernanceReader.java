@@ -8,6 +8,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.client.ReplacementNotice;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Governance.Notice;
@@ -28,6 +29,8 @@ final class GovernanceReader {
   private static final Duration EXPIRY_WARNING = Duration.ofDays(3);
 
   private static final int CALL_CHARS_MAX = 240;
+  private static final String ADVICE =
+      "; holders who do not trust it should return wrapped tokens to their origin chain now";
 
   private final PinnedChain at;
   private final Instant now;
@@ -47,7 +50,8 @@ final class GovernanceReader {
     GovernanceReader reader = new GovernanceReader(at);
     Map<String, TokenBridge> guarded = at.guarded();
     for (RsmId remote : remotes) {
-      reader.readRecovery(remote);
+      reader.readReplacement(remote);
+      reader.readRewind(remote);
       reader.readExpiry(remote);
       for (var contract : guarded.entrySet()) {
         reader.readPause(contract.getKey(), contract.getValue(), remote);
@@ -61,14 +65,15 @@ final class GovernanceReader {
     return new Governance(at.version().toString(), reader.notices);
   }
 
-  private void readRecovery(RsmId remote) throws IOException {
-    if (!at.version().has(NOTICE)) {
-      return;
-    }
-    BigInteger id = BigInteger.valueOf(remote.value());
-    var replacement = ask(at.outbox().replacementOf(id));
-    if (replacement.component1().signum() != 0) {
-      Instant ready = ChainTime.instant(replacement.component2());
+  private void readReplacement(RsmId remote) throws IOException {
+    var notice = ReplacementNotice.read(at, at.version(), BigInteger.valueOf(remote.value()));
+    Optional<Instant> lapse = notice.lapsesAt().map(ChainTime::instant);
+    if (notice.isOnlyRemote()) {
+      add(Kind.REMOTE_REPLACEMENT, remote, Optional.empty(), notice.describeRemote() + ADVICE);
+    } else if (notice.isLapsed(BigInteger.valueOf(now.getEpochSecond()))) {
+      add(Kind.LAPSED, remote, lapse, notice.describeLapse() + "; " + notice.describeWithdrawal());
+    } else if (notice.readyAt().isPresent()) {
+      Instant ready = ChainTime.instant(notice.readyAt().get());
       add(
           Kind.REPLACEMENT,
           remote,
@@ -79,8 +84,16 @@ final class GovernanceReader {
               + remote
               + (ready.isAfter(now) ? " from " : " at any time since ")
               + ready
-              + "; holders who do not trust it should return wrapped tokens to their origin chain now");
+              + lapse.map(last -> " until " + last).orElse("")
+              + ADVICE);
     }
+  }
+
+  private void readRewind(RsmId remote) throws IOException {
+    if (!at.version().has(NOTICE)) {
+      return;
+    }
+    BigInteger id = BigInteger.valueOf(remote.value());
     var recovery = ask(at.inbox().recoveryOf(id));
     if (recovery.component1()) {
       add(

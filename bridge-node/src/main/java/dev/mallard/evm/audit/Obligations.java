@@ -1,6 +1,7 @@
 package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.chain.evm.ContractsFeature.RECORDED_TRANSFERS;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.evm.client.ContractViews.ask;
 
@@ -226,13 +227,17 @@ final class Obligations {
         && ask(side.at.inbox().isVoid(other(side).at.number(), cause.toBytes()));
   }
 
-  /** Whether the refund is neither paid nor counted; from now on it is counted. */
+  /** Whether the refund is due, and neither paid nor counted; from now on it is counted. */
   private boolean countOnce(Refund refund) throws IOException {
     PinnedChain payer = refund.payer().at;
     if (!payer.version().has(CLAIMS)) {
       return true; // it pays as often as it is told
     }
     BigInteger other = other(refund.payer()).at.number();
+    if (payer.version().has(RECORDED_TRANSFERS)
+        && !ask(payer.bridge().isSent(other, refund.name().toBytes()))) {
+      return false; // the answer to a forged transfer pays nothing
+    }
     return refund.payer().refundsCounted.add(refund.name())
         && !ask(payer.bridge().isRefunded(other, refund.name().toBytes()));
   }

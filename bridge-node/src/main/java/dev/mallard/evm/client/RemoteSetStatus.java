@@ -1,20 +1,16 @@
 package dev.mallard.evm.client;
 
-import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.evm.client.ContractViews.ask;
-
 import dev.mallard.chain.evm.ContractsVersion;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
-import java.util.Optional;
 
 /**
  * How one chain stands to the validator set of another.
  *
  * @param version of the contracts on {@code chain}
  * @param end of the trusting period, in seconds; 0 if the chains are not connected
- * @param replaceableAt when an announced replacement may happen at the earliest
+ * @param isLapsed whether the announcement of {@code notice} can no longer be used
  */
 public record RemoteSetStatus(
     long chain,
@@ -22,22 +18,19 @@ public record RemoteSetStatus(
     ContractsVersion version,
     BigInteger end,
     boolean isExpired,
-    Optional<BigInteger> replaceableAt) {
+    ReplacementNotice notice,
+    boolean isLapsed) {
 
   /** Asks the chain. */
   public static RemoteSetStatus read(DeployedChain on, BigInteger remote) throws IOException {
     IoFuture<BigInteger> now = IoFuture.ask(() -> ChainTime.now(on.chain()));
     IoFuture<BigInteger> asked = IoFuture.ask(on.inbox().tableEnd(remote));
     ContractsVersion version = on.version();
-    Optional<BigInteger> replaceableAt = Optional.empty();
-    if (version.has(NOTICE)) {
-      BigInteger readyAt = ask(on.outbox().replacementOf(remote)).component2();
-      replaceableAt = Optional.of(readyAt).filter(seconds -> seconds.signum() > 0);
-    }
+    ReplacementNotice notice = ReplacementNotice.read(on, version, remote);
     BigInteger end = asked.get();
     boolean isExpired = end.signum() > 0 && now.get().compareTo(end) > 0;
     return new RemoteSetStatus(
-        on.chain().chainId(), remote, version, end, isExpired, replaceableAt);
+        on.chain().chainId(), remote, version, end, isExpired, notice, notice.isLapsed(now.get()));
   }
 
   /** A clause that says when it expired. */

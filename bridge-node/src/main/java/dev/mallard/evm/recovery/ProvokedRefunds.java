@@ -1,6 +1,7 @@
 package dev.mallard.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.chain.evm.ContractsFeature.RECORDED_TRANSFERS;
 import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.chain.OutboxEntry;
@@ -9,6 +10,7 @@ import dev.mallard.evm.client.AnswerPayload;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.evm.message.SentEntries;
 import dev.mallard.evm.recovery.AcceptedHistory.Delivery;
 import dev.mallard.evm.transfer.DelayedPayouts;
 import dev.mallard.evm.transfer.DelayedPayouts.Payout;
@@ -22,9 +24,10 @@ import java.util.stream.Collectors;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * A forged transfer that fails is answered like any other, so the source refunds what was never
- * paid. The answer is genuine: no rewind voids it, and only the source's administrator can cancel
- * it.
+ * A forged transfer that fails is answered like any other, so a source before version 2.1 refunds
+ * what was never paid. A later one refunds it only if it copies a genuine transfer's index and
+ * payload. The answer is genuine: no rewind voids it, and only the source's administrator can
+ * cancel it.
  *
  * @param inFlight answers that the source has not received
  * @param waiting refunds that wait on the source; version 1 does not record which they are
@@ -84,9 +87,19 @@ public record ProvokedRefunds(int inFlight, List<Payout> waiting) {
             .filter(entry -> !divergence.sent().isSent(entry.index(), entry.hash()))
             .map(DeliveryCall.Entry::index)
             .collect(Collectors.toSet());
-    refunds.stream()
-        .filter(sent -> forged.contains(answered(sent.entry())))
-        .forEach(sent -> answers.put(sent.hash(), sent.entry()));
+    for (Sent sent : refunds) {
+      if (forged.contains(answered(sent.entry())) && isRefundable(divergence, sent.entry())) {
+        answers.put(sent.hash(), sent.entry());
+      }
+    }
+  }
+
+  private static boolean isRefundable(Divergence divergence, OutboxEntry entry) throws IOException {
+    DeployedChain source = divergence.source();
+    AnswerPayload answer = new AnswerPayload(entry.payload());
+    byte[] refund = SentEntries.refundOf(answer.index(), answer.echo()).toBytes();
+    return !source.version().has(RECORDED_TRANSFERS)
+        || ask(source.bridge().isSent(divergence.destination().number(), refund));
   }
 
   private static long answered(OutboxEntry answer) {

@@ -1,9 +1,13 @@
 package dev.mallard.evm.transfer;
 
+import static dev.mallard.chain.evm.ContractsFeature.SHARED_NOTICE;
+
 import dev.mallard.evm.client.RemoteSetStatus;
+import dev.mallard.evm.client.ReplacementNotice;
 import dev.mallard.guide.Quote;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,6 +15,7 @@ import java.util.stream.Stream;
 /** What a sender must know of the contracts' version and the validator sets of both chains. */
 final class TrustWarnings {
   static final String OLD_CONTRACTS = "old-contracts";
+  private static final String REPLACEMENT = "set-replacement";
 
   private TrustWarnings() {}
 
@@ -25,27 +30,38 @@ final class TrustWarnings {
     List<RemoteSetStatus> both = Stream.concat(Stream.of(here), there.stream()).toList();
     List<Quote.Warning> warnings = new ArrayList<>();
     both.stream()
-        .filter(set -> !set.version().protectsHolders())
-        .findFirst()
-        .ifPresent(set -> warnings.add(version1(set)));
+        .filter(set -> !set.version().weaknesses().isEmpty())
+        .min(Comparator.comparingLong(set -> set.version().major()))
+        .ifPresent(set -> warnings.add(oldContracts(set)));
+    // The other chain's announcement closes deposits here, even if its report is still in flight.
+    boolean isShared = both.stream().allMatch(set -> set.version().has(SHARED_NOTICE));
     for (RemoteSetStatus set : both) {
       boolean isHere = set.chain() == here.chain();
       if (set.isExpired()) {
         warnings.add(expired(set, isHere, isDeposit));
       }
-      set.replaceableAt()
-          .ifPresent(readyAt -> warnings.add(announced(set, readyAt, isHere && isDeposit)));
+      boolean isFatal = isDeposit && (isHere || isShared);
+      if (set.isLapsed()) {
+        warnings.add(lapsed(set.notice(), isFatal));
+      } else {
+        set.notice().readyAt().ifPresent(readyAt -> warnings.add(announced(set, readyAt, isFatal)));
+      }
+    }
+    if (here.notice().isOnlyRemote() && there.flatMap(set -> set.notice().readyAt()).isEmpty()) {
+      warnings.add(reported(here.notice(), isDeposit));
     }
     return warnings;
   }
 
-  private static Quote.Warning version1(RemoteSetStatus set) {
+  private static Quote.Warning oldContracts(RemoteSetStatus set) {
     return new Quote.Warning(
         OLD_CONTRACTS,
         QuoteWarnings.sentence(
             "chain "
                 + set.chain()
-                + " has version 1 contracts: "
+                + " has version "
+                + (set.version().protectsHolders() ? set.version() : "1")
+                + " contracts: "
                 + set.version().weaknesses().getFirst()),
         "If the bridge has a successor, move there with `mallard migrate`.",
         false);
@@ -65,9 +81,27 @@ final class TrustWarnings {
         isDeposit);
   }
 
+  private static Quote.Warning lapsed(ReplacementNotice notice, boolean isFatal) {
+    return new Quote.Warning(
+        REPLACEMENT,
+        QuoteWarnings.sentence(notice.describeLapse()),
+        QuoteWarnings.sentence(notice.describeWithdrawal()),
+        isFatal);
+  }
+
+  /** The other chain is unreachable, or the end of its announcement has not arrived yet. */
+  private static Quote.Warning reported(ReplacementNotice notice, boolean isFatal) {
+    return new Quote.Warning(
+        REPLACEMENT,
+        QuoteWarnings.sentence(notice.describeRemote()),
+        "`mallard audit` shows whether the announcement still stands. If so, return your wrapped"
+            + " tokens to their origin chain unless you trust that administrator.",
+        isFatal);
+  }
+
   private static Quote.Warning announced(RemoteSetStatus set, BigInteger readyAt, boolean isFatal) {
     return new Quote.Warning(
-        "set-replacement",
+        REPLACEMENT,
         "The administrator of chain "
             + set.chain()
             + " has announced a replacement of the validator set of chain "

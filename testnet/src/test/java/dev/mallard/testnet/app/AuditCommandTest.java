@@ -233,7 +233,7 @@ final class AuditCommandTest {
     assertTrue(bounded.getLast().text().contains("proposal 2 and older ones are not read"));
     a.pass(Duration.ofDays(40));
     assertEquals(
-        List.of(Kind.REPLACEMENT, Kind.EXPIRY),
+        List.of(Kind.LAPSED, Kind.EXPIRY),
         governance(a).notices().stream().map(Governance.Notice::kind).toList());
   }
 

@@ -199,9 +199,9 @@ final class DeliverCommandTest extends HolderScene {
 
   @Test
   void anAnnouncedReplacementStopsDepositsButNotTheExit() throws Exception {
+    v2.deliver(v2.transfer("--amount 1")).is(0);
     chains.b.asAdmin(v2.b.outbox(), v2.b.outbox().announceReplacement(chains.a.id));
-    Result warned = v2.run("transfer --amount 1").is(0, "administrator of chain 72 has announced");
-    v2.deliver(warned.find("sent (\\S+)")).is(0);
+    v2.run("transfer").is(1, "administrator of chain 72 has announced", "takes no deposits");
 
     chains.a.asAdmin(v2.a.outbox(), v2.a.outbox().announceReplacement(chains.b.id));
     v2.run("transfer").is(1, "administrator of chain 71 has announced", "takes no deposits");

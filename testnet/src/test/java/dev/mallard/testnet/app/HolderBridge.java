@@ -1,7 +1,11 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.localnet.ReleasedContracts.binary;
+import static dev.mallard.testnet.localnet.ReleasedContracts.versionOf;
+
 import dev.mallard.certify.BridgeKey;
 import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -15,24 +19,25 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.HolderChains.Chain;
 import dev.mallard.testnet.app.HolderChains.Result;
-import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.abi.datatypes.generated.Uint96;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
- * A bridge between {@link HolderChains}, with current contracts or those of release 1b2c32ae. It
- * has one validator a chain, and nothing is delivered unless a test does it.
+ * A bridge between {@link HolderChains}, with current contracts or those of a release. It has one
+ * validator a chain, and nothing is delivered unless a test does it.
  */
 final class HolderBridge implements AutoCloseable {
   static final String NATIVE = BridgeAddress.ZERO.toHex();
   static final BridgeKey VALIDATOR = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(5));
+  static final BigInteger GWEI = BigInteger.TEN.pow(9);
   private static final DefaultGasProvider UNUSED = new DefaultGasProvider();
   private static final long DAY = 86_400;
 
@@ -40,7 +45,6 @@ final class HolderBridge implements AutoCloseable {
   final Side b;
   final CertifyingNode node;
   private final HolderChains chains;
-  private final boolean isReleased;
 
   /** Its contracts on one chain. */
   record Side(
@@ -69,28 +73,34 @@ final class HolderBridge implements AutoCloseable {
   }
 
   HolderBridge(HolderChains chains, boolean isReleased) throws Exception {
+    this(chains, versionOf(isReleased ? 1 : 2), versionOf(isReleased ? 1 : 2), GWEI);
+  }
+
+  HolderBridge(
+      HolderChains chains, ContractsVersion onA, ContractsVersion onB, BigInteger weiPerGas)
+      throws Exception {
     this.chains = chains;
-    this.isReleased = isReleased;
-    this.a = deploy(chains.a);
-    this.b = deploy(chains.b);
-    connect(a, b);
-    connect(b, a);
+    this.a = deploy(chains.a, onA);
+    this.b = deploy(chains.b, onB);
+    connect(a, b, onA, weiPerGas);
+    connect(b, a, onB, weiPerGas);
     carry(NATIVE);
     this.node = new CertifyingNode(a, b);
   }
 
-  private Side deploy(Chain chain) throws Exception {
+  private Side deploy(Chain chain, ContractsVersion version) throws Exception {
     ChainClient client = chain.client;
     Wallet admin = Wallet.open(client, HolderChains.ADMIN);
     ChainFile file = ContractDeployment.plan(client, chain.anvil.rpcUrl(), admin, List.of());
     Address guardian = new Address(admin.address());
-    Address outbox = new Address(client.deploy(admin, binary(Outbox.class), List.of(guardian)));
+    Address outbox =
+        new Address(client.deploy(admin, binary(version, Outbox.class), List.of(guardian)));
     Address inbox =
-        new Address(client.deploy(admin, binary(Inbox.class), List.of(outbox, guardian)));
+        new Address(client.deploy(admin, binary(version, Inbox.class), List.of(outbox, guardian)));
     String registry =
         client.deploy(
             admin,
-            binary(StakeRegistry.class),
+            binary(version, StakeRegistry.class),
             List.of(
                 outbox,
                 Address.DEFAULT,
@@ -101,7 +111,7 @@ final class HolderBridge implements AutoCloseable {
                 new Uint64(30 * DAY),
                 new Uint64(DAY)));
     String bridge =
-        client.deploy(admin, binary(TokenBridge.class), List.of(outbox, inbox, guardian));
+        client.deploy(admin, binary(version, TokenBridge.class), List.of(outbox, inbox, guardian));
     Side side =
         new Side(
             chain,
@@ -111,7 +121,7 @@ final class HolderBridge implements AutoCloseable {
             StakeRegistry.load(registry, client.web3j(), client.reader(), UNUSED),
             TokenBridge.load(bridge, client.web3j(), client.reader(), UNUSED));
     chain.asAdmin(side.outbox(), side.outbox().setWriters(inbox.getValue(), registry));
-    if (!isReleased) {
+    if (version.protectsHolders()) {
       chain.asAdmin(side.outbox(), side.outbox().setBridge(bridge));
     }
     new Registration(file.registry(), Wallet.open(client, HolderChains.ADMIN), VALIDATOR.address())
@@ -121,14 +131,11 @@ final class HolderBridge implements AutoCloseable {
     return side;
   }
 
-  private String binary(Class<?> wrapper) throws Exception {
-    return ReleasedContracts.binary(isReleased ? 1 : 2, wrapper);
-  }
-
-  private void connect(Side here, Side there) throws Exception {
+  private static void connect(Side here, Side there, ContractsVersion version, BigInteger weiPerGas)
+      throws Exception {
     Chain chain = here.chain();
     BigInteger other = there.chain().id;
-    if (!isReleased) {
+    if (version.protectsHolders()) {
       chain.asAdmin(
           here.outbox(),
           here.outbox()
@@ -140,8 +147,7 @@ final class HolderBridge implements AutoCloseable {
     chain.asAdmin(
         here.outbox(),
         here.outbox()
-            .setPrice(
-                other, BigInteger.TEN.pow(9), here.outbox().messageGasFor(BigInteger.TWO).send()));
+            .setPrice(other, weiPerGas, here.outbox().messageGasFor(BigInteger.TWO).send()));
     chain.asAdmin(
         here.bridge(), here.bridge().bindPeer(other, there.bridge().getContractAddress()));
   }
@@ -157,6 +163,11 @@ final class HolderBridge implements AutoCloseable {
   /** Both chain files, each after an option. */
   List<String> files(String option) {
     return List.of(option, a.file().toString(), option, b.file().toString());
+  }
+
+  /** The arguments of a command that reads this bridge, and needs no key. */
+  String[] reading(String... command) {
+    return Stream.concat(Stream.of(command), files("--chain").stream()).toArray(String[]::new);
   }
 
   /** Runs a command on this bridge as the holder. */

@@ -241,9 +241,32 @@ final class RecoverCommandsTest {
   }
 
   @Test
-  void theRefundOfAForgedTransferThatFailedIsFoundOnTheSource() throws Exception {
+  void theAnswerToAForgedTransferIsNoRefund() throws Exception {
     Inbox.Entry tooMuch = forger.payout(2, coins(11));
     forger.deliver(List.of(Forger.withFlags(tooMuch, OutboxEntry.RECEIPT)), 2);
+    String status = refused("recover status --from 94");
+    assertFalse(status.contains("refund"), status);
+    String audit = refused("audit");
+    assertSays(audit, "difference");
+    assertFalse(audit.lines().anyMatch(line -> line.matches(" +difference +.*[1-9].*")), audit);
+  }
+
+  @Test
+  void theRefundOfAForgedCopyOfATransferIsFoundOnTheSource() throws Exception {
+    redeem(3);
+    Inbox.Entry genuine = forger.pending().getFirst();
+    forger.deliver(
+        List.of(
+            new Inbox.Entry(
+                genuine.index,
+                genuine.sender,
+                genuine.recipient,
+                genuine.gasLimit,
+                genuine.flags,
+                BigInteger.ONE,
+                genuine.fee,
+                genuine.payload)),
+        2);
     String pause = "council call TokenBridge.setPaused 93 true --at 94";
     assertSays(refused("recover status --from 94"), "in flight to chain 94: 1", pause);
 
@@ -253,7 +276,7 @@ final class RecoverCommandsTest {
     run("recover report" + holder);
     assertSays(
         refused("recover status --from 94"),
-        "on chain 94, as a refund: forged payout 1: " + coins(11),
+        "on chain 94, as a refund: forged payout 1: " + coins(3),
         "`mallard council propose TokenBridge.cancel 1 --at 94`");
   }
 

@@ -1,0 +1,82 @@
+package dev.mallard.evm.client;
+
+import static dev.mallard.chain.evm.ContractsFeature.LAPSING_NOTICE;
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
+import static dev.mallard.chain.evm.ContractsFeature.SHARED_NOTICE;
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/**
+ * What one chain's Outbox knows about announced replacements of validator sets on one connection.
+ * Times are in seconds.
+ *
+ * @param readyAt from when this chain's administrator may replace the remote set; empty if it has
+ *     announced nothing
+ * @param lapsesAt the last moment for that; empty if the contracts set no limit
+ * @param isOnlyRemote whether the remote chain has reported an announcement, and this chain has
+ *     none
+ */
+public record ReplacementNotice(
+    long chain,
+    BigInteger remote,
+    Optional<BigInteger> readyAt,
+    Optional<BigInteger> lapsesAt,
+    boolean isOnlyRemote) {
+
+  /** Asks the chain, and calls only functions that the given version of its contracts has. */
+  public static ReplacementNotice read(
+      DeployedChain on, ContractsVersion version, BigInteger remote) throws IOException {
+    // Read first, so that a local announcement between the two calls is not taken for a remote one.
+    boolean isUnderNotice = version.has(SHARED_NOTICE) && ask(on.outbox().isUnderNotice(remote));
+    BigInteger ready =
+        version.has(NOTICE) ? ask(on.outbox().replacementOf(remote)).component2() : BigInteger.ZERO;
+    long chain = on.chain().chainId();
+    if (ready.signum() == 0) {
+      return new ReplacementNotice(
+          chain, remote, Optional.empty(), Optional.empty(), isUnderNotice);
+    }
+    Optional<BigInteger> lapsesAt =
+        version.has(LAPSING_NOTICE)
+            ? Optional.of(ready.add(ask(on.outbox().REPLACEMENT_SECONDS())))
+            : Optional.empty();
+    return new ReplacementNotice(chain, remote, Optional.of(ready), lapsesAt, false);
+  }
+
+  /** Whether this chain's announcement can no longer be used at the given time. */
+  public boolean isLapsed(BigInteger now) {
+    return lapsesAt.filter(last -> now.compareTo(last) > 0).isPresent();
+  }
+
+  /** Returns a clause that says when the announcement lapsed. */
+  public String describeLapse() {
+    return "the announcement on chain "
+        + chain
+        + " to replace the validator set of chain "
+        + remote
+        + " lapsed at "
+        + RemoteSetStatus.time(lapsesAt.orElseThrow());
+  }
+
+  /** Returns a clause that says how a lapsed announcement is withdrawn. */
+  public String describeWithdrawal() {
+    return "deposits stay closed until it is withdrawn, which any account can do with"
+        + " `mallard council call Outbox.withdrawReplacement "
+        + remote
+        + " --at "
+        + chain
+        + "`";
+  }
+
+  /** Returns a clause that reports the remote chain's announcement. */
+  public String describeRemote() {
+    return "the administrator of chain "
+        + remote
+        + " has announced a replacement of the validator set of chain "
+        + chain
+        + ", so the bridge takes no deposits";
+  }
+}

@@ -1,0 +1,177 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.chain.evm.ContractsVersion.CURRENT;
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.HolderChains.HOLDER;
+import static dev.mallard.testnet.app.HolderChains.OTHER;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_0;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.evm.EvmVersion;
+import dev.mallard.contracts.Migrator;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.ContractBuild;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.testnet.app.HolderBridge.Side;
+import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.localnet.ReleasedContracts;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.abi.datatypes.Address;
+
+/** The version 2.0 contracts of release 0.2.0 beside, and connected to, the current ones. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+final class ContractsUpgradeTest {
+  private static final String WEAK = "has version 2.0 contracts: where the price is near zero";
+
+  @AutoClose private HolderChains chains;
+  @AutoClose private HolderBridge old;
+  @AutoClose private HolderBridge current;
+
+  /** Has version 2.0 on chain A, and the current version on chain B. */
+  @AutoClose private HolderBridge mixed;
+
+  @BeforeAll
+  void deploy(@TempDir Path temp) throws Exception {
+    chains = new HolderChains(temp);
+    old = new HolderBridge(chains, VERSION_2_0, VERSION_2_0, HolderBridge.GWEI);
+    current = new HolderBridge(chains, CURRENT, CURRENT, HolderBridge.GWEI);
+    mixed = new HolderBridge(chains, VERSION_2_0, CURRENT, HolderBridge.GWEI);
+    chains.b.asAdmin(mixed.b.bridge(), mixed.b.bridge().registerHome(NATIVE));
+    chains.a.asAdmin(
+        mixed.a.bridge(),
+        mixed.a.bridge().registerWrapped(chains.b.id, NATIVE, "B", "B", BigInteger.valueOf(18)));
+    chains.save();
+  }
+
+  @AfterEach
+  void restore() throws IOException {
+    chains.restore();
+  }
+
+  @Test
+  void version20IsServedAndFlagged() throws Exception {
+    String id = old.run("transfer --amount 1").is(0, WEAK, "mallard migrate").find("sent (\\S+)");
+    old.deliver(id).is(0, "executed");
+    assertFalse(current.run("transfer --amount 1").is(0).text().contains("has version"));
+
+    String audit = Typed.run(old.reading("audit"));
+    String check =
+        DeploymentCheck.run(new DeployedChain(ChainFile.read(old.a.file()), chains.a.client))
+            .toString();
+    assertFalse(VERSION_2_0.weaknesses().isEmpty());
+    for (String weakness : VERSION_2_0.weaknesses()) {
+      Typed.assertSays(audit, weakness);
+      Typed.assertSays(check, "in version 2.0, " + weakness);
+    }
+    Typed.run(old.reading("recover", "status"));
+  }
+
+  @Test
+  void aVersion20AnnouncementNeverLapses() throws Exception {
+    announce(old.a, old.b);
+    chains.a.pass(Duration.ofDays(45));
+    String audit = Typed.output(old.reading("audit"));
+    assertTrue(audit.contains("at any time since") && !audit.contains("lapsed at"), audit);
+  }
+
+  @Test
+  void holdersMigrateThroughTheMigratorOfRelease020() throws Exception {
+    old.deliver(old.transfer("--amount 10")).is(0);
+    String migrator =
+        chains.a.client.deploy(
+            Wallet.open(chains.a.client, OTHER),
+            ReleasedContracts.binary(VERSION_2_0, Migrator.class),
+            List.of(
+                new Address(old.a.bridge().getContractAddress()),
+                new Address(current.a.bridge().getContractAddress())));
+    List<String> files = new ArrayList<>(old.files("--chain"));
+    files.addAll(current.files("--successor"));
+
+    Result migrated = chains.run("migrate --migrator " + migrator, files).is(0);
+    old.deliver(old.b.last(old.a)).is(0, "executed");
+    current.deliver(current.a.last(current.b)).is(0, "executed");
+
+    assertFalse(migrated.text().contains(WEAK), migrated.text());
+    BigInteger fee = chains.a.client.balance(current.a.outbox().getContractAddress());
+    assertEquals(tokens(10).subtract(fee), wrapped(current.b, current.a));
+    assertEquals(BigInteger.ZERO, old.a.bridge().escrowed(NATIVE, chains.b.id).send());
+    assertEquals(
+        ReleasedContracts.istanbulBinaryOf20(Migrator.class),
+        ContractBuild.code(EvmVersion.ISTANBUL, Migrator.BINARY),
+        "`migrate --migrator` must also accept the older build of release 0.2.0");
+  }
+
+  @Test
+  void transfersAndRefundsCrossBetweenVersionsInBothDirections() throws Exception {
+    long deadline = 7_200; // from the clock, which does not advance with the chains
+    for (List<Side> way : List.of(List.of(mixed.a, mixed.b), List.of(mixed.b, mixed.a))) {
+      Side origin = way.getFirst();
+      Side other = way.getLast();
+      mixed.deliver(mixed.transfer("--amount 10 --from " + origin.chain().id)).is(0, "executed");
+      assertEquals(tokens(10), wrapped(other, origin));
+
+      String late = mixed.transfer(exit(other, origin) + " --amount 4 --deadline " + deadline);
+      assertEquals(tokens(6), wrapped(other, origin));
+      chains.a.pass(Duration.ofHours(4));
+      chains.b.pass(Duration.ofHours(4));
+      deadline += Duration.ofHours(4).toSeconds();
+      mixed.deliver(late).is(0, "expired");
+      mixed.deliver(origin.last(other)).is(0);
+      assertEquals(tokens(10), wrapped(other, origin));
+    }
+    Typed.run(mixed.reading("audit"));
+  }
+
+  @Test
+  void anAnnouncementBetweenVersionsClosesDepositsOnlyOnItsOwnChain() throws Exception {
+    announce(mixed.b, mixed.a);
+    mixed.deliver(mixed.b.last(mixed.a)).is(0, "no message or transfer is affected");
+    Typed.assertSays(
+        Typed.run(mixed.reading("message", mixed.b.last(mixed.a))),
+        "no message or transfer is affected");
+    Typed.run(mixed.reading("audit"));
+    Typed.run(mixed.reading("recover", "status"));
+    mixed.run("transfer --amount 1 --from 72").is(1, "takes no deposits");
+    Result deposit = mixed.run("transfer --amount 1 --from 71").is(0, "chain 72 has announced");
+    mixed.deliver(deposit.find("sent (\\S+)")).is(0, "executed");
+
+    chains.b.asAdmin(mixed.b.outbox(), mixed.b.outbox().withdrawReplacement(chains.a.id));
+    announce(mixed.a, mixed.b);
+    mixed.run("transfer --amount 1 --from 71").is(1, "takes no deposits");
+    deposit = mixed.run("transfer --amount 1 --from 72").is(0, "chain 71 has announced");
+    mixed.deliver(deposit.find("sent (\\S+)")).is(0, "executed");
+    mixed.deliver(mixed.transfer(exit(mixed.b, mixed.a) + " --amount 1")).is(0, "executed");
+  }
+
+  private static void announce(Side on, Side other) throws IOException {
+    on.chain().asAdmin(on.outbox(), on.outbox().announceReplacement(other.chain().id));
+  }
+
+  /** The options of a transfer that returns wrapped native tokens. */
+  private static String exit(Side holder, Side origin) throws Exception {
+    return "--from " + holder.chain().id + " --token " + holder.wrapped(origin, NATIVE);
+  }
+
+  private static BigInteger wrapped(Side holder, Side origin) throws Exception {
+    return holder.chain().balance(holder.wrapped(origin, NATIVE), HOLDER);
+  }
+}

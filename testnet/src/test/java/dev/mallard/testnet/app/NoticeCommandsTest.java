@@ -1,0 +1,130 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.chain.evm.ContractsVersion.CURRENT;
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.HolderChains.HOLDER;
+import static dev.mallard.testnet.app.HolderChains.address;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.app.Typed.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.evm.transfer.TransferRequest;
+import dev.mallard.guide.Quote;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What holders see and can do during a notice, on a bridge whose messages were free at first. */
+@Tag("system")
+@Tag("EPOCH-8")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+final class NoticeCommandsTest {
+  private static final String WITHDRAWAL = "council call Outbox.withdrawReplacement 71 --at 72";
+
+  @AutoClose private HolderChains chains;
+  @AutoClose private HolderBridge bridge;
+
+  @BeforeAll
+  void deposit(@TempDir Path temp) throws Exception {
+    chains = new HolderChains(temp);
+    bridge = new HolderBridge(chains, CURRENT, CURRENT, BigInteger.ZERO);
+    bridge.deliver(bridge.transfer("--amount 10")).is(0);
+    chains.save();
+  }
+
+  @AfterEach
+  void restore() throws IOException {
+    chains.restore();
+  }
+
+  @Test
+  void aNoticeOnTheOtherChainRefusesDepositsUntilItsEndArrives() throws Exception {
+    chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
+    bridge.run("transfer --amount 1").is(1, "chain 72 has announced", "takes no deposits");
+    bridge.deliver(bridge.b.last(bridge.a)).is(0, "executed");
+
+    chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().withdrawReplacement(chains.a.id));
+    bridge.run("transfer --amount 1").is(1, "chain 72 has announced", "still stands");
+    assertSays(Typed.run(bridge.reading("audit")), "so the bridge takes no deposits");
+
+    bridge.deliver(bridge.b.last(bridge.a)).is(0, "executed");
+    bridge.run("transfer --amount 1").is(0);
+  }
+
+  @Test
+  void anyAccountWithdrawsALapsedAnnouncement() throws Exception {
+    chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
+    chains.b.pass(Duration.ofDays(43));
+    bridge.run(WITHDRAWAL).is(1, "is not the administrator");
+    assertFalse(Typed.output(bridge.reading("audit")).contains("lapsed"));
+
+    chains.b.pass(Duration.ofDays(2));
+    assertSays(Typed.output(bridge.reading("audit")), "of chain 71 lapsed at", WITHDRAWAL);
+    assertSays(Typed.run(bridge.reading("recover", "status")), "lapsed at", WITHDRAWAL);
+    bridge.run("transfer --amount 1").is(1, "lapsed at", WITHDRAWAL);
+    bridge.run("council call Inbox.renewTable 71 --at 72").is(1, "start the notice again");
+
+    bridge.run(WITHDRAWAL).is(0);
+    assertFalse(bridge.b.outbox().isUnderNotice(chains.a.id).send());
+  }
+
+  @Test
+  void aHolderWithoutNativeTokensLeavesAtTheLowestPrice() throws Exception {
+    BigInteger gas = bridge.b.outbox().LONE_GAS().send();
+    chains.b.pass(Duration.ofDays(1));
+    chains.b.asAdmin(
+        bridge.b.outbox(), bridge.b.outbox().setPrice(chains.a.id, BigInteger.ONE, gas));
+    assertEquals(1, quoteExit().price().orElseThrow().value().signum());
+    chains.a.asAdmin(bridge.a.outbox(), bridge.a.outbox().announceReplacement(chains.b.id));
+    bridge.deliver(bridge.a.last(bridge.b)).is(0, "executed");
+    chains.b.rpc.order("anvil_setBalance", address(HOLDER), "0x0");
+    chains.b.rpc.order("anvil_setNextBlockBaseFeePerGas", "0x0");
+    chains.b.pass(Duration.ZERO);
+
+    Quote quote = quoteExit();
+    assertEquals(BigInteger.ZERO, quote.price().orElseThrow().value());
+    assertEquals(
+        List.of("set-replacement"), quote.warnings().stream().map(Quote.Warning::code).toList());
+
+    // Anvil suggests a tip even when its base fee is zero.
+    Path free = chains.folder.resolve("free.toml");
+    Files.writeString(free, Files.readString(bridge.b.file()) + "fee-wei-max = 0\n");
+    String id =
+        chains
+            .run(
+                "transfer --amount 10 --from 72 --token " + bridge.b.wrapped(bridge.a, NATIVE),
+                List.of("--chain", bridge.a.file().toString(), "--chain", free.toString()))
+            .is(0)
+            .find("sent (\\S+)");
+    bridge.deliver(id).is(0, "executed");
+    assertEquals(BigInteger.ZERO, bridge.a.bridge().escrowed(NATIVE, chains.b.id).send());
+  }
+
+  /** The quote that a node serves to the web UI and the clients. */
+  private Quote quoteExit() throws Exception {
+    ChainFile from = ChainFile.read(bridge.b.file());
+    ChainFile to = ChainFile.read(bridge.a.file());
+    BridgeAddress holder = BridgeAddress.fromHex(address(HOLDER));
+    BridgeAddress token = BridgeAddress.fromHex(bridge.b.wrapped(bridge.a, NATIVE));
+    var exit = new TransferRequest(token, tokens(10), holder, 0, 0, Bytes.EMPTY);
+    try (QuoteService service = QuoteService.open(List.of(from, to))) {
+      return service.quote(exit.asked(holder, from.id(), to.id()));
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.evm.client.ContractViews.ask;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.localnet.NetworkPlan;
+import dev.mallard.testnet.localnet.NetworkState.Node;
+import dev.mallard.testnet.localnet.NetworkState.Side;
+import dev.mallard.testnet.upgrade.ReleasedProgram;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
+
+/** Nodes of release 0.2.0 serve the current contracts, with the system entries of version 2.1. */
+@Tag("system")
+final class ReleasedNodesTest {
+  private static final ReleasedProgram RELEASE = ReleasedProgram.V0_2_0;
+
+  /** Where {@code Streams.Stream} keeps {@code weiPerGas} and {@code messageGas}, in bits. */
+  private static final int PRICE_AT = 72;
+
+  private static final int MESSAGE_GAS_AT = 128;
+  private static final int HELD_AT = 160;
+  private static final int SLOTS_MAX = 64;
+
+  @Test
+  void aNoticeArrivesAndAFreeBacklogIsReleased(@TempDir Path temp) throws Exception {
+    NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
+    String dir = "--dir=" + folder.root();
+    Typed.run("testnet", "up", "--stakes=1/1", dir);
+    try (LocalNetwork network = LocalNetwork.view(folder)) {
+      Side a = network.state().sides().getFirst();
+      Side b = network.state().sides().getLast();
+      network.killNode(0, 0);
+      network.killNode(1, 0);
+      try (ChainClient here = a.client();
+          ChainClient there = b.client()) {
+        Outbox outbox = here.load(Outbox::load, a.deployed().outbox());
+        Outbox remote = there.load(Outbox::load, b.deployed().outbox());
+        BigInteger to = BigInteger.valueOf(b.chainId());
+        EvmNode anvil = new EvmNode(URI.create(a.rpcUrl()));
+        assertEquals(
+            ContractsVersion.CURRENT,
+            ContractsVersion.read(here.web3j(), outbox.getContractAddress()));
+
+        announce(anvil, here, outbox, to);
+        fillASegmentForFree(anvil, here, outbox, to);
+        List<Integer> flags =
+            here.logs(outbox.getContractAddress(), Outbox.SENT_EVENT, 0).stream()
+                .map(log -> Outbox.getSentEventFromLog(log).flags.intValue())
+                .toList();
+        assertEquals(OutboxEntry.SYSTEM | OutboxEntry.RECEIPT, flags.getLast());
+        assertEquals(ask(outbox.CALM_GAS()), ask(outbox.backlog(to)));
+
+        for (Node node : network.state().nodes()) {
+          RELEASE.run("testnet", "restart", node.process().name(), dir);
+        }
+        network.await("the receipt", () -> ask(outbox.backlog(to)).signum() == 0);
+        assertTrue(ask(remote.isUnderNotice(BigInteger.valueOf(a.chainId()))));
+        for (Node node : network.state().nodes()) {
+          network.await(node.name() + " is ready", () -> network.api(node).isReady());
+        }
+      }
+    } finally {
+      RELEASE.run("testnet", "down", dir);
+    }
+  }
+
+  private static void announce(EvmNode anvil, ChainClient chain, Outbox outbox, BigInteger to)
+      throws IOException {
+    String council = ask(outbox.admin());
+    String data = outbox.announceReplacement(to).encodeFunctionCall();
+    anvil.order("anvil_impersonateAccount", council);
+    anvil.order("anvil_setBalance", council, "0xde0b6b3a7640000");
+    var call = Map.of("from", council, "to", outbox.getContractAddress(), "data", data);
+    chain.awaitReceipt(anvil.ask("eth_sendTransaction", call));
+  }
+
+  /**
+   * A test network's price cannot be lowered to zero, so this writes it into the Outbox's storage,
+   * with a {@code messageGas} that makes one message a whole segment of the backlog.
+   */
+  private static void fillASegmentForFree(
+      EvmNode anvil, ChainClient chain, Outbox outbox, BigInteger to) throws IOException {
+    String address = outbox.getContractAddress();
+    BigInteger mask = BigInteger.TWO.pow(HELD_AT).subtract(BigInteger.TWO.pow(PRICE_AT));
+    BigInteger price = ask(outbox.lowestPrice(to));
+    BigInteger free = ask(outbox.CALM_GAS()).shiftLeft(MESSAGE_GAS_AT);
+    for (int base = 0; base < SLOTS_MAX; base++) {
+      String slot = Hash.sha3(String.format(Locale.ROOT, "0x%064x%064x", to, base));
+      BigInteger word = Numeric.toBigInt(anvil.ask("eth_getStorageAt", address, slot, "latest"));
+      if (word.mod(BigInteger.TWO.pow(MESSAGE_GAS_AT)).shiftRight(PRICE_AT).equals(price)) {
+        String changed = String.format(Locale.ROOT, "0x%064x", word.andNot(mask).or(free));
+        anvil.order("anvil_setStorageAt", address, slot, changed);
+      }
+    }
+    Wallet user = Wallet.open(chain, NetworkPlan.USER);
+    BigInteger gas = BigInteger.valueOf(10_000);
+    user.send(outbox, ZERO, outbox.send(to, user.address(), gas, ZERO, ZERO, new byte[0], ZERO));
+  }
+}
