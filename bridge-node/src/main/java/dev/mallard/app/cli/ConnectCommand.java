@@ -42,7 +42,8 @@ import picocli.CommandLine.Parameters;
     name = "connect",
     description = {
       "Register each chain's validator set, token bridge and tokens on the other chain.",
-      "Where no epoch has begun yet, shows who has registered, and begins the first one with them."
+      "Where no epoch has begun yet, shows who has registered, and begins the first one with them.",
+      "Proposes a rate limit for each token and direction that never had one."
     },
     footer = {
       "",
@@ -95,6 +96,7 @@ public final class ConnectCommand extends BaseCommand {
       })
   private boolean isHandedOver;
 
+  @Mixin private LimitOptions limitOptions = new LimitOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
   @Override
@@ -108,6 +110,7 @@ public final class ConnectCommand extends BaseCommand {
       Optional<LedgerFile> ledger = LedgerFile.read(pair.getLast());
       if (ledger.isPresent()) {
         warnOfUnused("for a ledger, which has no native token", "--coin-value");
+        warnOfUnused("for a ledger, which has no tokens", LimitOptions.NAMES);
         return connect(ChainFile.read(pair.getFirst()), ledger.get(), leftOut);
       }
     }
@@ -182,8 +185,9 @@ public final class ConnectCommand extends BaseCommand {
               + " see `mallard council` if the validators administer it");
     }
     ChainCapacity.requireConnectable(left, right);
+    ConnectionLimits limits = new ConnectionLimits(left, right, limitOptions);
     List<Turn> turns =
-        mine.stream().map(here -> new Turn(here, here.equals(left) ? right : left)).toList();
+        mine.stream().map(here -> new Turn(here, here.equals(left) ? right : left, limits)).toList();
     for (Turn turn : turns) {
       turn.connection()
           .checkTokens(turn.there())
@@ -197,18 +201,20 @@ public final class ConnectCommand extends BaseCommand {
     }
     if (end.isDone()) {
       awaitEpochs(List.of(left, right));
+      limits.plan(out());
       end = advance(turns, left, right);
     }
     if (end.isDone()) {
+      limits.warnOfMissing(out());
       end = finish(turns);
     }
     return end.exitCode();
   }
 
   /** A chain that this account administers, and the other one. */
-  private record Turn(ChainEnd here, ChainEnd there) {
+  private record Turn(ChainEnd here, ChainEnd there, ConnectionLimits limits) {
     ChainConnection connection() {
-      return new ChainConnection(here, there.file().id());
+      return new ChainConnection(here, there.file().id(), limits.on(here));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.evm.admin.LimitChoice;
+import dev.mallard.evm.admin.LimitSetup;
 import dev.mallard.evm.admin.TokenSetup;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
@@ -20,7 +22,8 @@ import picocli.CommandLine.Parameters;
     name = "add",
     description = {
       "Register a token on its origin chain, and create its wrapped token on the others.",
-      "Name, symbol and decimals are read from the token, and are permanent."
+      "Name, symbol and decimals are read from the token, and are permanent.",
+      "Proposes a rate limit for each direction that never had one."
     },
     footer = {"", TokenCommand.WHO})
 final class TokenAddCommand extends BaseCommand {
@@ -61,6 +64,7 @@ final class TokenAddCommand extends BaseCommand {
   @Option(names = "--decimals", paramLabel = "N", description = IF_MISSING)
   private @Nullable Integer decimals;
 
+  @Mixin private LimitOptions limitOptions = new LimitOptions();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private TokenChanges changes = new TokenChanges();
 
@@ -91,9 +95,15 @@ final class TokenAddCommand extends BaseCommand {
       require(
           !named.contains(origin.file()),
           "--to " + origin.file().id() + " is the token's origin chain: name another one");
-      return changes.carryOut(
-          TokenSetup.adding(origin, address, destinations(origin, ends, named), given),
-          "The token is registered. Next: mallard token list, and mallard token limit");
+      List<ChainEnd> destinations = destinations(origin, ends, named);
+      TokenSetup.Addition addition = TokenSetup.adding(origin, address, destinations, given);
+      LimitChoice limit =
+          limitOptions.choose(List.of(addition.asset())).values().iterator().next();
+      LimitSetup limits = new LimitSetup();
+      for (ChainEnd destination : destinations) {
+        limits.add(addition.asset(), destination, limit);
+      }
+      return changes.carryOut(addition.changes(), limits, "The token is registered.");
     }
   }
 

@@ -2,6 +2,7 @@ package dev.mallard.app.cli;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.certify.BridgeKey;
+import dev.mallard.evm.admin.LimitSetup;
 import dev.mallard.evm.admin.TokenChange;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.TransactionPlan;
@@ -19,7 +20,10 @@ final class TokenChanges {
   @Mixin private JsonOption output = new JsonOption();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
-  record Report(boolean isComplete, List<Step> steps) {}
+  record Report(
+      boolean isComplete,
+      List<Step> steps,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes) {}
 
   record Step(
       RsmId chain,
@@ -39,7 +43,18 @@ final class TokenChanges {
    * @return the exit code
    */
   int carryOut(List<TokenChange> changes, String done) throws IOException {
+    return carryOut(changes, new LimitSetup(), done);
+  }
+
+  /**
+   * The same, followed by the token's first rate limits. A limit that another party has yet to set
+   * is reported, and does not fail a command whose token is registered.
+   */
+  int carryOut(List<TokenChange> required, LimitSetup limits, String done) throws IOException {
     PrintWriter out = options.dialog();
+    limits.notes().forEach(out::println);
+    List<TokenChange> changes = new ArrayList<>(required);
+    changes.addAll(limits.changes());
     List<TransactionPlan> works = new ArrayList<>();
     boolean takesPart = false;
     for (TokenChange change : changes) {
@@ -49,6 +64,7 @@ final class TokenChanges {
     TransactionOptions.End end = options.carryOut(works);
     List<Step> steps = new ArrayList<>();
     boolean isComplete = true;
+    boolean hasRequired = true;
     for (int i = 0; i < changes.size(); i++) {
       TokenChange change = changes.get(i);
       TokenChange.Status status = change.status();
@@ -64,6 +80,7 @@ final class TokenChanges {
       boolean isOnlyPlanned = !end.isDone() && !works.get(i).steps().isEmpty();
       if (status.state() != TokenChange.State.DONE) {
         isComplete = false;
+        hasRequired &= i >= required.size();
         if (!isOnlyPlanned) {
           out.println("Still to do on " + ChainText.label(change.chain()) + ": " + change.what());
           out.println("  Next: " + status.next() + ".");
@@ -72,11 +89,13 @@ final class TokenChanges {
     }
     if (isComplete) {
       out.println(done);
+    } else if (hasRequired) {
+      out.println(done + " Its rate limits are not all set yet.");
     } else if (!takesPart) {
       out.println("This account is neither an administrator nor a validator on a council there.");
     }
-    output.print(new Report(isComplete, steps));
-    return end != TransactionOptions.End.REFUSED && (isComplete || takesPart)
+    output.print(new Report(isComplete, steps, limits.notes()));
+    return end != TransactionOptions.End.REFUSED && (hasRequired || takesPart)
         ? ExitCode.OK
         : ExitCode.FAILED;
   }

@@ -1,6 +1,7 @@
 package dev.mallard.app.cli;
 
 import dev.mallard.config.Amounts;
+import dev.mallard.evm.admin.LimitChoice;
 import dev.mallard.evm.admin.TokenSetup;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
@@ -30,9 +31,6 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", TokenCommand.WHO})
 final class TokenLimitCommand extends BaseCommand {
-  /** What the TokenBridge stores of a capacity and a rate. */
-  private static final int BITS_MAX = 128;
-
   @Parameters(
       paramLabel = "TOKEN",
       description = "Its symbol, its address on any chain, or native for that of --from.")
@@ -156,7 +154,7 @@ final class TokenLimitCommand extends BaseCommand {
     try {
       BigInteger units = Amounts.units(amount, metadata.decimals().orElse(0));
       require(units.signum() > 0, subject + " is not above 0; --none removes a limit");
-      require(units.bitLength() <= BITS_MAX, subject + " is more than a limit can hold");
+      require(units.bitLength() <= LimitChoice.BITS_MAX, subject + " is more than a limit can hold");
       return units;
     } catch (IllegalArgumentException wrong) {
       throw usageError(subject + ": " + wrong.getMessage());

@@ -55,11 +55,20 @@ public final class ChainConnection {
 
   private final ChainEnd here;
   private final BigInteger remote;
+  private final List<TokenChange> rateLimits;
 
   /**
    * @param here the chain that is to register the other one
    */
   public ChainConnection(ChainEnd here, RsmId other) {
+    this(here, other, List.of());
+  }
+
+  /**
+   * @param rateLimits calls on this chain that end the last stage
+   */
+  public ChainConnection(ChainEnd here, RsmId other, List<TokenChange> rateLimits) {
+    this.rateLimits = List.copyOf(rateLimits);
     this.here = here;
     this.remote = BigInteger.valueOf(other.value());
   }
@@ -204,6 +213,9 @@ public final class ChainConnection {
     steps.add(leaving(BridgeAddress.ZERO));
     here.file().tokens().forEach(token -> steps.add(leaving(token)));
     steps.addAll(arriving(there));
+    for (TokenChange limit : rateLimits) {
+      steps.addAll(limit.work().steps());
+    }
     return here.plan(steps).open();
   }
 

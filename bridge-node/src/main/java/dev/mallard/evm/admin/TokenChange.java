@@ -26,6 +26,7 @@ public final class TokenChange {
   private final CouncilCall call;
   private final String data;
   private final Step step;
+  private final Optional<TokenChange> prerequisite;
 
   /** How far it is. */
   public enum State {
@@ -58,6 +59,32 @@ public final class TokenChange {
     this.call =
         CouncilCall.selected("TokenBridge", Numeric.hexStringToByteArray(data)).orElseThrow();
     this.step = new Step(what, gas, isDone, end.transaction(end.bridge(), encoded));
+    this.prerequisite = Optional.empty();
+  }
+
+  private TokenChange(TokenChange change, TokenChange prerequisite) {
+    this.end = change.end;
+    this.data = change.data;
+    this.call = change.call;
+    this.step = change.step;
+    this.prerequisite = Optional.of(prerequisite);
+  }
+
+  /**
+   * Returns the same call for a contract that accepts it only after another one, which must precede
+   * it in the plan. A council votes on both at once, and carries them out in order.
+   */
+  TokenChange after(TokenChange earlier) {
+    return new TokenChange(this, earlier);
+  }
+
+  /** Whether the chain has it. */
+  public boolean isDone() throws IOException {
+    return step.isDone().holds();
+  }
+
+  IOException refusal(String reason) {
+    return new IOException("chain " + end.id() + " would refuse to " + what() + ": " + reason);
   }
 
   /** Where the call is made. */
@@ -96,10 +123,12 @@ public final class TokenChange {
     if (step.isDone().holds()) {
       return end.plan(List.of());
     }
-    Optional<String> refusal = end.chain().refusal(admin(), end.file().bridge().toHex(), data);
-    if (refusal.isPresent()) {
-      throw new IOException(
-          "chain " + end.id() + " would refuse to " + what() + ": " + refusal.get());
+    State earlier = prerequisite.isEmpty() ? State.DONE : prerequisite.get().status().state();
+    if (earlier == State.DONE) {
+      Optional<String> refusal = end.chain().refusal(admin(), end.file().bridge().toHex(), data);
+      if (refusal.isPresent()) {
+        throw refusal(refusal.get());
+      }
     }
     Optional<CouncilClient> found = CouncilClient.at(end, admin());
     if (found.isEmpty()) {
@@ -107,7 +136,8 @@ public final class TokenChange {
     }
     CouncilClient council = found.get();
     Optional<Proposal> proposal = council.find(call, data);
-    if (proposal.isPresent() && proposal.get().isReady()) {
+    boolean isInTurn = earlier == State.DONE || earlier == State.READY;
+    if (proposal.isPresent() && proposal.get().isReady() && isInTurn) {
       long id = proposal.get().id();
       return described(council.making(end.admin(), id), "carry out proposal " + id + ": ");
     }

@@ -33,43 +33,62 @@ public final class TokenSetup {
   }
 
   /**
-   * The wrapped token on each destination, then the registration on the origin chain.
+   * A token that is to be added.
+   *
+   * @param changes the wrapped token on each destination, then the registration on the origin chain
+   */
+  public record Addition(BridgedAsset asset, List<TokenChange> changes) {
+    public Addition {
+      changes = List.copyOf(changes);
+    }
+  }
+
+  /**
+   * Plans the registration of a token.
    *
    * @param given must agree with what the token reports, and complete it
    * @throws IOException if they do not, or the chain files and the chains disagree
    */
-  public static List<TokenChange> adding(
+  public static Addition adding(
       ChainEnd origin, BridgeAddress address, List<ChainEnd> destinations, TokenMetadata given)
       throws IOException {
     for (ChainEnd there : destinations) {
       ConnectionComparison.requireNoError(ConnectionComparison.compareBindings(origin, there));
     }
     OriginToken token = OriginToken.read(origin, address);
-    BigInteger chain = origin.number();
     TokenMetadata known = given;
     for (ChainEnd there : destinations) {
       known = known.or(existing(token, given, there).orElse(known));
     }
-    TokenMetadata metadata = token.complete(given.or(token.reported()).or(known));
+    BridgedAsset asset =
+        new BridgedAsset(origin, address, token.complete(given.or(token.reported()).or(known)));
     List<TokenChange> changes = new ArrayList<>();
     for (ChainEnd there : destinations) {
-      changes.add(
-          new TokenChange(
-              there,
-              token.registration(there.bridge(), metadata),
-              token.wrapping(metadata),
-              WRAP_GAS,
-              () -> there.wrapped(chain, address).isPresent()));
+      changes.add(wrapping(token, asset.metadata(), there));
     }
-    TokenBridge bridge = origin.bridge();
-    changes.add(
-        new TokenChange(
-            origin,
-            bridge.registerHome(address.toHex()),
-            "permanently allow deposits of " + token.label() + ", " + metadata.symbol(),
-            CALL_GAS,
-            () -> ask(bridge.isHome(address.toHex()))));
-    return changes;
+    changes.add(allowing(asset));
+    return new Addition(asset, changes);
+  }
+
+  static TokenChange wrapping(OriginToken token, TokenMetadata metadata, ChainEnd there) {
+    return new TokenChange(
+        there,
+        token.registration(there.bridge(), metadata),
+        token.wrapping(metadata),
+        WRAP_GAS,
+        () -> there.wrapped(token.file().number(), token.address()).isPresent());
+  }
+
+  static TokenChange allowing(BridgedAsset asset) {
+    TokenBridge bridge = asset.origin().bridge();
+    String address = asset.address().toHex();
+    String token = ChainText.token(asset.origin().file(), asset.address());
+    return new TokenChange(
+        asset.origin(),
+        bridge.registerHome(address),
+        "permanently allow deposits of " + token + ", " + asset.metadata().symbol(),
+        CALL_GAS,
+        () -> ask(bridge.isHome(address)));
   }
 
   /** Of a wrapped token that is there already; it cannot be changed, so it must fit. */

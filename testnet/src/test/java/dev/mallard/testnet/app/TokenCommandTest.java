@@ -265,7 +265,7 @@ final class TokenCommandTest {
     run(limit, first);
     run(limit, second);
     b.pass(Duration.ofDays(1));
-    assertSays(run(limit, first), "carry out proposal 2", "The limit is set");
+    assertSays(run(limit, first), "carry out proposal 3", "The limit is set");
     assertLimit(b, wrapped(usdt), a, 864_000_000, 10_000);
   }
 

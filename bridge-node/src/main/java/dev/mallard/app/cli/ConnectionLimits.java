@@ -1,0 +1,59 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.evm.admin.BridgedAsset;
+import dev.mallard.evm.admin.LimitChoice;
+import dev.mallard.evm.admin.LimitSetup;
+import dev.mallard.evm.admin.TokenChange;
+import dev.mallard.evm.admin.TokenSetup;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainText;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The rate limits that {@code connect} proposes for the tokens of both chains. One run. */
+final class ConnectionLimits {
+  private final ChainEnd left;
+  private final ChainEnd right;
+  private final Map<BridgedAsset, LimitChoice> choices;
+  private final LimitSetup setup = new LimitSetup();
+
+  /** Checks the options against the tokens, before anything is sent. */
+  ConnectionLimits(ChainEnd left, ChainEnd right, LimitOptions options) throws IOException {
+    this.left = left;
+    this.right = right;
+    List<BridgedAsset> assets = new ArrayList<>(BridgedAsset.listed(left, right));
+    assets.addAll(BridgedAsset.listed(right, left));
+    this.choices = options.choose(assets);
+  }
+
+  /** Finds the missing limits. A default may depend on the stake, so both epochs must have begun. */
+  void plan(PrintWriter out) throws IOException {
+    for (var choice : choices.entrySet()) {
+      BridgedAsset asset = choice.getKey();
+      setup.add(asset, asset.origin().equals(left) ? right : left, choice.getValue());
+    }
+    setup.notes().forEach(out::println);
+  }
+
+  List<TokenChange> on(ChainEnd chain) {
+    return setup.changesOn(chain);
+  }
+
+  /** Warns of each limit that a chain still lacks although it has bound the other TokenBridge. */
+  void warnOfMissing(PrintWriter out) throws IOException {
+    for (ChainEnd chain : List.of(left, right)) {
+      if (!TokenSetup.isConnected(chain, chain.equals(left) ? right : left)) {
+        continue;
+      }
+      for (TokenChange change : on(chain)) {
+        if (!change.isDone()) {
+          out.println("Still to do on " + ChainText.label(chain.file()) + ": " + change.what());
+          out.println("  Next: its administrator or council runs `mallard token add` for it.");
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package dev.mallard.evm.admin;
+
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.NativeToken;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A token on its origin chain, with the metadata that its wrapped tokens have or will have.
+ *
+ * @param address zero for the native token
+ * @param metadata its decimals are known
+ */
+public record BridgedAsset(ChainEnd origin, BridgeAddress address, TokenMetadata metadata) {
+  /**
+   * Returns the tokens that {@code connect} registers for one chain: the native token and those of
+   * its chain file. A token with incomplete metadata is left to {@code token add}.
+   */
+  public static List<BridgedAsset> listed(ChainEnd origin, ChainEnd other) throws IOException {
+    List<BridgedAsset> assets = new ArrayList<>();
+    assets.add(
+        new BridgedAsset(origin, BridgeAddress.ZERO, NativeToken.orPlaceholder(origin.file())));
+    for (BridgeAddress address : origin.file().tokens().stream().distinct().toList()) {
+      TokenMetadata metadata = TokenMetadata.read(origin, address);
+      Optional<BridgeAddress> wrapped = other.wrapped(origin.number(), address);
+      if (wrapped.isPresent() && !metadata.missing().isEmpty()) {
+        metadata = metadata.or(TokenMetadata.read(other, wrapped.get()));
+      }
+      if (metadata.missing().isEmpty()) {
+        assets.add(new BridgedAsset(origin, address, metadata));
+      }
+    }
+    return assets;
+  }
+
+  /** Returns the number of decimals. */
+  public int decimals() {
+    return metadata.decimals().orElseThrow();
+  }
+}

@@ -1,0 +1,93 @@
+package dev.mallard.evm.admin;
+
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.TokenMetadata;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The capacity that is proposed if the user chooses none. No chain knows a token's price, so it is
+ * a share of an amount in the same token: its supply, or the stake for a native token. It has one
+ * significant digit, so that all parties usually compute the same value.
+ *
+ * @param capacity in the smallest unit
+ * @param basis how a plan explains it
+ */
+record DefaultLimit(BigInteger capacity, String basis) {
+  private static final BigInteger SUPPLY_PARTS = BigInteger.valueOf(100);
+  private static final BigInteger STAKE_PARTS = BigInteger.TEN;
+  private static final BigInteger FALLBACK_TOKENS = BigInteger.valueOf(1_000);
+
+  /** The largest power of ten that the TokenBridge can store. */
+  private static final BigInteger CAPACITY_MAX = BigInteger.TEN.pow(38);
+
+  private static final MathContext ONE_DIGIT = new MathContext(1, RoundingMode.DOWN);
+
+  /** Reads the token's origin chain. Address zero is the native token. */
+  static DefaultLimit read(DeployedChain origin, BridgeAddress token, int decimals)
+      throws IOException {
+    return token.equals(BridgeAddress.ZERO)
+        ? ofStake(stake(origin), decimals)
+        : ofSupply(supply(origin, token), decimals);
+  }
+
+  static DefaultLimit ofSupply(BigInteger supply, int decimals) {
+    return supply.compareTo(SUPPLY_PARTS) < 0
+        ? new DefaultLimit(fallback(decimals), "the default for a token without a known supply")
+        : new DefaultLimit(
+            round(supply.divide(SUPPLY_PARTS)), "the default: about 1 % of its supply");
+  }
+
+  static DefaultLimit ofStake(BigInteger stake, int decimals) {
+    BigInteger share = round(stake.divide(STAKE_PARTS));
+    return share.compareTo(fallback(decimals)) <= 0
+        ? new DefaultLimit(fallback(decimals), "the default for a native token")
+        : new DefaultLimit(share, "the default: about 10 % of its chain's stake");
+  }
+
+  /**
+   * This capacity, then the next lower and the next higher default. The supply or the stake may
+   * cross a rounding boundary while a council votes.
+   */
+  List<BigInteger> withNeighbours() {
+    BigInteger step = BigInteger.TEN.pow(capacity.toString().length() - 1);
+    return List.of(
+        capacity,
+        round(capacity.subtract(BigInteger.ONE)).max(BigInteger.ONE),
+        round(capacity.add(step)));
+  }
+
+  private static BigInteger fallback(int decimals) {
+    return round(FALLBACK_TOKENS.multiply(BigInteger.TEN.pow(decimals)));
+  }
+
+  private static BigInteger round(BigInteger units) {
+    return new BigDecimal(units).round(ONE_DIGIT).toBigInteger().min(CAPACITY_MAX);
+  }
+
+  /** Zero if the token does not report one. */
+  private static BigInteger supply(DeployedChain origin, BridgeAddress token) throws IOException {
+    Bytes response = TokenMetadata.ask(origin.chain(), token, origin.token(token).totalSupply());
+    return response.size() < Hash32.HASH_BYTES
+        ? BigInteger.ZERO
+        : response.slice(0, Hash32.HASH_BYTES).toUnsignedBigInteger();
+  }
+
+  private static BigInteger stake(DeployedChain origin) throws IOException {
+    StakeRegistry registry = origin.registry();
+    BigInteger epoch = ask(registry.epoch());
+    List<StakeRegistry.Validator> set =
+        epoch.signum() == 0 ? List.of() : ask(registry.table(epoch)).component1();
+    return set.stream().map(validator -> validator.stake).reduce(BigInteger.ZERO, BigInteger::add);
+  }
+}

@@ -1,0 +1,53 @@
+package dev.mallard.evm.admin;
+
+import dev.mallard.evm.client.TokenMetadata;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The rate limit that a user wants for a token.
+ *
+ * @param capacity in the smallest unit; zero for no limit, and empty for the default
+ * @param refill how long a used-up capacity takes to refill
+ */
+public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
+  /** The number of bits in which the TokenBridge stores a capacity or a rate. */
+  public static final int BITS_MAX = 128;
+
+  private static final long MINUTE_SECONDS = 60;
+  private static final long HOUR_SECONDS = 3_600;
+
+  /** Whether the user wants no limit. */
+  boolean isNone() {
+    return capacity.filter(units -> units.signum() == 0).isPresent();
+  }
+
+  /** Rounds down, but not to zero: the contract refuses a limit that never refills. */
+  BigInteger perSecond(BigInteger units) {
+    return units.signum() == 0
+        ? units
+        : units.divide(BigInteger.valueOf(refill.toSeconds())).max(BigInteger.ONE);
+  }
+
+  /** Describes a capacity with the refill time that results from the stored rate. */
+  String describe(TokenMetadata token, BigInteger units) {
+    long seconds = units.divide(perSecond(units)).longValueExact();
+    return token.format(units) + " at once, refilled in " + time(seconds);
+  }
+
+  private static String time(long seconds) {
+    if (seconds < MINUTE_SECONDS) {
+      return count(seconds, 1, "second");
+    }
+    return seconds < HOUR_SECONDS
+        ? count(seconds, MINUTE_SECONDS, "minute")
+        : count(seconds, HOUR_SECONDS, "hour");
+  }
+
+  private static String count(long seconds, long unitSeconds, String unit) {
+    long count = (seconds + unitSeconds / 2) / unitSeconds;
+    return (seconds % unitSeconds == 0 ? "" : "about ")
+        + (count + " " + unit + (count == 1 ? "" : "s"));
+  }
+}

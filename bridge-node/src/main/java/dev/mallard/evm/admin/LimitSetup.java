@@ -1,0 +1,209 @@
+package dev.mallard.evm.admin;
+
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.EventQuery;
+import dev.mallard.evm.client.RateLimit;
+import dev.mallard.evm.client.RefusedException;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes32;
+import org.web3j.utils.Numeric;
+
+/**
+ * Plans the first rate limits of tokens. A direction for which {@code setLimit} was ever called is
+ * left alone: another call would reset the used capacity, or undo a removal. Going without a limit
+ * is therefore a call too, with capacity zero, so that later runs find the decision.
+ */
+public final class LimitSetup {
+  private static final String REMEDY = "`mallard token limit`";
+
+  private final List<TokenChange> changes = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+
+  /** Transfers of a token that arrive on one chain from another. */
+  private record Direction(BridgedAsset asset, ChainEnd from, ChainEnd to) {
+    boolean isReturn() {
+      return to.id().equals(asset.origin().id());
+    }
+
+    String label() {
+      return (isReturn() ? "returns of " : "arrivals of ")
+          + (asset.metadata().symbol() + " from " + ChainText.label(from.file()));
+    }
+
+    TokenChange registration() {
+      OriginToken token = new OriginToken(asset.origin().file(), asset.address(), asset.metadata());
+      return isReturn()
+          ? TokenSetup.allowing(asset)
+          : TokenSetup.wrapping(token, asset.metadata(), to);
+    }
+  }
+
+  /** Returns the calls that are still to be made. Each must follow its token's registration. */
+  public List<TokenChange> changes() {
+    return List.copyOf(changes);
+  }
+
+  /** Returns those of one chain. */
+  public List<TokenChange> changesOn(ChainEnd chain) {
+    return changes.stream().filter(change -> change.chain().id().equals(chain.id())).toList();
+  }
+
+  /** Returns a sentence for each direction that has no limit, or keeps another than was chosen. */
+  public List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  /** Plans both directions between a token's origin chain and another chain. */
+  public void add(BridgedAsset asset, ChainEnd other, LimitChoice choice) throws IOException {
+    add(new Direction(asset, asset.origin(), other), choice);
+    add(new Direction(asset, other, asset.origin()), choice);
+  }
+
+  private void add(Direction direction, LimitChoice choice) throws IOException {
+    ChainEnd to = direction.to();
+    long block = to.chain().latestBlock();
+    TokenChange registration = direction.registration();
+    boolean isRegistered = registration.isDone();
+    BridgeAddress token = address(direction, registration);
+    if (isRegistered && isLeftAlone(direction, token, choice)) {
+      return;
+    }
+    EventQuery laterCalls = calls(direction, token).since(block);
+    Call call = new Call(direction, token, choice, registration, laterCalls);
+    if (choice.capacity().isPresent()) {
+      changes.add(call.setting(choice.capacity().get(), ""));
+      return;
+    }
+    BridgedAsset asset = direction.asset();
+    DefaultLimit proposed = DefaultLimit.read(asset.origin(), asset.address(), asset.decimals());
+    String basis = " (" + proposed.basis() + "; see --limit)";
+    for (BigInteger capacity : proposed.withNeighbours()) {
+      TokenChange change = call.setting(capacity, basis);
+      if (change.status().proposal().isPresent()) {
+        changes.add(change);
+        return;
+      }
+    }
+    changes.add(call.setting(proposed.capacity(), basis));
+  }
+
+  /** All arguments of a {@code setLimit} call but its capacity. */
+  private record Call(
+      Direction direction,
+      BridgeAddress token,
+      LimitChoice choice,
+      TokenChange registration,
+      EventQuery laterCalls) {
+    TokenChange setting(BigInteger capacity, String basis) {
+      ChainEnd to = direction.to();
+      BigInteger from = direction.from().number();
+      String limit = "limit " + direction.label() + " to ";
+      return new TokenChange(
+              to,
+              to.bridge().setLimit(token.toHex(), from, capacity, choice.perSecond(capacity)),
+              choice.isNone()
+                  ? "set NO rate limit on " + direction.label() + ": a forgery is paid at once"
+                  : limit + choice.describe(direction.asset().metadata(), capacity) + basis,
+              TokenSetup.CALL_GAS,
+              () ->
+ RateLimit.read(to, token, from).isPresent() || (choice.isNone() && !laterCalls.all().isEmpty()))
+          .after(registration);
+    }
+  }
+
+  /** Whether a registered token's limit was decided before, or may have been. Notes the reason. */
+  private boolean isLeftAlone(Direction direction, BridgeAddress token, LimitChoice choice)
+      throws IOException {
+    String chain = ChainText.label(direction.to().file());
+    Optional<RateLimit> limit = RateLimit.read(direction.to(), token, direction.from().number());
+    if (limit.isPresent()) {
+      BigInteger capacity = limit.get().capacity();
+      BigInteger perSecond = limit.get().perSecond();
+      BigInteger wanted = choice.capacity().orElse(capacity);
+      if (choice.capacity().isPresent()
+          && !(wanted.equals(capacity) && choice.perSecond(wanted).equals(perSecond))) {
+        notes.add(
+            ("Note: " + chain + " keeps its limit on " + direction.label() + ", ")
+                + TokenSetup.describe(direction.asset().metadata(), capacity, perSecond)
+                + ("; only " + REMEDY + " changes it."));
+      }
+      return true;
+    }
+    String none = "Warning: " + chain + " has no rate limit on " + direction.label();
+    try {
+      if (!wasEverSet(direction, token)) {
+        return false;
+      }
+      notes.add(none + ", as its administrator chose; only " + REMEDY + " sets one.");
+    } catch (IOException unread) {
+      notes.add(
+          (none + ". None is proposed, because its administrator may have removed one (")
+              + (unread.getMessage() + "); " + REMEDY + " sets one."));
+    }
+    return true;
+  }
+
+  /** An RPC that has the log of a token's registration also has those of its limits. */
+  private static boolean wasEverSet(Direction direction, BridgeAddress token) throws IOException {
+    ChainEnd to = direction.to();
+    BigInteger original = Numeric.toBigInt(direction.asset().address().toHex());
+    EventQuery registrations =
+        direction.isReturn()
+            ? to.events(to.bridge(), TokenBridge.HOMEREGISTERED_EVENT, original)
+            : to.events(
+                to.bridge(),
+                TokenBridge.BRIDGEDREGISTERED_EVENT,
+                direction.from().number(),
+                original);
+    BigInteger block =
+        registrations
+            .newest()
+            .orElseThrow(() -> new IOException("the RPC lacks the log of the token's registration"))
+            .getBlockNumber();
+    return calls(direction, token).since(block.longValueExact()).newest().isPresent();
+  }
+
+  private static EventQuery calls(Direction direction, BridgeAddress token) {
+    ChainEnd to = direction.to();
+    return to.events(
+        to.bridge(),
+        TokenBridge.LIMITSET_EVENT,
+        Numeric.toBigInt(token.toHex()),
+        direction.from().number());
+  }
+
+  /**
+   * Returns the token's address on the destination. A wrapped token that does not exist yet gets
+   * its address from a simulated registration, so that a council can vote on both calls at once.
+   */
+  private static BridgeAddress address(Direction direction, TokenChange registration)
+      throws IOException {
+    BridgeAddress original = direction.asset().address();
+    if (direction.isReturn()) {
+      return original;
+    }
+    ChainEnd to = direction.to();
+    Optional<BridgeAddress> wrapped = to.wrapped(direction.from().number(), original);
+    if (wrapped.isPresent()) {
+      return wrapped.get();
+    }
+    try {
+      String admin = ask(to.bridge().admin());
+      String word = to.chain().call(admin, to.file().bridge().toHex(), registration.data());
+      return BridgeAddress.fromHex(Bytes32.fromHexStringStrict(word).slice(12).toHexString());
+    } catch (RefusedException refused) {
+      throw registration.refusal(String.valueOf(refused.getMessage()));
+    } catch (IllegalArgumentException malformed) {
+      throw new IOException("the RPC of chain " + to.id() + " returned no address", malformed);
+    }
+  }
+}

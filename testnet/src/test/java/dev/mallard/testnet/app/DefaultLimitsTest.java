@@ -1,0 +1,312 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.AuditedBridge.NATIVE;
+import static dev.mallard.testnet.app.Typed.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.certify.BridgeKey;
+import dev.mallard.certify.SignatureSchemes;
+import dev.mallard.config.Amounts;
+import dev.mallard.contracts.TestToken;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.admin.FirstEpoch;
+import dev.mallard.evm.client.Wallet;
+import dev.mallard.evm.validator.Registration;
+import dev.mallard.stake.registry.Endpoint;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.abi.EventEncoder;
+import org.web3j.abi.datatypes.Utf8String;
+
+/**
+ * The rate limits that {@code connect} and {@code token add} propose. Chain 71 has version 1
+ * contracts and lists the token LISTED; chain 72 has another administrator and two validators.
+ */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+final class DefaultLimitsTest {
+  private static final List<Integer> VALIDATORS = List.of(3, 4);
+
+  private Path folder;
+  private SetupChain a;
+  private SetupChain b;
+  private String listed;
+  private String later;
+  private String first;
+  private String second;
+  private List<String> snapshots = List.of();
+
+  @BeforeAll
+  void deploy(@TempDir Path temp) throws Exception {
+    folder = temp;
+    a = new SetupChain(temp, 71, 0);
+    b = new SetupChain(temp, 72, 1);
+    first = Typed.account(temp, "first", VALIDATORS.getFirst());
+    second = Typed.account(temp, "second", VALIDATORS.getLast());
+    a.deploy(1);
+    b.deploy(2);
+    listed = token("LISTED", 5_400_000);
+    later = token("LATER", 29_999);
+    Files.writeString(
+        a.path, Files.readString(a.path).replace("tokens = []", "tokens = [\"" + listed + "\"]"));
+    for (int account : VALIDATORS) {
+      BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
+      b.rpc.order("anvil_setBalance", key.address().toHex(), "0xde0b6b3a7640000");
+      new Registration(b.file().registry(), b.admin(), key.address())
+          .joining(key, new Endpoint("127.0.0.1", account), HolderChains.tokens(10))
+          .carryOut(step -> {});
+    }
+    for (SetupChain chain : List.of(a, b)) {
+      FirstEpoch.look(chain.end(), Set.of()).work().open().carryOut(step -> {});
+    }
+  }
+
+  @BeforeEach
+  void reset() throws IOException {
+    if (!snapshots.isEmpty()) {
+      a.rpc.order("evm_revert", snapshots.getFirst());
+      b.rpc.order("evm_revert", snapshots.getLast());
+    }
+    snapshots = List.of(a.rpc.ask("evm_snapshot"), b.rpc.ask("evm_snapshot"));
+  }
+
+  @AfterAll
+  void stop() {
+    a.close();
+    b.close();
+  }
+
+  @Test
+  void eachAdministratorLimitsWhatArrivesOnItsChainBeforeTheHandOver() throws Exception {
+    assertSays(
+        Typed.run(connecting(a.key, " --dry-run")),
+        "limit returns of LISTED from chain 72 to 50000 LISTED at once, refilled in about 24 hours",
+        "(the default: about 1 % of its supply; see --limit)",
+        "limit arrivals of C72 from chain 72 to 1000 C72 at once");
+    String told = "";
+    for (SetupChain turn : List.of(b, a, b)) {
+      told += Typed.run(connecting(turn.key, " --hand-over"));
+    }
+    if (a.end().isAdmin()) {
+      told += Typed.run(connecting(a.key, " --hand-over"));
+    }
+    assertSays(told, "The chains are connected");
+    assertFalse(a.end().isAdmin() || b.end().isAdmin(), told);
+    assertEquals(List.of("50000", "50000"), capacities(a, listed));
+    assertEquals(List.of("1000", "1000"), capacities(a, NATIVE));
+    assertEquals(List.of("1000", "1000"), capacities(b, NATIVE));
+    assertEquals(List.of(), audit().getJsonArray("missingLimits").getList());
+    assertFalse(audit().encode().contains("no rate limit"));
+  }
+
+  @Test
+  void flagsChooseEachTokensLimit() throws Exception {
+    assertSays(
+        connect(" --limit 72 --limit listed=none --limit native:72=7.2 --limit-refill-hours 2"),
+        "to 72 C71 at once, refilled in 2 hours",
+        "set NO rate limit on returns of LISTED from chain 72");
+    assertEquals(List.of("72", "72"), capacities(a, NATIVE));
+    assertEquals(List.of("7.2", "7.2"), capacities(b, NATIVE));
+    assertEquals(List.of("0", "0"), capacities(a, listed));
+    assertEquals(BigInteger.TEN.pow(16), a.bridge().limitOf(NATIVE, b.id).send().component2());
+  }
+
+  @Test
+  void aWrongFlagIsRefusedBeforeAnythingIsSent() throws Exception {
+    assertUsageError(" --limit 0", "write none");
+    assertUsageError(" --limit=-1", "it is negative");
+    assertUsageError(" --limit 1,000", "it has a comma");
+    assertUsageError(" --limit LISTED=", "it is no number");
+    assertUsageError(" --limit 1e-19", "only 18 decimals");
+    assertUsageError(" --limit 1e30", "more than a limit can hold");
+    assertUsageError(" --limit USDC=5", "names none of this command's tokens: C71, LISTED, C72");
+    assertUsageError(" --limit 5 --limit 6", "only one --limit");
+    assertUsageError(" --limit LISTED=5 --limit " + listed + "=6", "more than one --limit");
+    assertUsageError(" --limit 5 --no-limit", "--no-limit goes with neither");
+    assertUsageError(" --limit-refill-hours 0", "is not from 1 to 8760");
+  }
+
+  @Test
+  void goingWithoutIsStatedRememberedAndFlaggedByTheAudit() throws Exception {
+    assertSays(connect(" --no-limit"), "set NO rate limit on arrivals of LISTED from chain 71");
+    assertSays(
+        assertSendsNothing(connecting(a.key, "")),
+        "Warning: chain 71 has no rate limit on returns of LISTED from chain 72, as its");
+    assertSendsNothing(connecting(b.key, ""));
+
+    JsonObject report = audit();
+    assertTrue(report.getBoolean("ok"));
+    assertEquals(6, report.getJsonArray("missingLimits").size());
+    assertTrue(
+        report
+            .getJsonArray("missingLimits")
+            .contains(
+                JsonObject.of(
+                    "symbol", "LISTED", "origin", 71, "address", listed, "from", 72, "to", 71)),
+        report::encode);
+    String warning = "LISTED of chain 71 has no rate limit from chain 71 to chain 72";
+    assertSays(report.getJsonArray("warnings").encode(), warning);
+    assertSays(Typed.run("audit", a.path.toString(), b.path.toString()), "Warning: " + warning);
+  }
+
+  @Test
+  void aRepeatedCommandChangesNoLimitAndRestoresNone() throws Exception {
+    connect("");
+    run("token limit LISTED --capacity 5 --from 72", a.key);
+    run("token limit LISTED --none", b.key);
+    for (SetupChain turn : List.of(a, b)) {
+      assertSendsNothing(connecting(turn.key, ""));
+      assertSendsNothing(connecting(turn.key, " --no-limit"));
+      assertSays(
+          assertSendsNothing(words("token add " + listed + " --limit 9", turn.key)),
+          "chain 71 keeps its limit on returns of LISTED from chain 72, 5 LISTED at once",
+          "chain 72 has no rate limit on arrivals of LISTED");
+    }
+    assertEquals(List.of("0", "5"), capacities(a, listed));
+  }
+
+  @Test
+  void anRpcWithoutOldLogsRestoresNoRemovedLimit() throws Exception {
+    connect("");
+    run("token limit LISTED --none --from 72", a.key);
+    List<String> pruned =
+        List.of(
+            EventEncoder.encode(TokenBridge.HOMEREGISTERED_EVENT),
+            EventEncoder.encode(TokenBridge.LIMITSET_EVENT));
+    try (DialectProxy proxy = new DialectProxy(a.file().rpc())) {
+      JsonObject none = JsonObject.of("result", List.of());
+      proxy.speak(
+          List.of(call -> pruned.stream().anyMatch(call.json().encode()::contains) ? none : null));
+      Path file = folder.resolve("pruned.toml");
+      Files.writeString(file, a.file().at(URI.create(proxy.url())).toToml());
+      assertSays(
+          assertSendsNothing("connect", file.toString(), b.path.toString(), "--key", a.key, "--yes"),
+          "None is proposed",
+          "the RPC lacks the log");
+    }
+  }
+
+  @Test
+  void aTokenThatWasRegisteredWithoutADecisionGetsItsLimits() throws Exception {
+    connect("");
+    a.send(a.bridge(), a.bridge().registerHome(later));
+    b.send(
+        b.bridge(),
+        b.bridge().registerWrapped(a.id, later, "LATER", "LATER", BigInteger.valueOf(18)));
+    assertSays(
+        assertSendsNothing(words("token add " + later, first)),
+        "The token is registered. Its rate limits are not all set yet.");
+
+    assertSays(run("token add " + later, a.key), "Still to do on chain 72: limit arrivals");
+    assertEquals(List.of("0", "200"), capacities(a, later));
+    assertTrue(
+        TokenFixtures.json(0, String.join(" ", words("token add " + later, b.key)))
+            .getBoolean("isComplete"));
+    assertEquals(List.of("200", "200"), capacities(a, later));
+  }
+
+  @Test
+  void aCouncilDecidesOnATokenAndItsLimitInOneRoundWhileTheSupplyGrows() throws Exception {
+    connect("");
+    CouncilClient.handOver(b.end()).open().carryOut(step -> {});
+    String add = "token add " + later;
+    run(add, a.key);
+    assertSays(run(add, first), "propose to the council: limit arrivals of LATER");
+    TokenFixtures.mint(a.client, later, a.admin().address(), HolderChains.tokens(1));
+    assertSays(run(add, second), "approve proposal 2: limit arrivals of LATER from chain 71 to 200");
+    b.pass(Duration.ofDays(1));
+    assertSays(run(add, b.key), "carry out proposal 1", "carry out proposal 2");
+    assertEquals(List.of("200", "200"), capacities(a, later));
+    assertSendsNothing(words(add, first));
+  }
+
+  @Test
+  void aCouncilsLimitWaitsForItsToken() throws Exception {
+    connect("");
+    CouncilClient.handOver(b.end()).open().carryOut(step -> {});
+    String add = "token add " + later + " --limit 30";
+    run(add, first);
+    run("council approve 2 --at 72", second);
+    b.pass(Duration.ofDays(1));
+    assertSays(assertSendsNothing(words(add, first)), "proposal 1 has");
+  }
+
+  private String token(String symbol, int supply) throws IOException {
+    String token =
+        a.client.deploy(
+            a.admin(), TestToken.BINARY, List.of(new Utf8String(symbol), new Utf8String(symbol)));
+    TokenFixtures.mint(a.client, token, a.admin().address(), HolderChains.tokens(supply));
+    return token;
+  }
+
+  private String[] connecting(String key, String flags) {
+    return ("connect " + a.path + " " + b.path + " --yes --key " + key + flags).split(" ", -1);
+  }
+
+  private String connect(String flags) {
+    StringBuilder told = new StringBuilder();
+    for (SetupChain turn : List.of(b, a, b, a)) {
+      told.append(Typed.run(connecting(turn.key, flags)));
+    }
+    assertSays(told.toString(), "The chains are connected");
+    return told.toString();
+  }
+
+  private String[] words(String command, String key) {
+    return (command + " --chain " + a.path + " --chain " + b.path + " --yes --key " + key)
+        .split(" ", -1);
+  }
+
+  private String run(String command, String key) {
+    return Typed.run(words(command, key));
+  }
+
+  private JsonObject audit() {
+    return TokenFixtures.json(0, "audit " + a.path + " " + b.path);
+  }
+
+  private long blocks() throws IOException {
+    return a.client.latestBlock() + b.client.latestBlock();
+  }
+
+  private String assertSendsNothing(String... words) throws IOException {
+    long before = blocks();
+    String told = Typed.run(words);
+    assertEquals(before, blocks(), told);
+    return told;
+  }
+
+  private void assertUsageError(String flags, String reason) throws IOException {
+    long before = blocks();
+    assertSays(Typed.output(connecting(b.key, flags)), reason);
+    assertEquals(2, Typed.execute(connecting(b.key, flags)));
+    assertEquals(before, blocks());
+  }
+
+  /** Returns the capacities in whole tokens: for the wrapped token, then for returns. */
+  private List<String> capacities(SetupChain origin, String token) throws Exception {
+    SetupChain other = origin.equals(a) ? b : a;
+    String wrapped = other.bridge().bridged(origin.id, token).send();
+    return List.of(
+        Amounts.ofWei(other.bridge().limitOf(wrapped, origin.id).send().component1()),
+        Amounts.ofWei(origin.bridge().limitOf(token, other.id).send().component1()));
+  }
+}
