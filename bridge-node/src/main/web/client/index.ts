@@ -17,6 +17,7 @@ import { NodeApi, noNode } from './node.js';
 import type {
   Chain,
   Deployment,
+  Escrow,
   Governance,
   Message,
   MessageDetails,
@@ -322,6 +323,11 @@ export class Mallard {
   /** Announced replacements of validator sets, council proposals, pauses, and weaknesses of the contracts. */
   governance(signal?: AbortSignal): Promise<Governance> {
     return this.#node.get('/v1/governance', {}, signal);
+  }
+
+  /** Each chain's escrow, beside the stake that can be slashed for it. */
+  escrow(signal?: AbortSignal): Promise<Escrow> {
+    return this.#node.get('/v1/escrow', {}, signal);
   }
 
   peers(signal?: AbortSignal): Promise<Peers> {

@@ -2,6 +2,7 @@ import { render } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { isAway, readDeployment } from './bridge.js';
 import { useCell } from './cell.js';
+import { Escrow } from './escrow.js';
 import { Explorer } from './explorer.js';
 import { GovernanceBanner } from './governance.js';
 import { MessageView } from './message.js';
@@ -11,7 +12,7 @@ import { Transfer } from './transfer.js';
 import { WalletButton } from './wallet-button.js';
 import { findWallets } from './wallets.js';
 
-const VIEWS = { transfer: 'Transfer', explorer: 'Explorer', network: 'Network' };
+const VIEWS = { transfer: 'Transfer', explorer: 'Explorer', escrow: 'Escrow', network: 'Network' };
 
 function Page() {
   const { view, name } = useCell(route);
@@ -51,6 +52,8 @@ function Page() {
       <main ref={main} tabIndex={-1}>
         {view === 'explorer' ? (
           <Explorer />
+        ) : view === 'escrow' ? (
+          <Escrow />
         ) : view === 'network' ? (
           <Network />
         ) : view === 'message' ? (

@@ -46,6 +46,19 @@ test('a gateway’s message is shown as arrived only once its application is kno
   await close(page);
 });
 
+test('the escrow stands beside the slashable stake, and is compared only at a named rate', async () => {
+  const page = await open('#/escrow');
+  const north = page.getByRole('region', { name: 'Locked on Northchain for Southchain' });
+  await north.getByText('is worth 300 ETH on Southchain: more than the slashable stake.').waitFor(PATIENCE);
+  const text = await north.innerText();
+  assert.match(text, /ETH\s+150\s+<b>USD<\/b>\s+1,234\.5\s+Slashable on Southchain\s+200 ETH/);
+  assert.match(text, /rate of 2 ETH for 1 ETH comes from the message prices.*Other tokens have no known rate/);
+  const south = await page.getByRole('region', { name: 'Locked on Southchain for Northchain' }).innerText();
+  assert.match(south, /Slashable on Northchain\s+Nothing\s+A staking module/);
+  assert.doesNotMatch(south, /worth/);
+  await close(page);
+});
+
 test('damaged or full storage neither stops the page nor fails a transfer', async () => {
   const page = await open('#/transfer?amount=2');
   await page.evaluate(() => localStorage.setItem('mallard-sent', '{'));

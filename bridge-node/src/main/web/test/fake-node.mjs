@@ -20,6 +20,7 @@ import {
   zeroHash,
 } from 'viem';
 import { detailsOf, searchOf } from './fake-explorer.mjs';
+import { escrowOf } from './fake-escrow.mjs';
 import { quoteOf } from './fake-quote.mjs';
 import { address, peersOf, statusOf } from './fake-status.mjs';
 
@@ -252,6 +253,8 @@ export async function startFakeNode({ port = 0 } = {}) {
           tokens,
           abi,
         });
+      case '/v1/escrow':
+        return json(escrowOf(chains));
       case '/v1/governance':
         return json({ chains: [{ chain: chains[0].id, isCurrent: true, notices: settings.notices }] });
       case '/v1/quote':

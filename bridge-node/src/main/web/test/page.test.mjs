@@ -450,7 +450,8 @@ test('everybody can use each view', async () => {
       const page = await open('', { colorScheme, viewport });
       await connectWallet(page);
       const { messages } = await fetch(`${world.url}/v1/messages?limit=1`).then((response) => response.json());
-      for (const hash of ['#/transfer?amount=25', '#/explorer', '#/network', `#/message/${messages[0].id}`]) {
+      const views = ['#/transfer?amount=25', '#/explorer', '#/escrow', '#/network'];
+      for (const hash of [...views, `#/message/${messages[0].id}`]) {
         await page.goto(`${world.url}/${hash}`);
         await page.reload(); // else it is a link that changes the form
         await page.getByRole('heading', { level: 1 }).waitFor();

@@ -19,6 +19,9 @@ public interface BridgeGuide extends AutoCloseable {
   /** Contracts and tokens. */
   BridgeDirectory deployment();
 
+  /** Each connection's escrow, and the stake that can be slashed for it. */
+  EscrowCover.Overview escrow();
+
   /**
    * What something would cost now, and what it would meet.
    *

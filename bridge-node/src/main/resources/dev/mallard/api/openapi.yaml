@@ -188,6 +188,19 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Deployment" }
         default: { $ref: "#/components/responses/Problem" }
+  /v1/escrow:
+    get:
+      operationId: escrow
+      tags: [bridge]
+      summary: Each chain's escrow, beside the stake that can be slashed for it.
+      description: For each chain of `api.chain-files` and each chain that it is connected to. Cached for 15 s; the node trusts the RPCs.
+      responses:
+        "200":
+          description: One entry for each direction of a connection.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Escrow" }
+        default: { $ref: "#/components/responses/Problem" }
   /v1/governance:
     get:
       operationId: governance
@@ -519,6 +532,52 @@ components:
             outbox: { type: array, items: { type: object } }
             inbox: { type: array, items: { type: object } }
             bridge: { type: array, items: { type: object } }
+    Escrow:
+      type: object
+      required: [connections, isComplete]
+      properties:
+        connections:
+          type: array
+          items: { $ref: "#/components/schemas/EscrowCover" }
+        isComplete: { type: boolean, description: "False if connections or tokens may be missing, as while a chain is unreachable." }
+    EscrowCover:
+      type: object
+      required: [chain, remote, escrow, basis]
+      properties:
+        chain: { type: integer, description: Holds the escrow. }
+        remote: { type: integer, description: A quorum of this chain's validators could take it with a forgery. }
+        escrow:
+          type: array
+          items:
+            type: object
+            required: [address, symbol, decimals, amount]
+            properties:
+              address: { $ref: "#/components/schemas/Address" }
+              symbol: { type: string, description: The token's issuer chose it. Show it as text. }
+              decimals: { type: integer }
+              amount: { $ref: "#/components/schemas/Amount" }
+        basis:
+          type: string
+          enum: [bonds, staking_module, ledger, not_reportable, foreign_set, no_trusted_set, unknown]
+          description: |
+            Why the slashable stake is what it is. Only with `bonds` can it be above zero. It is absent with `no_trusted_set`,
+            where no quorum exists, and with `unknown`, where the node lacks the remote chain's file.
+        slashableStake:
+          type: string
+          pattern: "^[0-9]{1,78}$"
+          description: The least that a quorum of the trusted validator set would lose, in wei of the remote chain.
+        comparison:
+          type: object
+          description: Of the native token's escrow alone. Absent unless the basis is `bonds` and a rate is known.
+          required: [rate, rateSource, escrowValue, isCovered]
+          properties:
+            rate: { type: number, description: Native tokens of the remote chain that one of this chain is worth. }
+            rateSource:
+              type: string
+              enum: [message_prices]
+              description: The ratio of the centres of both Outboxes' price ranges. Administrators set them; this is no market rate.
+            escrowValue: { type: string, pattern: "^[0-9]+$", description: In wei of the remote chain. }
+            isCovered: { type: boolean, description: Whether that is at most the slashable stake. }
     Governance:
       type: object
       required: [chains]

@@ -6,6 +6,7 @@ import dev.mallard.evm.client.ChainListing;
 import dev.mallard.evm.transfer.QuoteService;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.MessageDetails;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
@@ -13,6 +14,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.ArrayList;
@@ -106,6 +108,24 @@ public final class FakeGuide implements BridgeGuide {
         tokens,
         !isAway,
         Map.of("outbox", "[]", "inbox", "[]", "bridge", "[{\"type\":\"error\"}]"));
+  }
+
+  @Override
+  public EscrowCover.Overview escrow() {
+    EscrowCover cover =
+        new EscrowCover(
+            FakeNodeView.LOCAL,
+            FakeNodeView.REMOTE,
+            List.of(new EscrowCover.Holding(BridgeAddress.ZERO, "C1", 18, BigInteger.TEN)),
+            EscrowCover.Basis.BONDS,
+            Optional.of(BigInteger.TWO),
+            Optional.of(
+                new EscrowCover.Comparison(
+                    new BigDecimal("0.1"),
+                    EscrowCover.RateSource.MESSAGE_PRICES,
+                    BigInteger.ONE,
+                    true)));
+    return new EscrowCover.Overview(List.of(cover), true);
   }
 
   @Override

@@ -125,6 +125,7 @@ final class ForeignPageTest {
               "/",
               "/assets/app.js",
               "/v1/messages",
+              "/v1/escrow",
               "/v1/bundles?stream=1-2&from=3",
               "/openapi.yaml")) {
         assertEquals(200, rest.get(path).statusCode(), path);

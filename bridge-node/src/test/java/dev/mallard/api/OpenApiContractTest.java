@@ -41,6 +41,7 @@ final class OpenApiContractTest {
           Map.entry("messageEvents", "/v1/messages/1-2-1/events"),
           Map.entry("events", "/v1/events"),
           Map.entry("deployment", "/v1/deployment"),
+          Map.entry("escrow", "/v1/escrow"),
           Map.entry(
               "quote",
               "/v1/quote?from=1&to=2&amount=1&token=0x0000000000000000000000000000000000000000"),

@@ -182,7 +182,7 @@ final class QuoteRoutesTest {
             ApiLimits.defaults(),
             new NodeConfig.Api("127.0.0.1", 0, Optional.empty()),
             QuoteService.open(List.of()))) {
-      for (String path : new String[] {"/v1/deployment", COIN}) {
+      for (String path : new String[] {"/v1/deployment", "/v1/escrow", COIN}) {
         HttpResponse<String> answer = bare.get(path);
         assertEquals(404, answer.statusCode());
         assertTrue(answer.body().contains("api.chain-files"), answer.body());

@@ -17,7 +17,7 @@ final class RequestFilter {
   /** What dapps and people need: nothing of it says how this node does. */
   private static final Pattern FOR_EVERYBODY =
       Pattern.compile(
-          "/openapi\\.yaml|/v1/(bundles|events|deployment|governance|quote|transfers|messages(/.*)?)");
+          "/openapi\\.yaml|/v1/(bundles|events|deployment|escrow|governance|quote|transfers|messages(/.*)?)");
 
   private final NodeConfig.Api config;
   private final Optional<ApiToken> token;

@@ -8,7 +8,9 @@ import dev.mallard.api.query.ChainQueries;
 import dev.mallard.api.query.IndexReads;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
 import dev.mallard.replica.SourceStatus;
@@ -22,8 +24,12 @@ import dev.mallard.store.index.MessageRecord;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What is read from the chains for a request, through a {@link BridgeGuide}. */
 public final class ChainRoutes {
@@ -58,6 +64,11 @@ public final class ChainRoutes {
       Optional<BigInteger> balanceThere,
       List<Quote.Warning> warnings) {}
 
+  private record Deployment(
+      List<BridgeDirectory.Chain> chains,
+      List<BridgeDirectory.Token> tokens,
+      Map<String, JsonNode> abi) {}
+
   private record Arrival(RsmId chain, BridgeAddress token) {}
 
   /** {@code queries} limits what clients make the guide ask. */
@@ -69,12 +80,28 @@ public final class ChainRoutes {
     this.times = new MessageLatency(view, System::nanoTime);
   }
 
-  /** Contracts and tokens, quotes, and the details of a message. */
+  /** Contracts and tokens, the escrow, quotes, and the details of a message. */
   public List<Operation> operations() {
     return List.of(
-        Operation.get("/v1/deployment", new DeploymentCache(guide, queries)::send),
+        Operation.get("/v1/deployment", new DocumentCache(this::deployment, queries)::send),
+        Operation.get("/v1/escrow", new DocumentCache(this::escrow, queries)::send),
         new Operation("/v1/quote", List.of(Operation.JSON), QuoteParameters.NAMES, this::quote),
         Operation.get("/v1/messages/:id/details", this::details));
+  }
+
+  /** Blocks. */
+  private DocumentCache.Document deployment() {
+    BridgeDirectory directory = guide.deployment();
+    Map<String, JsonNode> abi = new TreeMap<>();
+    directory.abis().forEach((name, text) -> abi.put(name, JsonMapper.shared().readTree(text)));
+    return new DocumentCache.Document(
+        new Deployment(directory.chains(), directory.tokens(), abi), directory.isComplete());
+  }
+
+  /** Blocks. */
+  private DocumentCache.Document escrow() {
+    EscrowCover.Overview overview = guide.escrow();
+    return new DocumentCache.Document(overview, overview.isComplete());
   }
 
   private void quote(Exchange exchange) {

@@ -6,11 +6,15 @@ import dev.mallard.evm.client.ChainFile;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code mallard audit}: is the bridge between two chains solvent, and who can change that? */
@@ -21,6 +25,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Needs no key and no bridge node; it trusts the RPC in each file.",
       "A stream that a node of --node or --config reports as halted for a reorg is a mismatch.",
+      "A missing rate limit, and escrow above the slashable stake, are warnings.",
       "Exits with 1 on a mismatch, and with 69 if a file or a chain cannot be read."
     })
 public final class AuditCommand extends BaseCommand {
@@ -31,13 +36,24 @@ public final class AuditCommand extends BaseCommand {
       description = "The two chains, as `mallard deploy` described them; the same as --chain.")
   private List<Path> files = List.of();
 
+  @Option(
+      names = "--coin-value",
+      converter = Converters.Decimal.class,
+      paramLabel = "N",
+      description =
+          "One native token of the first chain is worth so many of the second, to compare escrow"
+              + " and stake (default: the ratio of the two chains' message prices).")
+  private @Nullable BigDecimal coinValue;
+
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private NodeUrlOptions nodes = new NodeUrlOptions();
   @Mixin private JsonOption json = new JsonOption();
 
   @Override
   public Integer call() {
-
+    require(
+        coinValue == null || coinValue.signum() > 0,
+        "--coin-value " + coinValue + " is not above 0");
     AuditReport report;
     List<RsmId> unasked;
     try {
@@ -50,7 +66,7 @@ public final class AuditCommand extends BaseCommand {
       StreamId stream = new StreamId(first.id(), second.id());
       Path folder = files.isEmpty() ? bridge.folder() : Path.of("");
       HaltReports halts = HaltReports.read(nodes, folder, first, second);
-      report = Audit.run(first, second).with(halts.reorgs(), halts.warnings());
+      report = Audit.run(first, second, Optional.ofNullable(coinValue)).with(halts.reorgs(), halts.warnings());
       unasked =
           Stream.of(stream, stream.reverse())
               .filter(way -> !halts.sources().contains(way))

@@ -2,7 +2,9 @@ package dev.mallard.app.cli;
 
 import dev.mallard.api.json.GovernanceJson;
 import dev.mallard.evm.audit.AuditReport;
+import dev.mallard.evm.audit.Exposure;
 import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.guide.EscrowCover;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -19,7 +21,9 @@ record AuditJson(
     List<Chain> chains,
     List<StreamProgress> streams,
     List<Token> tokens,
-    List<RsmId> chainsWithoutNodeStatus) {
+    List<RsmId> chainsWithoutNodeStatus,
+    List<Exposure.MissingLimit> missingLimits,
+    List<EscrowCover> connections) {
 
   record Chain(
       RsmId chain,
@@ -50,7 +54,9 @@ record AuditJson(
         report.chains().stream().map(AuditJson::chain).toList(),
         report.streams(),
         report.tokens().stream().map(AuditJson::token).toList(),
-        unasked);
+        unasked,
+        Exposure.missingLimits(report.tokens()),
+        report.covers());
   }
 
   private static Chain chain(AuditReport.Chain chain) {

@@ -27,6 +27,7 @@ final class AuditText {
     report.chains().forEach(text::chain);
     text.streams(report.streams());
     report.tokens().forEach(text::token);
+    report.covers().forEach(cover -> text.lines.addAll(EscrowCoverText.lines(cover)));
     unasked.forEach(text::unasked);
     text.verdict(report);
     return text.lines;

@@ -13,9 +13,12 @@ import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.ConnectionComparison.Finding;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.guide.EscrowCover;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,21 +33,25 @@ public final class Audit {
   private final List<AuditReport.Token> tokens = new ArrayList<>();
   private final List<String> mismatches = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
+  private final Optional<BigDecimal> coinValue;
 
-  private Audit() {}
+  private Audit(Optional<BigDecimal> coinValue) {
+    this.coinValue = coinValue;
+  }
 
   /**
    * Reads both chains.
    *
+   * @param coinValue native tokens of the second chain that one of the first is worth, if given
    * @throws IOException if a chain cannot be read, or a file does not describe its chain
    */
-  public static AuditReport run(ChainFile first, ChainFile second) throws IOException {
+  public static AuditReport run(ChainFile first, ChainFile second, Optional<BigDecimal> coinValue) throws IOException {
     try (DeployedChain a = DeployedChain.connect(first);
         DeployedChain b = DeployedChain.connect(second)) {
       ConnectionComparison.requireNoError(DeploymentCheck.run(a));
       ConnectionComparison.requireNoError(DeploymentCheck.run(b));
       for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-        Optional<AuditReport> report = new Audit().attempt(a, b);
+        Optional<AuditReport> report = new Audit(coinValue).attempt(a, b);
         if (report.isPresent()) {
           return report.get();
         }
@@ -72,6 +79,7 @@ public final class Audit {
     checkStream(streams.getLast(), cut.second(), cut.first());
     addTokens(new TokenAudit(cut.first(), cut.second(), obligations), ofA, ofB);
     addTokens(new TokenAudit(cut.second(), cut.first(), obligations), ofB, ofA);
+    List<EscrowCover> covers = addExposure(cut);
     ConnectionComparison.compareBindings(a, b).forEach(this::note);
     for (PinnedChain read : List.of(earlyA, earlyB, cut.first(), cut.second())) {
       if (!read.isCanonical()) {
@@ -81,7 +89,19 @@ public final class Audit {
     if (cut.first().block() < earlyA.block() || cut.second().block() < earlyB.block()) {
       return Optional.empty(); // the history has blocks that the cut lacks
     }
-    return Optional.of(new AuditReport(chains, streams, tokens, mismatches, warnings));
+    return Optional.of(new AuditReport(chains, streams, tokens, covers, mismatches, warnings));
+  }
+
+  private List<EscrowCover> addExposure(ConsistentCut cut) throws IOException {
+    Optional<BigDecimal> inverse =
+        coinValue.map(rate -> BigDecimal.ONE.divide(rate, MathContext.DECIMAL128));
+    List<EscrowCover> covers =
+        List.of(
+            Exposure.cover(cut.first(), cut.second(), tokens, coinValue),
+            Exposure.cover(cut.second(), cut.first(), tokens, inverse));
+    Exposure.missingLimits(tokens).forEach(missing -> warnings.add(missing.warning()));
+    covers.forEach(cover -> Exposure.warning(cover).ifPresent(warnings::add));
+    return covers;
   }
 
   private void addTokens(TokenAudit audit, BridgeHistory origin, BridgeHistory remote)

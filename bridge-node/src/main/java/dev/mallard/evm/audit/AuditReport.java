@@ -3,6 +3,7 @@ package dev.mallard.evm.audit;
 import dev.mallard.config.Amounts;
 import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.Governance;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 /**
  * The solvency and governance of one connection. Amounts are in each token's smallest unit.
  *
+ * @param covers the escrow on each chain, beside the stake that can be slashed for it
  * @param mismatches one sentence each; empty if the bridge is solvent and its streams are genuine
  * @param warnings weaknesses of the deployment, which are no mismatch
  */
@@ -23,12 +25,14 @@ public record AuditReport(
     List<Chain> chains,
     List<StreamProgress> streams,
     List<Token> tokens,
+    List<EscrowCover> covers,
     List<String> mismatches,
     List<String> warnings) {
   public AuditReport {
     chains = List.copyOf(chains);
     streams = List.copyOf(streams);
     tokens = List.copyOf(tokens);
+    covers = List.copyOf(covers);
     mismatches = List.copyOf(mismatches);
     warnings = List.copyOf(warnings);
   }
@@ -39,6 +43,7 @@ public record AuditReport(
         chains,
         streams,
         tokens,
+        covers,
         Stream.concat(mismatches.stream(), faults.stream().map(StreamFault::text)).toList(),
         Stream.concat(warnings.stream(), moreWarnings.stream()).toList());
   }

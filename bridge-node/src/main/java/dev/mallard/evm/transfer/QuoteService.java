@@ -14,6 +14,7 @@ import dev.mallard.evm.client.TokenMetadata;
 import dev.mallard.evm.message.MessageReceipts;
 import dev.mallard.guide.BridgeDirectory;
 import dev.mallard.guide.BridgeGuide;
+import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.MessageDetails;
 import dev.mallard.guide.Quote;
 import dev.mallard.guide.QuoteRequest;
@@ -111,6 +112,11 @@ public final class QuoteService implements BridgeGuide {
         listed,
         isScanned && tokens.isComplete(),
         abis);
+  }
+
+  @Override
+  public EscrowCover.Overview escrow() {
+    return new EscrowList(chains, deployment()).read();
   }
 
   /** A chain as dapps see it. Its file names its native token, or else its wrapped token does. */

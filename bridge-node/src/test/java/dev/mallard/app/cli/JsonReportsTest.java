@@ -11,6 +11,7 @@ import dev.mallard.client.MessageLife;
 import dev.mallard.evm.audit.AuditReport;
 import dev.mallard.evm.client.RateLimit;
 import dev.mallard.evm.message.StreamProgress;
+import dev.mallard.guide.EscrowCover;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
@@ -55,6 +56,14 @@ final class JsonReportsTest {
                 A, ACCOUNT, TEN, ZERO, ONE, TWO, TEN, Optional.of(new RateLimit(TEN, ONE, TWO))),
             new AuditReport.Wrapped(B, Optional.of(ACCOUNT), TWO, Optional.empty()),
             Map.of(AuditReport.InFlight.REFUNDS, ONE));
+    EscrowCover cover =
+        new EscrowCover(
+            A,
+            B,
+            List.of(new EscrowCover.Holding(ACCOUNT, "T", 6, TEN)),
+            EscrowCover.Basis.STAKING_MODULE,
+            Optional.of(ZERO),
+            Optional.empty());
     List<StreamProgress> streams = List.of(new StreamProgress(A, B, 5, 4, true));
     assertJson(
         """
@@ -71,10 +80,14 @@ final class JsonReportsTest {
            'wrapped': {'chain': 2, 'address': '@', 'supply': '2'},
            'inFlight': {'transfers': '0', 'refunds': '1', 'retries': '0', 'delayed': '0', 'claims': '0'},
            'difference': '7'}],
-         'chainsWithoutNodeStatus': [2]}
+         'chainsWithoutNodeStatus': [2],
+         'missingLimits': [{'symbol': 'T', 'origin': 1, 'address': '@', 'from': 1, 'to': 2}],
+         'connections': [{'chain': 1, 'remote': 2,
+           'escrow': [{'address': '@', 'symbol': 'T', 'decimals': 6, 'amount': '10'}],
+           'basis': 'staking_module', 'slashableStake': '0'}]}
         """,
         AuditJson.of(
-            new AuditReport(List.of(chain), streams, List.of(token), List.of("m"), List.of()),
+            new AuditReport(List.of(chain), streams, List.of(token), List.of(cover), List.of("m"), List.of()),
             List.of(B)));
   }
 

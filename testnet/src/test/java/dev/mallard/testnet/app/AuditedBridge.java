@@ -37,6 +37,11 @@ final class AuditedBridge implements AutoCloseable {
   private List<String> snapshots = List.of();
 
   AuditedBridge(Path folder, int version, String... deployOptions) throws Exception {
+    this(folder, version, List.of(), deployOptions);
+  }
+
+  AuditedBridge(Path folder, int version, List<String> connectOptions, String... deployOptions)
+      throws Exception {
     a = new SetupChain(folder, 31451, 0);
     b = new SetupChain(folder, 31452, 1);
     try {
@@ -46,7 +51,10 @@ final class AuditedBridge implements AutoCloseable {
             chain.registry(), chain.registry().activate(BigInteger.ONE, BigInteger.TEN.pow(18)));
       }
       for (SetupChain chain : List.of(a, b, a, b)) {
-        Typed.run("connect", a.path.toString(), b.path.toString(), "--key", chain.key, "--yes");
+        List<String> connect = new ArrayList<>(List.of("connect", "--key", chain.key, "--yes"));
+        connect.addAll(List.of(a.path.toString(), b.path.toString()));
+        connect.addAll(connectOptions);
+        Typed.run(connect.toArray(String[]::new));
       }
     } catch (Exception | AssertionError failed) {
       close();

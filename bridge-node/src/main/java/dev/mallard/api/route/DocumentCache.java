@@ -6,40 +6,33 @@ import dev.mallard.api.http.Problem;
 import dev.mallard.api.http.Response;
 import dev.mallard.api.json.Json;
 import dev.mallard.api.query.ChainQueries;
-import dev.mallard.guide.BridgeDirectory;
-import dev.mallard.guide.BridgeGuide;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
-/** {@code GET /v1/deployment}: read from the chains for all who ask, and cached briefly. */
-final class DeploymentCache {
+/** Serves a document that is read from the chains once for all clients, and cached briefly. */
+final class DocumentCache {
   /** A new token shows after so long. */
   private static final long GOOD_NANOS = Duration.ofSeconds(15).toNanos();
 
-  /** If tokens may be missing. */
+  /** If a part may be missing. */
   private static final long POOR_NANOS = Duration.ofSeconds(5).toNanos();
 
   private static final int WAITING_MAX = 256;
 
-  private final BridgeGuide guide;
+  private final Callable<Document> reader;
   private final ChainQueries queries;
   private final List<Exchange> waiting = new ArrayList<>();
   private @Nullable Response kept;
   private long keptUntilNanos;
 
-  private record Deployment(
-      List<BridgeDirectory.Chain> chains,
-      List<BridgeDirectory.Token> tokens,
-      Map<String, JsonNode> abi) {}
+  /** The {@code body} is written as JSON. */
+  record Document(Object body, boolean isComplete) {}
 
-  DeploymentCache(BridgeGuide guide, ChainQueries queries) {
-    this.guide = guide;
+  DocumentCache(Callable<Document> reader, ChainQueries queries) {
+    this.reader = reader;
     this.queries = queries;
   }
 
@@ -56,18 +49,15 @@ final class DeploymentCache {
       waiting.add(exchange);
       if (waiting.size() == 1) {
         queries.read(
-            guide::deployment, this::onRead, problem -> respondToAll(Response.of(problem)));
+            reader, this::onRead, problem -> respondToAll(Response.of(problem)));
       }
     }
   }
 
-  private void onRead(BridgeDirectory directory) {
-    Map<String, JsonNode> abi = new TreeMap<>();
-    directory.abis().forEach((name, text) -> abi.put(name, JsonMapper.shared().readTree(text)));
-    String json = Json.write(new Deployment(directory.chains(), directory.tokens(), abi));
-    Response response = Response.kept(Operation.JSON, json);
+  private void onRead(Document document) {
+    Response response = Response.kept(Operation.JSON, Json.write(document.body()));
     kept = response;
-    keptUntilNanos = System.nanoTime() + (directory.isComplete() ? GOOD_NANOS : POOR_NANOS);
+    keptUntilNanos = System.nanoTime() + (document.isComplete() ? GOOD_NANOS : POOR_NANOS);
     respondToAll(response);
   }
 

@@ -1,0 +1,149 @@
+package dev.mallard.evm.client;
+
+import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
+import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isNonZero;
+import static dev.mallard.evm.client.ContractViews.isSame;
+
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.guide.EscrowCover;
+import dev.mallard.guide.EscrowCover.Basis;
+import dev.mallard.guide.EscrowCover.Comparison;
+import dev.mallard.guide.EscrowCover.Holding;
+import dev.mallard.guide.EscrowCover.RateSource;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the stake that can be slashed for an escrow, from views alone. */
+public final class EscrowCoverReader {
+  /** What version 1 registries report as the owner of a slashed key. */
+  private static final String TOMBSTONE = "0x" + "f".repeat(40);
+
+  private static final MathContext RATE_DIGITS = new MathContext(6);
+
+  private final DeployedChain here;
+  private final DeployedChain remote;
+
+  private record Slashable(Basis basis, Optional<BigInteger> stake) {
+    static Slashable nothing(Basis basis) {
+      return new Slashable(basis, Optional.of(BigInteger.ZERO));
+    }
+  }
+
+  /**
+   * @param here the chain that holds the escrow
+   */
+  public EscrowCoverReader(DeployedChain here, DeployedChain remote) {
+    this.here = here;
+    this.remote = remote;
+  }
+
+  /** For a connected chain that has no chain file: a ledger, or an unknown chain. */
+  public static EscrowCover withoutFile(DeployedChain here, RsmId remote, List<Holding> escrow)
+      throws IOException {
+    String inbox = ask(here.outbox().inboxAt(BigInteger.valueOf(remote.value())));
+    Slashable slashable =
+        isSame(inbox, remote.asAddress().toHex())
+            ? Slashable.nothing(Basis.LEDGER)
+            : new Slashable(Basis.UNKNOWN, Optional.empty());
+    return new EscrowCover(
+        here.id(), remote, escrow, slashable.basis(), slashable.stake(), Optional.empty());
+  }
+
+  /**
+   * Reads both chains.
+   *
+   * @param givenRate native tokens of the remote chain that one of this chain is worth; if empty,
+   *     the message prices give it
+   */
+  public EscrowCover read(List<Holding> escrow, Optional<BigDecimal> givenRate) throws IOException {
+    Slashable slashable = slashable();
+    Optional<Holding> nativeToken =
+        escrow.stream().filter(held -> held.address().equals(BridgeAddress.ZERO)).findFirst();
+    Optional<Comparison> comparison = Optional.empty();
+    if (slashable.basis() == Basis.BONDS && nativeToken.isPresent()) {
+      RateSource source = givenRate.isPresent() ? RateSource.GIVEN : RateSource.MESSAGE_PRICES;
+      comparison =
+          (givenRate.isPresent() ? givenRate : rateOfPrices())
+              .map(rate ->
+                  compare(
+                      nativeToken.get().amount(), rate, source, slashable.stake().orElseThrow()));
+    }
+    return new EscrowCover(
+        here.id(), remote.id(), escrow, slashable.basis(), slashable.stake(), comparison);
+  }
+
+  private static Comparison compare(
+      BigInteger escrow, BigDecimal rate, RateSource source, BigInteger stake) {
+    BigInteger value =
+        new BigDecimal(escrow).multiply(rate).setScale(0, RoundingMode.CEILING).toBigInteger();
+    String shown = rate.round(RATE_DIGITS).stripTrailingZeros().toPlainString();
+    return new Comparison(new BigDecimal(shown), source, value, value.compareTo(stake) <= 0);
+  }
+
+  /**
+   * Both directions charge the same value for a unit of gas, each in its own native token. The
+   * centre of each price range is used, which a passing change of one price does not move.
+   */
+  private Optional<BigDecimal> rateOfPrices() throws IOException {
+    BigInteger weiHere = ask(here.outbox().priceBounds(remote.number())).component2();
+    BigInteger weiThere = ask(remote.outbox().priceBounds(here.number())).component2();
+    return weiHere.signum() == 0 || weiThere.signum() == 0
+        ? Optional.empty()
+        : Optional.of(new BigDecimal(weiThere).divide(new BigDecimal(weiHere), RATE_DIGITS));
+  }
+
+  /** Forgers need a quorum of the set that the Inbox trusts, which may be of an earlier epoch. */
+  private Slashable slashable() throws IOException {
+    BigInteger epoch = ask(here.inbox().stream(remote.number())).component3();
+    BigInteger end = ask(here.inbox().tableEnd(remote.number()));
+    if (epoch.signum() == 0 || ChainTime.newest(here.chain()).compareTo(end) > 0) {
+      return new Slashable(Basis.NO_TRUSTED_SET, Optional.empty());
+    }
+    StakeRegistry registry = remote.registry();
+    if (isNonZero(ask(registry.stakeModule()))) {
+      return Slashable.nothing(Basis.STAKING_MODULE);
+    }
+    var trusted = ask(here.inbox().stakeTable(remote.number(), epoch));
+    BigInteger current = ask(registry.epoch());
+    List<StakeRegistry.Validator> set =
+        epoch.compareTo(current) > 0 ? List.of() : ask(registry.table(epoch)).component1();
+    if (!set.stream().map(one -> one.bridgeKey).toList().equals(trusted.component1())
+        || !set.stream().map(one -> one.stake).toList().equals(trusted.component2())) {
+      return Slashable.nothing(Basis.FOREIGN_SET);
+    }
+    if (!isNonZero(ask(remote.outbox().inboxAt(here.number())))) {
+      return Slashable.nothing(Basis.NOT_REPORTABLE);
+    }
+    BigInteger total = trusted.component2().stream().reduce(BigInteger.ZERO, BigInteger::add);
+    BigInteger quorum = total.subtract(trusted.component3());
+    BigInteger left = quorum.subtract(slashed(set, epoch.equals(current)));
+    return new Slashable(Basis.BONDS, Optional.of(left.max(BigInteger.ZERO)));
+  }
+
+  /** Slashed keys still count towards a quorum of their set, and have nothing more to lose. */
+  private BigInteger slashed(List<StakeRegistry.Validator> set, boolean isCurrent)
+      throws IOException {
+    StakeRegistry registry = remote.registry();
+    boolean hasViews = remote.version().has(STAKE_LIMITS);
+    if (hasViews && isCurrent) {
+      return ask(registry.slashed());
+    }
+    BigInteger slashed = BigInteger.ZERO;
+    for (StakeRegistry.Validator validator : set) {
+      if (hasViews
+          ? ask(registry.isSlashed(validator.bridgeKey))
+          : isSame(ask(registry.ownerOf(validator.bridgeKey)), TOMBSTONE)) {
+        slashed = slashed.add(validator.stake);
+      }
+    }
+    return slashed;
+  }
+}

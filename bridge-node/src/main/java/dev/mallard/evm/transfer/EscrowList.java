@@ -1,0 +1,85 @@
+package dev.mallard.evm.transfer;
+
+import dev.mallard.evm.client.ContractViews;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.EscrowCoverReader;
+import dev.mallard.evm.client.IoFuture;
+import dev.mallard.guide.BridgeDirectory;
+import dev.mallard.guide.BridgeDirectory.Token;
+import dev.mallard.guide.EscrowCover;
+import dev.mallard.guide.EscrowCover.Holding;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the escrow of each connection, and the stake that can be slashed for it. One use. */
+final class EscrowList {
+  private final List<DeployedChain> chains;
+  private final BridgeDirectory directory;
+  private volatile boolean isComplete;
+
+  EscrowList(List<DeployedChain> chains, BridgeDirectory directory) {
+    this.chains = chains;
+    this.directory = directory;
+    this.isComplete = directory.isComplete();
+  }
+
+  /** Leaves out the connections of a chain that is unreachable. */
+  EscrowCover.Overview read() {
+    List<IoFuture<List<EscrowCover>>> reads =
+        chains.stream().map(chain -> IoFuture.ask(() -> read(chain))).toList();
+    List<EscrowCover> connections = new ArrayList<>();
+    for (IoFuture<List<EscrowCover>> read : reads) {
+      try {
+        connections.addAll(read.get());
+      } catch (IOException unreachable) {
+        isComplete = false;
+      }
+    }
+    return new EscrowCover.Overview(connections, isComplete);
+  }
+
+  private List<EscrowCover> read(DeployedChain here) throws IOException {
+    List<EscrowCover> covers = new ArrayList<>();
+    for (BigInteger destination : ContractViews.destinations(here.outbox())) {
+      try {
+        covers.add(read(here, new RsmId(destination.longValueExact())));
+      } catch (IOException | ArithmeticException | IllegalArgumentException unread) {
+        isComplete = false;
+      }
+    }
+    return covers;
+  }
+
+  private EscrowCover read(DeployedChain here, RsmId remote) throws IOException {
+    List<Holding> escrow = escrow(here, remote);
+    Optional<DeployedChain> there =
+        chains.stream().filter(chain -> chain.id().equals(remote)).findFirst();
+    return there.isPresent()
+        ? new EscrowCoverReader(here, there.get()).read(escrow, Optional.empty())
+        : EscrowCoverReader.withoutFile(here, remote, escrow);
+  }
+
+  /** Lists each token that is wrapped on the remote chain, or held for it. */
+  private List<Holding> escrow(DeployedChain here, RsmId remote) throws IOException {
+    BigInteger number = BigInteger.valueOf(remote.value());
+    List<Token> tokens =
+        directory.tokens().stream().filter(one -> one.home().chain().equals(here.id())).toList();
+    List<IoFuture<BigInteger>> amounts =
+        tokens.stream()
+            .map(one -> IoFuture.ask(here.bridge().escrowed(one.home().address().toHex(), number)))
+            .toList();
+    List<Holding> escrow = new ArrayList<>();
+    for (int i = 0; i < tokens.size(); i++) {
+      Token token = tokens.get(i);
+      BigInteger amount = amounts.get(i).get();
+      if (amount.signum() > 0 || token.at().stream().anyMatch(at -> at.chain().equals(remote))) {
+        escrow.add(new Holding(token.home().address(), token.symbol(), token.decimals(), amount));
+      }
+    }
+    return escrow;
+  }
+}

@@ -1,0 +1,197 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
+import static dev.mallard.testnet.app.Typed.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.api.json.Json;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.transfer.QuoteService;
+import dev.mallard.guide.EscrowCover;
+import dev.mallard.guide.EscrowCover.Basis;
+import dev.mallard.testnet.localnet.FreePorts;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.utils.Numeric;
+
+/**
+ * The escrow beside the slashable stake, in the audit and for nodes. Each chain has a stake of 1,
+ * and one native token of chain A is worth four of chain B.
+ */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class EscrowCoverTest {
+  private static final long TENTH = 100_000_000_000_000_000L;
+  private static final String QUORUM = "666666666666666667";
+
+  private AuditedBridge bridge;
+  private SetupChain a;
+  private SetupChain b;
+
+  @BeforeAll
+  void start(@TempDir Path temp) throws Exception {
+    bridge = new AuditedBridge(temp, 2, List.of("--coin-value=4", "--wei-per-gas=1000000000"));
+    a = bridge.a;
+    b = bridge.b;
+  }
+
+  @BeforeEach
+  void reset() throws IOException {
+    bridge.reset();
+  }
+
+  @AfterAll
+  void stop() {
+    bridge.close();
+  }
+
+  @Test
+  void theNativeTokenIsComparedAtTheRateOfTheMessagePrices() throws Exception {
+    bridge.transfer(a, TENTH, HOLDER);
+    JsonArray connections = bridge.audit().getJsonArray("connections");
+    assertEquals(QUORUM, connections.getJsonObject(0).getString("slashableStake"));
+    assertEquals(
+        new JsonObject(
+            """
+            {"rate": 4, "rateSource": "message_prices", "escrowValue": "400000000000000000",
+             "isCovered": true}"""),
+        connections.getJsonObject(0).getJsonObject("comparison"));
+    assertEquals(0.25, connections.getJsonObject(1).getJsonObject("comparison").getDouble("rate"));
+    assertEquals(connections, new JsonArray(Json.write(ofNode(a.file(), b.file()).connections())));
+    assertFalse(Typed.run(bridge.command()).contains("can be slashed for it"));
+
+    bridge.transfer(a, TENTH, HOLDER);
+    assertSays(
+        Typed.run(bridge.command()),
+        "0.2 C31451: worth 0.8 native tokens of chain 31452, MORE than the slashable stake",
+        "at a rate of 4 (from the administrators' message prices, not a market",
+        "Warning: the native token's escrow on chain 31451 is worth 0.8");
+  }
+
+  @Test
+  void theUserMayGiveTheRate() throws Exception {
+    bridge.transfer(a, TENTH, HOLDER);
+    assertSays(
+        Typed.run(bridge.command("--coin-value=400")),
+        "worth 40 native tokens of chain 31452",
+        "at a rate of 400 (from --coin-value)",
+        "at a rate of 0.0025 (from --coin-value)");
+    assertEquals(2, Typed.execute(bridge.command("--coin-value=0")));
+  }
+
+  @Test
+  void anErc20TokenIsNotCompared(@TempDir Path temp) throws Exception {
+    String usdt = TokenFixtures.deploy(temp, a.client, "Tether");
+    for (SetupChain turn : List.of(a, b)) {
+      Typed.run("token", "add", usdt, "--chain=" + a.path, "--chain=" + b.path, "--key=" + turn.key, "--yes");
+    }
+    assertSays(Typed.run(bridge.command()), "0 USDT: not compared, no exchange rate is known");
+  }
+
+  @Test
+  void freeMessagesGiveNoRate(@TempDir Path temp) throws Exception {
+    String text = auditWith(temp, b.outbox().priceBounds(a.id), 1, 0, 0);
+    assertSays(text, "C31451: not compared", "C31452: not compared", "slashable stake: 0.666");
+  }
+
+  @Test
+  void slashedStakeCannotBeLostAgain(@TempDir Path temp) throws Exception {
+    assertSays(
+        auditWith(temp, b.registry().slashed(), 5 * TENTH),
+        "slashable stake: 0.166666666666666667 native tokens of chain 31452");
+  }
+
+  @Test
+  void aStakingModulesStakeIsNotSlashable(@TempDir Path temp) throws Exception {
+    bridge.transfer(a, 1, HOLDER);
+    assertSays(
+        auditWith(temp, b.registry().stakeModule(), 0x800),
+        "slashable stake: none, because a staking module holds the stake",
+        "Warning: no stake of chain 31452 can be slashed for the escrow on chain 31451");
+  }
+
+  @Test
+  void onlyTheSetThatTheInboxTrustsCounts() throws Exception {
+    b.send(b.registry(), b.registry().resign(b.validator.address().toHex()));
+    assertEquals(
+        QUORUM,
+        bridge.audit().getJsonArray("connections").getJsonObject(0).getString("slashableStake"));
+    a.pass(Duration.ofDays(31));
+    EscrowCover expired = ofNode(a.file(), b.file()).connections().getFirst();
+    assertEquals(Basis.NO_TRUSTED_SET, expired.basis());
+    assertEquals(Optional.empty(), expired.slashableStake());
+  }
+
+  @Test
+  void version1SlashesNothingInTheFirstEpoch(@TempDir Path temp) throws Exception {
+    try (AuditedBridge old = new AuditedBridge(temp, 1)) {
+      assertSays(Typed.run(old.command()), "slashable stake: none until the other chain has");
+      old.b.endEpoch();
+      old.relay(old.b);
+      old.relay(old.a);
+      JsonObject cover = old.audit().getJsonArray("connections").getJsonObject(0);
+      assertEquals(QUORUM, cover.getString("slashableStake"), cover::encode);
+    }
+  }
+
+  @Test
+  void aNodeTellsALedgerFromAChainWithoutAFile(@TempDir Path temp) throws Exception {
+    String ledger = temp.resolve("ledger").toUri().toString();
+    Typed.run("ledger", "members", ledger, "--id=9", "--member=" + HOLDER + "@127.0.0.1:1");
+    Path file = Files.writeString(temp.resolve("9.toml"), Typed.run("ledger", "describe", ledger));
+    assertSays(
+        Typed.run("connect", a.path.toString(), file.toString(), "--limit=5", "--key", a.key, "--yes"),
+        "warning: --limit has no effect for a ledger");
+
+    List<EscrowCover> covers = ofNode(a.file()).connections();
+    assertEquals(
+        List.of(Basis.UNKNOWN, Basis.LEDGER), covers.stream().map(EscrowCover::basis).toList());
+    assertEquals(Optional.of(BigInteger.ZERO), covers.getLast().slashableStake());
+  }
+
+  @Test
+  void anUnreachableChainLeavesTheOverviewIncomplete() throws Exception {
+    URI down = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
+    assertEquals(new EscrowCover.Overview(List.of(), false), ofNode(a.file(), b.file().at(down)));
+  }
+
+  private static EscrowCover.Overview ofNode(ChainFile... files) {
+    try (QuoteService guide = QuoteService.open(List.of(files))) {
+      return guide.escrow();
+    }
+  }
+
+  /** Audits through an RPC of chain B that returns these words for one view. */
+  private String auditWith(Path folder, RemoteFunctionCall<?> view, long... words)
+      throws Exception {
+    StringBuilder result = new StringBuilder("0x");
+    for (long word : words) {
+      result.append(Numeric.toHexStringNoPrefixZeroPadded(BigInteger.valueOf(word), 64));
+    }
+    JsonObject response = JsonObject.of("result", result.toString());
+    String data = '"' + view.encodeFunctionCall() + '"';
+    try (DialectProxy proxy = new DialectProxy(b.file().rpc())) {
+      proxy.speak(List.of(call -> call.json().encode().contains(data) ? response : null));
+      Path file = folder.resolve("b.toml");
+      Files.writeString(file, b.file().at(URI.create(proxy.url())).toToml());
+      return Typed.run("audit", a.path.toString(), file.toString());
+    }
+  }
+}
