@@ -48,8 +48,7 @@ final class DocumentCache {
     } else {
       waiting.add(exchange);
       if (waiting.size() == 1) {
-        queries.read(
-            reader, this::onRead, problem -> respondToAll(Response.of(problem)));
+        queries.read(reader, this::onRead, problem -> respondToAll(Response.of(problem)));
       }
     }
   }

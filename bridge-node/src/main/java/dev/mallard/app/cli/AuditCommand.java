@@ -66,7 +66,9 @@ public final class AuditCommand extends BaseCommand {
       StreamId stream = new StreamId(first.id(), second.id());
       Path folder = files.isEmpty() ? bridge.folder() : Path.of("");
       HaltReports halts = HaltReports.read(nodes, folder, first, second);
-      report = Audit.run(first, second, Optional.ofNullable(coinValue)).with(halts.reorgs(), halts.warnings());
+      report =
+          Audit.run(first, second, Optional.ofNullable(coinValue))
+              .with(halts.reorgs(), halts.warnings());
       unasked =
           Stream.of(stream, stream.reverse())
               .filter(way -> !halts.sources().contains(way))

@@ -187,7 +187,9 @@ public final class ConnectCommand extends BaseCommand {
     ChainCapacity.requireConnectable(left, right);
     ConnectionLimits limits = new ConnectionLimits(left, right, limitOptions);
     List<Turn> turns =
-        mine.stream().map(here -> new Turn(here, here.equals(left) ? right : left, limits)).toList();
+        mine.stream()
+            .map(here -> new Turn(here, here.equals(left) ? right : left, limits))
+            .toList();
     for (Turn turn : turns) {
       turn.connection()
           .checkTokens(turn.there())

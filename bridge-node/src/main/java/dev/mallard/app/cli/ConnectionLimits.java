@@ -29,7 +29,9 @@ final class ConnectionLimits {
     this.choices = options.choose(assets);
   }
 
-  /** Finds the missing limits. A default may depend on the stake, so both epochs must have begun. */
+  /**
+   * Finds the missing limits. A default may depend on the stake, so both epochs must have begun.
+   */
   void plan(PrintWriter out) throws IOException {
     for (var choice : choices.entrySet()) {
       BridgedAsset asset = choice.getKey();

@@ -97,8 +97,7 @@ final class TokenAddCommand extends BaseCommand {
           "--to " + origin.file().id() + " is the token's origin chain: name another one");
       List<ChainEnd> destinations = destinations(origin, ends, named);
       TokenSetup.Addition addition = TokenSetup.adding(origin, address, destinations, given);
-      LimitChoice limit =
-          limitOptions.choose(List.of(addition.asset())).values().iterator().next();
+      LimitChoice limit = limitOptions.choose(List.of(addition.asset())).values().iterator().next();
       LimitSetup limits = new LimitSetup();
       for (ChainEnd destination : destinations) {
         limits.add(addition.asset(), destination, limit);

@@ -154,7 +154,8 @@ final class TokenLimitCommand extends BaseCommand {
     try {
       BigInteger units = Amounts.units(amount, metadata.decimals().orElse(0));
       require(units.signum() > 0, subject + " is not above 0; --none removes a limit");
-      require(units.bitLength() <= LimitChoice.BITS_MAX, subject + " is more than a limit can hold");
+      require(
+          units.bitLength() <= LimitChoice.BITS_MAX, subject + " is more than a limit can hold");
       return units;
     } catch (IllegalArgumentException wrong) {
       throw usageError(subject + ": " + wrong.getMessage());

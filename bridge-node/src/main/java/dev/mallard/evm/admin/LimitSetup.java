@@ -115,7 +115,8 @@ public final class LimitSetup {
                   : limit + choice.describe(direction.asset().metadata(), capacity) + basis,
               TokenSetup.CALL_GAS,
               () ->
- RateLimit.read(to, token, from).isPresent() || (choice.isNone() && !laterCalls.all().isEmpty()))
+                  RateLimit.read(to, token, from).isPresent()
+                      || (choice.isNone() && !laterCalls.all().isEmpty()))
           .after(registration);
     }
   }

@@ -45,7 +45,8 @@ public final class Audit {
    * @param coinValue native tokens of the second chain that one of the first is worth, if given
    * @throws IOException if a chain cannot be read, or a file does not describe its chain
    */
-  public static AuditReport run(ChainFile first, ChainFile second, Optional<BigDecimal> coinValue) throws IOException {
+  public static AuditReport run(ChainFile first, ChainFile second, Optional<BigDecimal> coinValue)
+      throws IOException {
     try (DeployedChain a = DeployedChain.connect(first);
         DeployedChain b = DeployedChain.connect(second)) {
       ConnectionComparison.requireNoError(DeploymentCheck.run(a));

@@ -87,7 +87,8 @@ final class JsonReportsTest {
            'basis': 'staking_module', 'slashableStake': '0'}]}
         """,
         AuditJson.of(
-            new AuditReport(List.of(chain), streams, List.of(token), List.of(cover), List.of("m"), List.of()),
+            new AuditReport(
+                List.of(chain), streams, List.of(token), List.of(cover), List.of("m"), List.of()),
             List.of(B)));
   }
 

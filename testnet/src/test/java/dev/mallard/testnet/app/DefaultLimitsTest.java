@@ -198,7 +198,8 @@ final class DefaultLimitsTest {
       Path file = folder.resolve("pruned.toml");
       Files.writeString(file, a.file().at(URI.create(proxy.url())).toToml());
       assertSays(
-          assertSendsNothing("connect", file.toString(), b.path.toString(), "--key", a.key, "--yes"),
+          assertSendsNothing(
+              "connect", file.toString(), b.path.toString(), "--key", a.key, "--yes"),
           "None is proposed",
           "the RPC lacks the log");
     }
@@ -231,7 +232,8 @@ final class DefaultLimitsTest {
     run(add, a.key);
     assertSays(run(add, first), "propose to the council: limit arrivals of LATER");
     TokenFixtures.mint(a.client, later, a.admin().address(), HolderChains.tokens(1));
-    assertSays(run(add, second), "approve proposal 2: limit arrivals of LATER from chain 71 to 200");
+    assertSays(
+        run(add, second), "approve proposal 2: limit arrivals of LATER from chain 71 to 200");
     b.pass(Duration.ofDays(1));
     assertSays(run(add, b.key), "carry out proposal 1", "carry out proposal 2");
     assertEquals(List.of("200", "200"), capacities(a, later));

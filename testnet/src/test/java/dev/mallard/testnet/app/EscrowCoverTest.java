@@ -71,7 +71,8 @@ final class EscrowCoverTest {
         new JsonObject(
             """
             {"rate": 4, "rateSource": "message_prices", "escrowValue": "400000000000000000",
-             "isCovered": true}"""),
+             "isCovered": true}\
+            """),
         connections.getJsonObject(0).getJsonObject("comparison"));
     assertEquals(0.25, connections.getJsonObject(1).getJsonObject("comparison").getDouble("rate"));
     assertEquals(connections, new JsonArray(Json.write(ofNode(a.file(), b.file()).connections())));
@@ -100,7 +101,14 @@ final class EscrowCoverTest {
   void anErc20TokenIsNotCompared(@TempDir Path temp) throws Exception {
     String usdt = TokenFixtures.deploy(temp, a.client, "Tether");
     for (SetupChain turn : List.of(a, b)) {
-      Typed.run("token", "add", usdt, "--chain=" + a.path, "--chain=" + b.path, "--key=" + turn.key, "--yes");
+      Typed.run(
+          "token",
+          "add",
+          usdt,
+          "--chain=" + a.path,
+          "--chain=" + b.path,
+          "--key=" + turn.key,
+          "--yes");
     }
     assertSays(Typed.run(bridge.command()), "0 USDT: not compared, no exchange rate is known");
   }
@@ -157,7 +165,8 @@ final class EscrowCoverTest {
     Typed.run("ledger", "members", ledger, "--id=9", "--member=" + HOLDER + "@127.0.0.1:1");
     Path file = Files.writeString(temp.resolve("9.toml"), Typed.run("ledger", "describe", ledger));
     assertSays(
-        Typed.run("connect", a.path.toString(), file.toString(), "--limit=5", "--key", a.key, "--yes"),
+        Typed.run(
+            "connect", a.path.toString(), file.toString(), "--limit=5", "--key", a.key, "--yes"),
         "warning: --limit has no effect for a ledger");
 
     List<EscrowCover> covers = ofNode(a.file()).connections();
