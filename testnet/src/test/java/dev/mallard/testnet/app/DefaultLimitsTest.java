@@ -97,16 +97,13 @@ final class DefaultLimitsTest {
   @Test
   void eachAdministratorLimitsWhatArrivesOnItsChainBeforeTheHandOver() throws Exception {
     assertSays(
-        Typed.run(connecting(a.key, " --dry-run")),
-        "limit returns of LISTED from chain 72 to 50000 LISTED at once, refilled in about 24 hours",
+        Typed.run(connecting(b.key, " --dry-run")),
+        "limit arrivals of LISTED from chain 71 to 50000 LISTED at once, refilled in 24 hours",
         "(the default: about 1 % of its supply; see --limit)",
-        "limit arrivals of C72 from chain 72 to 1000 C72 at once");
+        "limit returns of C72 from chain 71 to 1000 C72 at once");
     String told = "";
-    for (SetupChain turn : List.of(b, a, b)) {
+    for (SetupChain turn : List.of(b, a, b, a)) {
       told += Typed.run(connecting(turn.key, " --hand-over"));
-    }
-    if (a.end().isAdmin()) {
-      told += Typed.run(connecting(a.key, " --hand-over"));
     }
     assertSays(told, "The chains are connected");
     assertFalse(a.end().isAdmin() || b.end().isAdmin(), told);

@@ -136,8 +136,8 @@ final class EscrowCoverTest {
   }
 
   @Test
-  void onlyTheSetThatTheInboxTrustsCounts() throws Exception {
-    b.send(b.registry(), b.registry().resign(b.validator.address().toHex()));
+  void theSetThatTheInboxTrustsCountsUntilItExpires() throws Exception {
+    b.endEpoch();
     assertEquals(
         QUORUM,
         bridge.audit().getJsonArray("connections").getJsonObject(0).getString("slashableStake"));
