@@ -109,7 +109,7 @@ groups:
           remedy: "Find out why, and tell the holders: those who do not trust the administrator must leave before then."
 
       - alert: MallardGovernancePending
-        expr: mallard_governance_notices{kind=~"rewind|expiry|pause|proposal"} > 0
+        expr: mallard_governance_notices{kind=~"rewind|expiry|price_range|message_gas|pause|proposal"} > 0
         for: 3m
         labels: { severity: ticket }
         annotations:

@@ -22,6 +22,7 @@ import dev.mallard.app.cli.MigrateCommand;
 import dev.mallard.app.cli.MirrorCommand;
 import dev.mallard.app.cli.NodeCommand;
 import dev.mallard.app.cli.PauseCommand;
+import dev.mallard.app.cli.PriceCommand;
 import dev.mallard.app.cli.PrintableWriter;
 import dev.mallard.app.cli.ProbeCommand;
 import dev.mallard.app.cli.ReconcileCommand;
@@ -196,6 +197,7 @@ public final class Mallard extends CommandGroup {
         new ProbeCommand(),
         new DeployCommand(),
         new ConnectCommand(),
+        new PriceCommand(),
         new TokenCommand(),
         new GatewayCommand(),
         new LedgerCommand(),

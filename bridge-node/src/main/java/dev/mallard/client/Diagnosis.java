@@ -19,6 +19,8 @@ import tools.jackson.databind.JsonNode;
 
 /** A running node in sentences: what is wrong and what to do first, then how all else is. */
 public final class Diagnosis {
+  private static final List<String> PRICE_CHECKS = List.of("price ", "fees ");
+
   private final List<String> lines = new ArrayList<>();
 
   /** A fault that does not affect readiness, in the form of a health check. */
@@ -26,7 +28,7 @@ public final class Diagnosis {
 
   private Diagnosis() {}
 
-  /** Returns the overdue streams and faulty RPC endpoints in a response of {@code /v1/status}. */
+  /** Returns the overdue streams, faulty RPC endpoints and notices about prices in a response of {@code /v1/status}. */
   public static List<Warning> warnings(JsonNode status) {
     return Json.read(status, StatusJson.class).map(Diagnosis::warnings).orElse(List.of());
   }
@@ -49,6 +51,11 @@ public final class Diagnosis {
                 "rpc " + rpc.url(),
                 Printable.of(rpc.state().orElseThrow() + because(rpc.detail().orElse(""))),
                 "if this lasts, repair that endpoint or replace it in chain.rpc-urls"));
+      }
+    }
+    for (NodeStatus.Health row : status.health()) {
+      if (row.isNotice() && PRICE_CHECKS.stream().anyMatch(row.component()::startsWith)) {
+        warnings.add(new Warning(row.component(), Printable.of(row.detail()), row.remedy()));
       }
     }
     return warnings;

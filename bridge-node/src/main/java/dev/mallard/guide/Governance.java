@@ -29,12 +29,21 @@ public record Governance(String version, List<Notice> notices) {
     REWIND,
     /** A remote validator set has expired, or is about to. */
     EXPIRY,
+    /** The price range of a stream has moved in the last 30 days. */
+    PRICE_RANGE,
+    /** A stream's {@code messageGas} is far from what the two validator sets need. */
+    MESSAGE_GAS,
     /** A contract is paused. */
     PAUSE,
     /** A council proposal is open. */
     PROPOSAL,
     /** The contracts are of a version with known weaknesses. */
     WEAKNESS;
+
+    /** Whether it concerns the price of the stream to the notice's remote chain. */
+    public boolean isAboutPrice() {
+      return this == PRICE_RANGE || this == MESSAGE_GAS;
+    }
 
     /** As JSON and metrics spell it. */
     public String word() {

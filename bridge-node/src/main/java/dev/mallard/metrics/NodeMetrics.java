@@ -139,7 +139,7 @@ public record NodeMetrics(NodeView view, List<MetricSource> sources, LongSupplie
     for (Governance.Kind kind : Governance.Kind.values()) {
       to.gauge(
           "mallard_governance_notices",
-          "Notices by kind: replacement, remote_replacement, lapsed, rewind, expiry, pause, proposal, weakness.",
+          "Notices by kind: replacement, remote_replacement, lapsed, rewind, expiry, price_range, message_gas, pause, proposal, weakness.",
           read.of(kind).size(),
           "rsm",
           rsm,

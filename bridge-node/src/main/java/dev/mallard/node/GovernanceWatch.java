@@ -4,13 +4,16 @@ import dev.mallard.guide.Governance;
 import dev.mallard.node.ContractServices.GovernanceFeed;
 import dev.mallard.node.ContractServices.Reading;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import dev.mallard.status.GovernanceStatus;
 import dev.mallard.status.NodeStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +84,9 @@ final class GovernanceWatch implements AutoCloseable {
     List<String> parts = new ArrayList<>();
     int proposals = 0;
     for (Governance.Notice notice : status.notices()) {
+      if (notice.kind().isAboutPrice()) {
+        continue; // see priceHealth
+      }
       if (notice.kind() != Governance.Kind.PROPOSAL || ++proposals == 1) {
         parts.add(notice.text());
       } else if (proposals == 2) {
@@ -97,6 +103,21 @@ final class GovernanceWatch implements AutoCloseable {
         parts.isEmpty() ? quiet : String.join(" | ", parts),
         "",
         !parts.isEmpty());
+  }
+
+  /** Returns a notice for each stream of a chain whose price range or message gas needs one. */
+  static List<NodeStatus.Health> priceHealth(GovernanceStatus status) {
+    Map<RsmId, String> texts = new TreeMap<>();
+    for (Governance.Notice notice : status.notices()) {
+      if (notice.kind().isAboutPrice()) {
+        texts.merge(notice.remote().orElseThrow(), notice.text(), (a, b) -> a + " | " + b);
+      }
+    }
+    String remedy = "see `mallard price`, and ask the administrator of chain " + status.chain() + " why";
+    List<NodeStatus.Health> rows = new ArrayList<>();
+    texts.forEach((remote, text) ->
+        rows.add(new NodeStatus.Health("price " + new StreamId(status.chain(), remote), true, text, remedy, true)));
+    return rows;
   }
 
   /** Does not wait for a poll in progress. */

@@ -43,6 +43,7 @@ final class LiveView implements NodeView {
   private final ChainStatus chainStatus;
   private final NodeHealth runningHealth;
   private final GovernanceWatch governance;
+  private final FeeWatch fees;
   private final BridgeStore store;
   private final String version;
   private final long startedMillis;
@@ -59,6 +60,7 @@ final class LiveView implements NodeView {
       ChainStatus chainStatus,
       NodeHealth runningHealth,
       GovernanceWatch governance,
+      FeeWatch fees,
       BridgeStore store,
       String version,
       long startedMillis) {
@@ -68,6 +70,7 @@ final class LiveView implements NodeView {
     this.chainStatus = chainStatus;
     this.runningHealth = runningHealth;
     this.governance = governance;
+    this.fees = fees;
     this.store = store;
     this.version = version;
     this.startedMillis = startedMillis;
@@ -133,6 +136,8 @@ final class LiveView implements NodeView {
     unconnected.forEach((other, reason) ->
         health.add(Health.failing("chain " + other, "not served yet: " + reason, remedy)));
     governance().forEach(status -> health.add(GovernanceWatch.health(status)));
+    governance().forEach(status -> health.addAll(GovernanceWatch.priceHealth(status)));
+    health.addAll(fees.health());
     return health;
   }
 

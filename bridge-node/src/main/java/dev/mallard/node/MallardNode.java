@@ -59,6 +59,7 @@ public final class MallardNode implements AutoCloseable {
   private final ChainStatus chainStatus;
   private final Vertx vertx;
   private final GovernanceWatch governance;
+  private final FeeWatch fees;
   private final LiveView view;
   private final ApiServer api;
   private final ValidatorSetLoader loader;
@@ -72,6 +73,7 @@ public final class MallardNode implements AutoCloseable {
     ContractServices contracts = ContractServices.installed();
     BridgeGuide guide = contracts.guide(config);
     this.governance = new GovernanceWatch(contracts.governance(config));
+    this.fees = new FeeWatch(contracts.fees(config));
     this.config = config;
     this.environment = environment;
     this.key = environment.key(config, scheme);
@@ -126,6 +128,7 @@ public final class MallardNode implements AutoCloseable {
             chainStatus,
             new NodeHealth(chainStatus, provided),
             governance,
+            fees,
             store,
             Release.version(),
             System.currentTimeMillis());
@@ -189,6 +192,7 @@ public final class MallardNode implements AutoCloseable {
     node.services.forEach(NodeService::start);
     node.loaderThread.start();
     node.governance.start();
+    node.fees.start();
     long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.watch());
     return node;
   }
@@ -323,6 +327,7 @@ public final class MallardNode implements AutoCloseable {
     closed = true;
     wake.release();
     governance.close();
+    fees.close();
     try {
       loaderThread.join(TimeUnit.SECONDS.toMillis(10));
     } catch (InterruptedException e) {

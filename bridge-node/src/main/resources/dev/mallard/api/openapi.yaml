@@ -208,7 +208,8 @@ paths:
       summary: Announced replacements of validator sets, council proposals, pauses, and weaknesses of the contracts.
       description: |
         Of the node's own chain, and of each remote chain whose RPC it knows; chains without contracts are absent. The node polls
-        once a minute and trusts the RPC. A `replacement` is the holders' warning to leave.
+        once a minute and trusts the RPC. A `replacement` is the holders' warning to leave, and so is a `price_range`, which reports
+        a move of the price range for 30 days. A `message_gas` is over twice, or under half, of what the validator sets need.
       responses:
         "200":
           description: What the last poll found.
@@ -604,7 +605,7 @@ components:
         kind:
           type: string
           description: "`remote_replacement`: the other chain has reported its announcement. `lapsed`: an announcement was not used in time, and any account may withdraw it. Both close deposits."
-          enum: [replacement, remote_replacement, lapsed, rewind, expiry, pause, proposal, weakness]
+          enum: [replacement, remote_replacement, lapsed, rewind, expiry, price_range, message_gas, pause, proposal, weakness]
         remote: { type: integer, description: "The other chain, if the notice concerns one connection." }
         dueAt:
           type: string

@@ -44,6 +44,7 @@ class LiveViewTest {
             ChainStatusTest.status(600, true),
             new NodeHealth(ChainStatusTest.status(600, true), new ServicesView(List.of())),
             new GovernanceWatch(List.of()),
+            new FeeWatch(List.of()),
             store,
             "test",
             7);

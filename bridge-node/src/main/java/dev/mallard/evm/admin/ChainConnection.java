@@ -20,9 +20,9 @@ import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.deploy.ChainCapacity;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.DeploymentCheck;
+import dev.mallard.evm.price.MessageGas;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -271,7 +271,7 @@ public final class ChainConnection {
 
   /** Says what a message costs, because the price can later change only slowly. */
   private Step price(StakeTable there, BigInteger weiPerGas) throws IOException {
-    long signers = signersMax(here.finalRegistry().table()) + signersMax(there);
+    long signers = MessageGas.signersMax(here.finalRegistry().table()) + MessageGas.signersMax(there);
     BigInteger messageGas = ask(here.outbox().messageGasFor(BigInteger.valueOf(signers)));
     String fee =
         Amounts.ofWei(messageGas.add(BigInteger.valueOf(USUAL_GAS)).multiply(weiPerGas), SHOWN);
@@ -293,17 +293,6 @@ public final class ChainConnection {
         80_000,
         () -> ask(here.outbox().priceBounds(remote)).component1().signum() > 0,
         here.transaction(here.outbox(), here.outbox().setPrice(remote, weiPerGas, messageGas)));
-  }
-
-  /** Signatures in a certificate at the most: those with the least stake sign first. */
-  private static long signersMax(StakeTable table) {
-    List<BigInteger> stakes = table.stakes().stream().map(Stake::units).sorted().toList();
-    BigInteger left = table.total().units();
-    int signers = 0;
-    while (left.compareTo(table.faultModel().u().units()) > 0) {
-      left = left.subtract(stakes.get(signers++));
-    }
-    return signers;
   }
 
   private Step leaving(BridgeAddress token) {

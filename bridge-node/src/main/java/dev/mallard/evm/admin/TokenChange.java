@@ -3,26 +3,30 @@ package dev.mallard.evm.admin;
 import static dev.mallard.evm.client.ContractViews.ask;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
+import dev.mallard.contracts.TokenBridge;
 import dev.mallard.evm.admin.CouncilClient.Proposal;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
 /**
- * One administrator's call on a TokenBridge. An administrator with a key makes it; a council
+ * One administrator's call on a TokenBridge or an Outbox. An administrator with a key makes it; a council
  * proposes it, approves it and carries it out. The chain holds all progress, so each party repeats
  * the same command.
  */
 public final class TokenChange {
   private final ChainEnd end;
+  private final TokenBridge target;
   private final CouncilCall call;
   private final String data;
   private final Step step;
@@ -54,16 +58,26 @@ public final class TokenChange {
    */
   TokenChange(
       ChainEnd end, RemoteFunctionCall<?> encoded, String what, long gas, Step.Check isDone) {
+    this(end, "TokenBridge", encoded, what, gas, isDone);
+  }
+
+  /**
+   * @param contract its name in {@link DeployedChain#guarded}
+   */
+  TokenChange(
+      ChainEnd end, String contract, RemoteFunctionCall<?> encoded, String what, long gas, Step.Check isDone) {
     this.end = end;
+    this.target = Objects.requireNonNull(end.guarded().get(contract));
     this.data = encoded.encodeFunctionCall();
     this.call =
-        CouncilCall.selected("TokenBridge", Numeric.hexStringToByteArray(data)).orElseThrow();
-    this.step = new Step(what, gas, isDone, end.transaction(end.bridge(), encoded));
+        CouncilCall.selected(contract, Numeric.hexStringToByteArray(data)).orElseThrow();
+    this.step = new Step(what, gas, isDone, end.transaction(target, encoded));
     this.prerequisite = Optional.empty();
   }
 
   private TokenChange(TokenChange change, TokenChange prerequisite) {
     this.end = change.end;
+    this.target = change.target;
     this.data = change.data;
     this.call = change.call;
     this.step = change.step;
@@ -97,13 +111,13 @@ public final class TokenChange {
     return step.what();
   }
 
-  /** The call data for the TokenBridge. */
+  /** The call data for the contract. */
   public String data() {
     return data;
   }
 
   private String admin() throws IOException {
-    return ask(end.bridge().admin());
+    return ask(target.admin());
   }
 
   /** Whether the account is the administrator, or a validator on its council. */
@@ -125,7 +139,7 @@ public final class TokenChange {
     }
     State earlier = prerequisite.isEmpty() ? State.DONE : prerequisite.get().status().state();
     if (earlier == State.DONE) {
-      Optional<String> refusal = end.chain().refusal(admin(), end.file().bridge().toHex(), data);
+      Optional<String> refusal = end.chain().refusal(admin(), call.target(end.file()), data);
       if (refusal.isPresent()) {
         throw refusal(refusal.get());
       }
@@ -170,7 +184,7 @@ public final class TokenChange {
       if (end.chain().isContract(admin())) {
         next =
             ("its administrator, the contract " + admin())
-                + (", calls " + end.file().bridge().toHex() + " with " + data);
+                + (", calls " + call.target(end.file()) + " with " + data);
       }
       return new Status(State.OPEN, OptionalLong.empty(), next);
     }

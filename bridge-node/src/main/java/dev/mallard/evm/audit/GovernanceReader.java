@@ -9,6 +9,7 @@ import dev.mallard.evm.admin.CouncilCall;
 import dev.mallard.evm.client.ChainTime;
 import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.client.ReplacementNotice;
+import dev.mallard.evm.price.PriceNotices;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
 import dev.mallard.guide.Governance.Notice;
@@ -23,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads a chain's pending governance with a bounded number of calls, and no logs. One use. */
+/** Reads a chain's pending governance with a bounded number of calls. One use. */
 final class GovernanceReader {
   /** A healthy stream renews its set long before this much time is left. */
   private static final Duration EXPIRY_WARNING = Duration.ofDays(3);
@@ -47,12 +48,19 @@ final class GovernanceReader {
    * @param proposalsMax how many of each council's newest proposals are read
    */
   static Governance read(PinnedChain at, List<RsmId> remotes, int proposalsMax) throws IOException {
+    return read(at, remotes, proposalsMax, new PriceNotices());
+  }
+
+  /** The same for repeated reads: {@code prices} remembers what has not changed. */
+  static Governance read(PinnedChain at, List<RsmId> remotes, int proposalsMax, PriceNotices prices)
+      throws IOException {
     GovernanceReader reader = new GovernanceReader(at);
     Map<String, TokenBridge> guarded = at.guarded();
     for (RsmId remote : remotes) {
       reader.readReplacement(remote);
       reader.readRewind(remote);
       reader.readExpiry(remote);
+      reader.notices.addAll(prices.read(at, remote, reader.now));
       for (var contract : guarded.entrySet()) {
         reader.readPause(contract.getKey(), contract.getValue(), remote);
       }

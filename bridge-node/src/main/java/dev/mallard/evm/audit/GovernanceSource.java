@@ -10,7 +10,9 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.IoFunction;
 import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.price.PriceNotices;
 import dev.mallard.guide.Governance;
 import dev.mallard.provider.EvmChain;
 import dev.mallard.stake.BridgeAddress;
@@ -38,6 +40,7 @@ public final class GovernanceSource implements AutoCloseable {
   private final Optional<BridgeAddress> bridge;
   private final List<RsmId> remotes;
   private final Map<URI, ChainClient> clients = new HashMap<>();
+  private final PriceNotices prices = new PriceNotices();
   private @Nullable Deployment deployment;
 
   /** What never changes, and is read once. */
@@ -100,10 +103,15 @@ public final class GovernanceSource implements AutoCloseable {
    * @throws IOException if none of the RPCs answers
    */
   public Governance read() throws IOException {
+    return read(at -> GovernanceReader.read(at, remotes, PROPOSALS_MAX, prices));
+  }
+
+  /** Applies another reader to the newest block of the first RPC that answers. Blocks. */
+  public <T> T read(IoFunction<PinnedChain, T> reader) throws IOException {
     IOException failure = new IOException("no RPC is configured");
     for (URI rpc : rpcs) {
       try {
-        return read(rpc);
+        return reader.apply(newest(rpc));
       } catch (IOException failed) {
         failure = failed;
       }
@@ -111,7 +119,7 @@ public final class GovernanceSource implements AutoCloseable {
     throw failure;
   }
 
-  private Governance read(URI rpc) throws IOException {
+  private PinnedChain newest(URI rpc) throws IOException {
     ChainClient chain =
         clients.computeIfAbsent(rpc, url -> ChainClient.openForStrangers(id.value(), url));
     Deployment known = deployment;
@@ -119,8 +127,7 @@ public final class GovernanceSource implements AutoCloseable {
       known = discover(chain, rpc);
       deployment = known;
     }
-    PinnedChain at = PinnedChain.newest(known.file(), chain, known.version());
-    return GovernanceReader.read(at, remotes, PROPOSALS_MAX);
+    return PinnedChain.newest(known.file(), chain, known.version());
   }
 
   private Deployment discover(ChainClient chain, URI rpc) throws IOException {

@@ -61,6 +61,12 @@ public final class PinnedChain extends DeployedChain {
     return Hash32.fromHex(header(chain(), number).getHash());
   }
 
+  /** Returns the timestamp of the block at a height. */
+  public Instant timeOf(long block) throws IOException {
+    var number = DefaultBlockParameter.valueOf(BigInteger.valueOf(block));
+    return ChainTime.instant(header(chain(), number).getTimestamp());
+  }
+
   private static EthBlock.Block header(ChainClient chain, DefaultBlockParameter which)
       throws IOException {
     EthBlock answer = chain.web3j().ethGetBlockByNumber(which, false).send();

@@ -28,6 +28,13 @@ public final class EvmServices implements ContractServices {
   }
 
   @Override
+  public List<FeeFeed> fees(NodeConfig config) throws IOException {
+    return FeeSource.of(config, ChainFiles.read(config)).stream()
+        .map(source -> new FeeFeed(source.stream(), source::read, source::close))
+        .toList();
+  }
+
+  @Override
   public Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
       throws IOException {
     // A hint needs no finality, so the newest block serves under any rule.

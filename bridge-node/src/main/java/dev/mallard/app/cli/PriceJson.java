@@ -1,0 +1,106 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.api.json.GovernanceJson;
+import dev.mallard.evm.admin.PriceChange;
+import dev.mallard.evm.price.Coverage;
+import dev.mallard.evm.price.DeliveryCost;
+import dev.mallard.evm.price.Price;
+import dev.mallard.evm.price.PriceRange;
+import dev.mallard.evm.price.PriceSchedule;
+import dev.mallard.evm.price.StreamPrice;
+import dev.mallard.stake.RsmId;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The report of {@code mallard price --json}.
+ *
+ * @param directions as they were before {@code --set}
+ * @param calls the state of the steps that were due, after {@code --set}
+ */
+record PriceJson(List<Direction> directions, List<TokenChanges.Step> calls) {
+  /**
+   * What the command found for one direction.
+   *
+   * @param rate native tokens of the destination that one of the source is worth, if it was given
+   */
+  record Findings(StreamPrice stream, Optional<BigDecimal> rate, Optional<PriceChange> change) {}
+
+  record Direction(
+      RsmId source,
+      RsmId destination,
+      Price price,
+      Instant setAt,
+      PriceRange.Interval range,
+      long usualMessageGas,
+      BigInteger destinationGasPrice,
+      String feeShare,
+      Optional<String> rate,
+      DeliveryCost measured,
+      DeliveryCost receipts,
+      Optional<Comparison> past,
+      Comparison current,
+      boolean transfersMayPayLowestPrice,
+      List<GovernanceJson.Notice> notices,
+      Optional<Schedule> schedule) {}
+
+  record Comparison(
+      BigInteger earnedWei,
+      BigInteger costWei,
+      Optional<String> breakEvenRate,
+      Optional<Boolean> isCovered) {}
+
+  record Schedule(
+      Price wanted,
+      boolean isReachable,
+      Price reached,
+      boolean isRangeHeld,
+      List<PriceSchedule.Step> steps) {}
+
+  static PriceJson of(List<Findings> findings, List<TokenChanges.Step> calls) {
+    return new PriceJson(findings.stream().map(PriceJson::direction).toList(), calls);
+  }
+
+  private static Direction direction(Findings found) {
+    StreamPrice stream = found.stream();
+    return new Direction(
+        stream.source().id(),
+        stream.destination().id(),
+        stream.price(),
+        stream.bounds().setAt(),
+        stream.bounds().range().weiPerGas(),
+        stream.usualMessageGas(),
+        stream.gasPrice(),
+        stream.share().fraction(),
+        found.rate().map(BigDecimal::toPlainString),
+        stream.measured(),
+        stream.receipts(),
+        Optional.of(comparison(stream.past(), found.rate()))
+            .filter(any -> stream.measured().deliveries() > 0),
+        comparison(stream.current(), found.rate()),
+        stream.hasLowestPrice(),
+        GovernanceJson.notices(stream.notices()),
+        found.change().map(PriceJson::schedule));
+  }
+
+  private static Comparison comparison(Coverage coverage, Optional<BigDecimal> rate) {
+    return new Comparison(
+        coverage.earnedWei(),
+        coverage.costWei(),
+        coverage.breakEvenRate(),
+        coverage.isCovered(rate));
+  }
+
+  private static Schedule schedule(PriceChange change) {
+    PriceSchedule schedule = change.schedule();
+    return new Schedule(
+        schedule.wanted(),
+        schedule.isReachable(),
+        schedule.reached(),
+        change.isRangeHeld(),
+        schedule.steps());
+  }
+}

@@ -1,0 +1,153 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.admin.PriceChange;
+import dev.mallard.evm.admin.TokenChange;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.TransactionPlan;
+import dev.mallard.evm.price.Price;
+import dev.mallard.evm.price.PriceSchedule;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Does an account's part of the next price change in each direction, and says who acts next. */
+final class PriceSetting {
+  private final TransactionOptions options;
+  private final ChainEnds ends;
+  private final boolean isDerived;
+  private final PrintWriter out;
+  private final List<TokenChanges.Step> calls = new ArrayList<>();
+
+  /** A step that the Outbox accepts now. */
+  private record Due(PriceChange change, PriceSchedule.Step step, ChainEnd end, TokenChange call) {}
+
+  /** {@code isDerived} says that the wanted prices follow from the current gas prices. */
+  PriceSetting(TransactionOptions options, ChainEnds ends, boolean isDerived) {
+    this.options = options;
+    this.ends = ends;
+    this.isDerived = isDerived;
+    this.out = options.dialog();
+  }
+
+  /** Returns the state of each call after {@link #carryOut}. */
+  List<TokenChanges.Step> calls() {
+    return List.copyOf(calls);
+  }
+
+  /** Shows the plan, asks, sends the transactions, and returns the exit code. */
+  int carryOut(List<PriceChange> changes) throws IOException {
+    List<Due> due = new ArrayList<>();
+    for (PriceChange change : changes) {
+      Optional<PriceSchedule.Step> step = change.dueStep();
+      if (step.isPresent()) {
+        ChainEnd end = ends.open(change.stream().source().file());
+        due.add(new Due(change, step.get(), end, change.call(end, step.get())));
+      }
+    }
+    if (due.isEmpty()) {
+      boolean isDone =
+          changes.stream().allMatch(one -> one.stream().price().equals(one.schedule().wanted()));
+      out.println(isDone ? "Nothing to change." : "Nothing was sent: no step is possible now.");
+      return isDone ? ExitCode.OK : ExitCode.FAILED;
+    }
+    for (Due one : due) {
+      refuseRivalProposal(one);
+    }
+    TransactionOptions.End end = options.carryOut(blocksOnIdleChains(due));
+    if (!end.isDone()) {
+      out.println("After that block, the price can be changed.");
+      return end.exitCode();
+    }
+    List<TransactionPlan> works = new ArrayList<>();
+    boolean takesPart = false;
+    for (Due one : due) {
+      works.add(isSimulable(one) ? one.call().work() : one.end().plan(List.of()));
+      takesPart |= !works.getLast().steps().isEmpty() || one.call().hasRole();
+    }
+    end = options.carryOut(works);
+    for (int i = 0; i < due.size(); i++) {
+      report(due.get(i), !end.isDone() && !works.get(i).steps().isEmpty());
+    }
+    if (!takesPart) {
+      out.println("This account is neither an administrator nor a validator on a council there.");
+    }
+    return takesPart ? end.exitCode() : ExitCode.FAILED;
+  }
+
+  /** Each validator would derive another price, and no proposal would get its majority. */
+  private void refuseRivalProposal(Due due) throws IOException {
+    if (!isDerived || !due.call().hasRole() || due.call().status().proposal().isPresent()) {
+      return;
+    }
+    List<CouncilClient.Proposal> open = due.change().openProposals();
+    if (!open.isEmpty()) {
+      throw new IOException(
+          ("proposal " + open.getFirst().id() + " on chain " + due.end().id() + " is open: ")
+              + (open.getFirst().text() + ". To approve it, give its last two values with --from ")
+              + (due.end().id() + " --wei-per-gas N --message-gas N; other values make a new one"));
+    }
+  }
+
+  /** A call is simulated at the newest block, whose timestamp may be before the step is allowed. */
+  private static List<TransactionPlan> blocksOnIdleChains(List<Due> due) throws IOException {
+    List<TransactionPlan> plans = new ArrayList<>();
+    for (Due one : due) {
+      if (one.call().hasRole()) {
+        plans.add(one.end().plan(List.of(ChainTime.reaching(one.end().admin(), seconds(one)))));
+      }
+    }
+    return plans;
+  }
+
+  private static boolean isSimulable(Due due) throws IOException {
+    return ChainTime.newest(due.end().chain()).compareTo(seconds(due)) >= 0;
+  }
+
+  private static BigInteger seconds(Due due) {
+    return BigInteger.valueOf(due.step().notBefore().getEpochSecond());
+  }
+
+  private void report(Due due, boolean isOnlyPlanned) throws IOException {
+    TokenChange call = due.call();
+    TokenChange.Status status = call.status();
+    String chain = ChainText.label(call.chain());
+    String next = "";
+    if (status.state() != TokenChange.State.DONE) {
+      next = status.next() + ". The options for this step: " + optionsFor(due, due.step().price());
+    } else if (due.change().schedule().steps().size() > 1) {
+      next =
+          "when step 2 is due, repeat this command with "
+              + optionsFor(due, due.change().schedule().wanted());
+    }
+    calls.add(
+        new TokenChanges.Step(
+            call.chain().id(),
+            call.what(),
+            call.chain().outbox(),
+            call.data(),
+            status.state(),
+            status.proposal(),
+            next));
+    if (isOnlyPlanned) {
+      return;
+    }
+    out.println(
+        status.state() == TokenChange.State.DONE
+            ? "The price on " + chain + " is now " + due.step().price().text() + "."
+            : "Still to do on " + chain + ": " + call.what());
+    if (!next.isEmpty()) {
+      out.println("  Next: " + next);
+    }
+  }
+
+  private static String optionsFor(Due due, Price price) {
+    return ("--set --from " + due.end().id())
+        + (" --wei-per-gas " + price.weiPerGas() + " --message-gas " + price.messageGas());
+  }
+}

@@ -1,0 +1,107 @@
+package dev.mallard.evm.admin;
+
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.ChainText;
+import dev.mallard.evm.client.EventQuery;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.price.Price;
+import dev.mallard.evm.price.PriceBounds;
+import dev.mallard.evm.price.PriceHistory;
+import dev.mallard.evm.price.PriceSchedule;
+import dev.mallard.evm.price.StreamPrice;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.protocol.core.RemoteFunctionCall;
+
+/**
+ * The steps from a stream's price to a wanted one, and the administrator's call for the first step.
+ *
+ * @param isRangeHeld whether a pause or a cancellation delays the next move of the range. The
+ *     Outbox does not say until when, so the schedule assumes that the disturbance ends now
+ */
+public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean isRangeHeld) {
+  private static final long GAS = 100_000;
+  private static final long MOVING_GAS = 200_000;
+
+  /** Plans the change, and asks the Outbox whether a move of the range that is due would pass. */
+  public static PriceChange plan(StreamPrice stream, Price wanted) throws IOException {
+    PriceSchedule schedule = schedule(stream, stream.bounds(), wanted);
+    if (schedule.steps().isEmpty() || !isMoveRefused(stream, schedule.steps().getFirst())) {
+      return new PriceChange(stream, schedule, false);
+    }
+    PriceBounds held =
+        new PriceBounds(
+            stream.bounds().range(), stream.bounds().setAt(), Optional.of(stream.now()));
+    return new PriceChange(stream, schedule(stream, held, wanted), true);
+  }
+
+  private static PriceSchedule schedule(StreamPrice stream, PriceBounds bounds, Price wanted) {
+    return PriceSchedule.plan(stream.price(), bounds, stream.stage(), wanted, stream.now());
+  }
+
+  private static boolean isMoveRefused(StreamPrice stream, PriceSchedule.Step step)
+      throws IOException {
+    PinnedChain source = stream.source();
+    if (!step.movesRange() || step.notBefore().isAfter(source.time())) {
+      return false;
+    }
+    String data = setPrice(stream, step.price()).encodeFunctionCall();
+    String admin = ask(source.outbox().admin());
+    return source.chain().refusal(admin, source.file().outbox().toHex(), data).isPresent();
+  }
+
+  private static RemoteFunctionCall<?> setPrice(StreamPrice stream, Price price) {
+    return stream
+        .source()
+        .outbox()
+        .setPrice(
+            stream.destination().number(),
+            price.weiPerGas(),
+            BigInteger.valueOf(price.messageGas()));
+  }
+
+  /** Returns the first step, if the Outbox accepts it now and the wanted price can be reached. */
+  public Optional<PriceSchedule.Step> dueStep() {
+    return schedule.steps().stream()
+        .findFirst()
+        .filter(step -> schedule.isReachable() && !step.notBefore().isAfter(stream.now()));
+  }
+
+  /** Returns the call that makes a step, for an account on the source chain. */
+  public TokenChange call(ChainEnd end, PriceSchedule.Step step) {
+    EventQuery later =
+        end.events(end.outbox(), Outbox.PRICESET_EVENT, stream.destination().number())
+            .since(stream.source().block() + 1);
+    String what =
+        ("set the price of messages to " + ChainText.label(stream.destination().file()))
+            + (" to " + step.price().text())
+            + (step.movesRange()
+                ? ", which moves the price range: holders are warned, and notices restart"
+                : "");
+    return new TokenChange(
+        end,
+        "Outbox",
+        setPrice(stream, step.price()),
+        what,
+        step.movesRange() ? MOVING_GAS : GAS,
+        () -> later.newest().map(PriceHistory::priceIn).equals(Optional.of(step.price())));
+  }
+
+  /** Returns the council's open proposals for this stream's price; none without a council. */
+  public List<CouncilClient.Proposal> openProposals() throws IOException {
+    PinnedChain source = stream.source();
+    Optional<CouncilClient> council = CouncilClient.at(source, ask(source.outbox().admin()));
+    if (council.isEmpty()) {
+      return List.of();
+    }
+    String call = "Outbox.setPrice " + stream.destination().number() + " ";
+    return council.get().proposals().stream()
+        .filter(proposal -> !proposal.isMade() && proposal.text().startsWith(call))
+        .toList();
+  }
+}

@@ -1,0 +1,102 @@
+package dev.mallard.evm.node;
+
+import dev.mallard.certify.SigningDomain;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.evm.audit.GovernanceSource;
+import dev.mallard.evm.client.ChainFile;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.price.DeliveryCost;
+import dev.mallard.evm.price.LossNote;
+import dev.mallard.evm.price.PriceBounds;
+import dev.mallard.evm.price.RecentDeliveries;
+import dev.mallard.guide.FeeReport;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Compares the fees of the deliveries to a node's chain with their cost. It has its own RPC
+ * clients, which no delivery uses. For one thread.
+ */
+public final class FeeSource implements AutoCloseable {
+  private static final int DELIVERIES_MAX = 16;
+  private static final long BLOCKS_MAX = 5_000;
+
+  private final StreamId stream;
+  private final GovernanceSource destination;
+  private final Optional<GovernanceSource> source;
+  private final RecentDeliveries recent;
+
+  /**
+   * Sends no request yet.
+   *
+   * @param source empty if the node knows no RPC of that chain
+   */
+  public FeeSource(RsmId remote, Optional<GovernanceSource> source, GovernanceSource destination) {
+    this.stream = new StreamId(remote, destination.id());
+    this.destination = destination;
+    this.source = source;
+    this.recent = new RecentDeliveries(remote, DELIVERIES_MAX, BLOCKS_MAX);
+  }
+
+  /** Returns one for each incoming stream between chains with contracts: a ledger has no fees. */
+  static List<FeeSource> of(NodeConfig config, List<ChainFile> files) {
+    List<GovernanceSource> chains = GovernanceSource.of(config, files);
+    Optional<GovernanceSource> own = find(chains, config.chain().id());
+    List<FeeSource> sources = new ArrayList<>();
+    for (NodeConfig.Remote remote : config.remotes()) {
+      if (own.isPresent() && !remote.inbox().equals(SigningDomain.ofLedger(remote.id()).inbox())) {
+        sources.add(new FeeSource(remote.id(), find(chains, remote.id()), own.get()));
+      }
+    }
+    return sources;
+  }
+
+  private static Optional<GovernanceSource> find(List<GovernanceSource> chains, RsmId id) {
+    return chains.stream().filter(chain -> chain.id().equals(id)).findFirst();
+  }
+
+  StreamId stream() {
+    return stream;
+  }
+
+  /** Reads the deliveries since the last call, and compares the newest ones. Blocks. */
+  public FeeReport read() throws IOException {
+    LossNote.Side here =
+        destination.read(chain -> {
+          recent.update(chain);
+          return side(chain, stream.source());
+        });
+    DeliveryCost cost = recent.withMessages();
+    return LossNote.of(stream, cost, cost.deliveries() == 0 ? Optional.empty() : there(), here);
+  }
+
+  /** An unreachable source must not hide a loss; its governance check reports the failure. */
+  private Optional<LossNote.Side> there() {
+    try {
+      return source.isEmpty()
+          ? Optional.empty()
+          : Optional.of(source.get().read(chain -> side(chain, stream.destination())));
+    } catch (IOException unreachable) {
+      return Optional.empty();
+    }
+  }
+
+  private static LossNote.Side side(PinnedChain chain, RsmId other) throws IOException {
+    BigInteger centre =
+        PriceBounds.read(chain, BigInteger.valueOf(other.value()))
+            .map(bounds -> bounds.range().centre().weiPerGas())
+            .orElse(BigInteger.ZERO);
+    return new LossNote.Side(chain.version(), centre);
+  }
+
+  @Override
+  public void close() {
+    destination.close();
+    source.ifPresent(GovernanceSource::close);
+  }
+}

@@ -1,0 +1,72 @@
+package dev.mallard.evm.price;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.config.Amounts;
+import dev.mallard.guide.FeeReport;
+import dev.mallard.stake.StreamId;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.util.Optional;
+
+/**
+ * Says whether the recent deliveries of a stream ran at a loss. A node knows no market rate between
+ * the two native tokens, so the text names the rate that it assumes, and the break-even rate.
+ */
+public final class LossNote {
+  private LossNote() {}
+
+  /**
+   * What the comparison needs to know about one chain.
+   *
+   * @param centreWei the centre of the price range towards the other chain; zero without a price
+   */
+  public record Side(ContractsVersion version, BigInteger centreWei) {}
+
+  /**
+   * Compares the fees with the cost.
+   *
+   * @param source empty if the node cannot read the source chain
+   */
+  public static FeeReport of(
+      StreamId stream, DeliveryCost cost, Optional<Side> source, Side destination) {
+    if (cost.deliveries() == 0) {
+      return new FeeReport(false, "no recent delivery carried a message");
+    }
+    Optional<FeeShare> share = source.map(side -> FeeShare.of(side.version(), destination.version()));
+    Coverage coverage =
+        new Coverage(
+            share.map(part -> part.apply(cost.feesWei())).orElse(cost.feesWei()), cost.costWei());
+    // `connect` gives both directions the same value, so their centres record the rate it was given.
+    Optional<BigDecimal> implied =
+        source
+            .map(Side::centreWei)
+            .filter(wei -> wei.signum() > 0 && destination.centreWei().signum() > 0)
+            .map(wei ->
+                new BigDecimal(destination.centreWei())
+                    .divide(new BigDecimal(wei), MathContext.DECIMAL64));
+    boolean isLoss = !coverage.isCovered(implied.or(() -> Optional.of(BigDecimal.ONE))).orElseThrow();
+    String facts =
+        (cost.deliveries() == 1 ? "the last delivery" : "the last " + cost.deliveries() + " deliveries")
+            + (" of messages cost " + Amounts.rounded(cost.costWei()))
+            + (" native tokens of chain " + stream.destination() + ", and earned ")
+            + (Amounts.rounded(coverage.earnedWei()) + " of chain " + stream.source() + " for ")
+            + share.orElse(FeeShare.BY_STAKE).earners();
+    Optional<String> breakEven = coverage.breakEvenRate();
+    if (breakEven.isEmpty()) {
+      return new FeeReport(isLoss, facts + (isLoss ? ": a loss" : ": no loss") + " at any rate");
+    }
+    String assumed =
+        implied
+            .map(rate ->
+                Coverage.shown(rate)
+                    + (" of chain " + stream.destination())
+                    + ", as the price ranges of the two directions imply")
+            .orElse("1 of chain " + stream.destination() + " (this node knows no rate)");
+    return new FeeReport(
+        isLoss,
+        (facts + (isLoss ? ": a loss" : ": no loss"))
+            + (" if one native token of chain " + stream.source() + " is worth " + assumed)
+            + ("; the break-even rate is " + breakEven.get()));
+  }
+}

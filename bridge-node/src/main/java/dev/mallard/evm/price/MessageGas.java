@@ -1,0 +1,58 @@
+package dev.mallard.evm.price;
+
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.RemoteSet;
+import dev.mallard.stake.Stake;
+import dev.mallard.stake.StakeTable;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/** The {@code messageGas} that fits the validator sets of two chains. */
+public final class MessageGas {
+  private static final int UNUSUAL_FACTOR = 2;
+
+  private MessageGas() {}
+
+  /** Returns the most signatures that a certificate needs: those of the smallest stakes. */
+  public static long signersMax(StakeTable table) {
+    return signersMax(
+        table.stakes().stream().map(Stake::units).toList(), table.faultModel().u().units());
+  }
+
+  private static long signersMax(List<BigInteger> stakes, BigInteger u) {
+    List<BigInteger> ascending = stakes.stream().sorted().toList();
+    BigInteger left = stakes.stream().reduce(BigInteger.ZERO, BigInteger::add);
+    int signers = 0;
+    while (left.compareTo(u) > 0) {
+      left = left.subtract(ascending.get(signers++));
+    }
+    return signers;
+  }
+
+  /**
+   * Returns {@code messageGasFor} of the source's current set and of the remote set that its Inbox
+   * trusts; empty if one of them is missing.
+   */
+  static Optional<Long> usual(DeployedChain source, BigInteger destination) throws IOException {
+    Optional<NamedTable> own = RemoteSet.of(source, ask(source.registry().epoch()));
+    BigInteger epoch = ask(source.inbox().stream(destination)).component3();
+    if (own.isEmpty() || epoch.signum() == 0) {
+      return Optional.empty();
+    }
+    var remote = ask(source.inbox().stakeTable(destination, epoch));
+    long signers =
+        signersMax(own.get().table()) + signersMax(remote.component2(), remote.component3());
+    return Optional.of(
+        ask(source.outbox().messageGasFor(BigInteger.valueOf(signers))).longValueExact());
+  }
+
+  /** Whether a value is more than twice the usual one, or less than half of it. */
+  static boolean isUnusual(long messageGas, long usual) {
+    return messageGas > UNUSUAL_FACTOR * usual || UNUSUAL_FACTOR * messageGas < usual;
+  }
+}

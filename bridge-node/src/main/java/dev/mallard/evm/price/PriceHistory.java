@@ -1,0 +1,122 @@
+package dev.mallard.evm.price;
+
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.evm.client.RefusedException;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * Finds the prices that were set for one stream. The Outbox has no view for its price, but it
+ * stores when the price was set, so only the logs of the blocks with that timestamp are read.
+ */
+public final class PriceHistory {
+  private static final Logger LOG = LoggerFactory.getLogger(PriceHistory.class);
+
+  private final PinnedChain source;
+  private final BigInteger destination;
+  private final Map<Long, Instant> times = new HashMap<>();
+  private final Map<Instant, List<Price>> prices = new HashMap<>();
+
+  PriceHistory(PinnedChain source, BigInteger destination) {
+    this.source = source;
+    this.destination = destination;
+  }
+
+  /** Returns the price in a {@code PriceSet} log. */
+  public static Price priceIn(Log log) {
+    Outbox.PriceSetEventResponse set = Outbox.getPriceSetEventFromLog(log);
+    return new Price(set.weiPerGas, set.messageGas.longValueExact());
+  }
+
+  /** Returns the present price; empty if neither a log nor the quotes show it. */
+  Optional<Price> present(PriceBounds bounds) throws IOException {
+    List<Price> set = setAt(bounds.setAt());
+    return set.isEmpty() ? fromQuotes() : Optional.of(set.getLast());
+  }
+
+  /** Returns the prices that were set in one second, in order; none if the RPC lacks those logs. */
+  List<Price> setAt(Instant time) {
+    return prices.computeIfAbsent(time, this::search);
+  }
+
+  private List<Price> search(Instant time) {
+    try {
+      long first = lastBlockBefore(time) + 1;
+      long last = lastBlockBefore(time.plusSeconds(1));
+      return source
+          .events(source.outbox(), Outbox.PRICESET_EVENT, destination)
+          .since(first)
+          .upTo(last)
+          .stream()
+          .map(PriceHistory::priceIn)
+          .toList();
+    } catch (IOException unavailable) {
+      LOG.debug("chain {}: could not read the price set at {}", source.id(), time, unavailable);
+      return List.of();
+    }
+  }
+
+  /** Searches backwards from the newest block, so a recent time needs no old block. */
+  private long lastBlockBefore(Instant time) throws IOException {
+    long floor = source.file().deploymentBlock() - 1;
+    long notBefore = source.block() + 1;
+    long before = source.block();
+    for (long distance = 1; before > floor && !isBefore(before, time); distance *= 2) {
+      notBefore = before;
+      before = Math.max(floor, before - distance);
+    }
+    while (notBefore - before > 1) {
+      long middle = before + (notBefore - before) / 2;
+      if (isBefore(middle, time)) {
+        before = middle;
+      } else {
+        notBefore = middle;
+      }
+    }
+    return before;
+  }
+
+  private boolean isBefore(long block, Instant time) throws IOException {
+    Instant known = times.get(block);
+    if (known == null) {
+      known = source.timeOf(block);
+      times.put(block, known);
+    }
+    return known.isBefore(time);
+  }
+
+  /**
+   * Derives the price from two quotes that differ by one unit of gas. That fails at price zero, and
+   * when the backlog is large enough that the quotes may include a surcharge.
+   */
+  private Optional<Price> fromQuotes() throws IOException {
+    BigInteger empty;
+    BigInteger perGas;
+    try {
+      empty = quote(BigInteger.ZERO);
+      perGas = quote(BigInteger.ONE).subtract(empty);
+    } catch (RefusedException backlogIsFull) {
+      return Optional.empty();
+    }
+    BigInteger held = ask(source.outbox().feesHeld(destination));
+    BigInteger calm = ask(source.outbox().CALM_GAS()).multiply(perGas);
+    return held.shiftLeft(1).compareTo(calm) < 0
+        ? Optional.of(new Price(perGas, empty.divide(perGas).longValueExact()))
+        : Optional.empty();
+  }
+
+  private BigInteger quote(BigInteger gas) throws IOException {
+    return ask(source.outbox().quote(destination, gas, BigInteger.ZERO, BigInteger.ZERO));
+  }
+}

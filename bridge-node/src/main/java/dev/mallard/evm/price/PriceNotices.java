@@ -1,0 +1,86 @@
+package dev.mallard.evm.price;
+
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.guide.Governance.Kind;
+import dev.mallard.guide.Governance.Notice;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads the notices about one chain's prices: a moved range and an unusual {@code messageGas}.
+ * While a stream's bounds are unchanged, a repeated read costs two calls. For one thread.
+ */
+public final class PriceNotices {
+  /** Validator sets and the age of a move change without a change of the bounds. */
+  private static final Duration REFRESH = Duration.ofHours(1);
+
+  /** After the RPC did not return a log. */
+  private static final Duration RETRY = Duration.ofMinutes(10);
+
+  private final Map<RsmId, Result> results = new HashMap<>();
+
+  private record Result(PriceBounds bounds, Instant expiresAt, List<Notice> notices) {}
+
+  /** Returns the notices about the stream to a remote chain. */
+  public List<Notice> read(PinnedChain source, RsmId remote, Instant now) throws IOException {
+    Optional<PriceBounds> bounds = PriceBounds.read(source, BigInteger.valueOf(remote.value()));
+    if (bounds.isEmpty()) {
+      return List.of();
+    }
+    Result last = results.get(remote);
+    if (last == null || !last.bounds().equals(bounds.get()) || now.isAfter(last.expiresAt())) {
+      last = examine(source, remote, bounds.get(), now);
+      results.put(remote, last);
+    }
+    return last.notices();
+  }
+
+  private static Result examine(PinnedChain source, RsmId remote, PriceBounds bounds, Instant now)
+      throws IOException {
+    BigInteger destination = BigInteger.valueOf(remote.value());
+    PriceHistory history = new PriceHistory(source, destination);
+    String stream = "messages from chain " + source.id() + " to chain " + remote;
+    List<Notice> notices = new ArrayList<>();
+    boolean isCertain = true;
+    Optional<Instant> recent =
+        bounds.rangeSetAt().filter(time -> time.plus(PriceBounds.RANGE_INTERVAL).isAfter(now));
+    if (recent.isPresent()) {
+      // A first price becomes the centre. A price that moves the range is never the new centre.
+      List<Price> set = history.setAt(recent.get());
+      isCertain = !set.isEmpty();
+      if (!set.contains(bounds.range().centre())) {
+        String text = rangeText(stream, bounds.range(), recent.get(), isCertain);
+        notices.add(new Notice(Kind.PRICE_RANGE, Optional.of(remote), Optional.empty(), text));
+      }
+    }
+    Optional<Long> gas = history.present(bounds).map(Price::messageGas);
+    Optional<Long> usual = MessageGas.usual(source, destination);
+    if (gas.isPresent() && usual.isPresent() && MessageGas.isUnusual(gas.get(), usual.get())) {
+      String text =
+          (stream + " are each charged a messageGas of " + gas.get())
+              + (", but the two validator sets need about " + usual.get());
+      notices.add(new Notice(Kind.MESSAGE_GAS, Optional.of(remote), Optional.empty(), text));
+    }
+    return new Result(bounds, now.plus(isCertain ? REFRESH : RETRY), List.copyOf(notices));
+  }
+
+  private static String rangeText(
+      String stream, PriceRange range, Instant time, boolean isCertain) {
+    PriceRange.Interval wei = range.weiPerGas();
+    return ("the price range of " + stream)
+        + (isCertain
+            ? " moved at " + time
+            : " was first set or moved at " + time + " (the RPC lacks the log that says which)")
+        + (", and is now " + wei.min() + " to " + wei.max() + " wei per gas")
+        + "; repeated moves can make leaving unaffordable, so holders who do not trust the"
+        + " administrator should return wrapped tokens to their origin chain";
+  }
+}

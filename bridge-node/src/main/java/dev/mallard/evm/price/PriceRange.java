@@ -1,0 +1,88 @@
+package dev.mallard.evm.price;
+
+import java.math.BigInteger;
+
+/**
+ * The prices that the Outbox allows around a centre. This repeats the arithmetic of {@code
+ * Prices.sol}, which bounds both the wei per gas and the fee of an empty message.
+ */
+public record PriceRange(Price centre) {
+  /** The contract's {@code PRICE_TIMES_MAX}. */
+  private static final BigInteger TIMES_MAX = BigInteger.TEN;
+
+  /** The contract's {@code PRICE_SMALL}: a rise up to 1 gwei per gas is always allowed. */
+  private static final BigInteger SMALL = BigInteger.TEN.pow(9);
+
+  /** An interval of wei that includes both ends. */
+  public record Interval(BigInteger min, BigInteger max) {
+    boolean contains(BigInteger value) {
+      return value.compareTo(min) >= 0 && value.compareTo(max) <= 0;
+    }
+
+    /** Returns the part that one change can reach from the present value. */
+    private Interval around(BigInteger present, BigInteger small) {
+      return new Interval(min.max(present.shiftRight(1)), max.min(present.shiftLeft(1).max(small)));
+    }
+  }
+
+  /** Returns the range of the wei per gas. */
+  public Interval weiPerGas() {
+    return range(centre.weiPerGas(), SMALL);
+  }
+
+  private Interval messageWei() {
+    return range(centre.messageWei(), smallMessageWei());
+  }
+
+  private BigInteger smallMessageWei() {
+    return SMALL.multiply(BigInteger.valueOf(centre.messageGas()));
+  }
+
+  private static Interval range(BigInteger centre, BigInteger small) {
+    return new Interval(centre.divide(TIMES_MAX), centre.multiply(TIMES_MAX).max(small));
+  }
+
+  boolean contains(Price price) {
+    return weiPerGas().contains(price.weiPerGas()) && messageWei().contains(price.messageWei());
+  }
+
+  /** Returns the range after its centre has moved towards the present price. */
+  PriceRange movedTowards(Price present) {
+    BigInteger old = centre.weiPerGas();
+    BigInteger highest = old.max(SMALL.divide(TIMES_MAX)).shiftLeft(1);
+    BigInteger moved = present.weiPerGas().max(old.shiftRight(1)).min(highest);
+    return new PriceRange(new Price(moved, centre.messageGas()));
+  }
+
+  /**
+   * Returns the allowed change that comes closest to a wanted price, or else the present price.
+   * Neither value moves away from its target.
+   */
+  Price step(Price present, Price wanted) {
+    Interval perGas = weiPerGas().around(present.weiPerGas(), SMALL);
+    Interval perMessage = messageWei().around(present.messageWei(), smallMessageWei());
+    BigInteger gasMin = BigInteger.valueOf(Math.min(present.messageGas(), wanted.messageGas()));
+    BigInteger gasMax = BigInteger.valueOf(Math.max(present.messageGas(), wanted.messageGas()));
+    BigInteger wei =
+        wanted
+            .weiPerGas()
+            .max(perGas.min().max(divideUp(perMessage.min(), gasMax)))
+            .min(perGas.max().min(perMessage.max().divide(gasMin)));
+    BigInteger gas = BigInteger.valueOf(wanted.messageGas());
+    if (wei.signum() > 0) {
+      gas = gas.max(divideUp(perMessage.min(), wei)).min(perMessage.max().divide(wei));
+    }
+    Price next = new Price(wei, gas.max(gasMin).min(gasMax).longValueExact());
+    Interval onTheWay =
+        new Interval(
+            present.weiPerGas().min(wanted.weiPerGas()),
+            present.weiPerGas().max(wanted.weiPerGas()));
+    return onTheWay.contains(wei) && perGas.contains(wei) && perMessage.contains(next.messageWei())
+        ? next
+        : present;
+  }
+
+  private static BigInteger divideUp(BigInteger dividend, BigInteger divisor) {
+    return dividend.add(divisor).subtract(BigInteger.ONE).divide(divisor);
+  }
+}

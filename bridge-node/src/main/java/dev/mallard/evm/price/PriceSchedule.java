@@ -1,0 +1,92 @@
+package dev.mallard.evm.price;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The changes that lead from the present price to a wanted one, each as early as the Outbox allows.
+ *
+ * @param reached the price after the last step; not the wanted one if the bounds prevent that
+ */
+public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
+  /** More than any route needs: each step doubles or halves one of 56 + 32 bits. */
+  private static final int STEPS_MAX = 400;
+
+  public PriceSchedule {
+    steps = List.copyOf(steps);
+  }
+
+  /**
+   * One call of {@code setPrice}.
+   *
+   * @param notBefore the first timestamp at which the contract accepts it; may be in the past
+   * @param movesRange whether the call also moves the price range
+   */
+  public record Step(Price price, Instant notBefore, boolean movesRange) {}
+
+  /** How far a stream has come. That decides which bounds apply. */
+  public enum Stage {
+    /** Any price can be set at once. */
+    UNBOUND,
+    /** Tokens can arrive, but nothing was sent: the bounds apply without the daily wait. */
+    BOUND,
+    /** All rules apply. */
+    STARTED
+  }
+
+  /** Whether the steps end at the wanted price. */
+  public boolean isReachable() {
+    return reached.equals(wanted);
+  }
+
+  /** Plans the steps. It assumes that no pause or cancellation delays a move of the range. */
+  public static PriceSchedule plan(
+      Price present, PriceBounds bounds, Stage stage, Price wanted, Instant now) {
+    if (stage == Stage.UNBOUND && !present.equals(wanted)) {
+      return new PriceSchedule(wanted, List.of(new Step(wanted, bounds.setAt(), false)), wanted);
+    }
+    List<Step> steps = new ArrayList<>();
+    Price price = present;
+    PriceBounds state = bounds;
+    boolean waits = stage == Stage.STARTED;
+    while (!price.equals(wanted) && steps.size() < STEPS_MAX) {
+      Instant allowed = waits ? state.setAt().plus(PriceBounds.PRICE_INTERVAL) : state.setAt();
+      Optional<Step> next = next(price, state, wanted, allowed, now);
+      if (next.isEmpty()) {
+        break;
+      }
+      Step step = next.get();
+      Instant time = later(step.notBefore(), now);
+      state =
+          step.movesRange()
+              ? new PriceBounds(state.range().movedTowards(price), time, Optional.of(time))
+              : new PriceBounds(state.range(), time, state.rangeSetAt());
+      waits |= step.movesRange(); // a move sends an entry, which starts the stream
+      price = step.price();
+      steps.add(step);
+    }
+    return new PriceSchedule(wanted, steps, price);
+  }
+
+  /** Waits for a move of the range only if the present range allows no more progress. */
+  private static Optional<Step> next(
+      Price present, PriceBounds bounds, Price wanted, Instant allowed, Instant now) {
+    PriceRange range = bounds.range();
+    Price inside = range.step(present, wanted);
+    Price outside = range.movedTowards(present).step(present, wanted);
+    boolean isAtEdge = inside.equals(present);
+    if (bounds.rangeSetAt().isPresent() && !range.contains(outside) && !outside.equals(present)) {
+      Instant movable = bounds.rangeSetAt().get().plus(PriceBounds.RANGE_INTERVAL);
+      if (isAtEdge || !movable.isAfter(later(allowed, now))) {
+        return Optional.of(new Step(outside, later(allowed, movable), true));
+      }
+    }
+    return isAtEdge ? Optional.empty() : Optional.of(new Step(inside, allowed, false));
+  }
+
+  private static Instant later(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
+  }
+}

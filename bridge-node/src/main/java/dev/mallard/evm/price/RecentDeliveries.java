@@ -1,0 +1,104 @@
+package dev.mallard.evm.price;
+
+import dev.mallard.contracts.Inbox;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.protocol.core.methods.response.EthTransaction;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.protocol.core.methods.response.Transaction;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+import org.web3j.utils.Numeric;
+
+/**
+ * The newest successful deliveries of one stream, by any submitter. An update reads only the logs
+ * of new blocks, and the transaction and receipt of each delivery that it keeps. For one thread.
+ */
+public final class RecentDeliveries {
+  private final BigInteger source;
+  private final int deliveriesMax;
+  private final long blocksMax;
+
+  /** The newest first. */
+  private List<Measured> measured = List.of();
+
+  private long nextBlock;
+
+  private record Measured(long block, DeliveryCost cost) {}
+
+  /** Keeps at most {@code deliveriesMax} deliveries of the newest {@code blocksMax} blocks. */
+  public RecentDeliveries(RsmId source, int deliveriesMax, long blocksMax) {
+    this.source = BigInteger.valueOf(source.value());
+    this.deliveriesMax = deliveriesMax;
+    this.blocksMax = blocksMax;
+  }
+
+  /** Reads up to the destination's block. A failure changes nothing. */
+  public void update(PinnedChain destination) throws IOException {
+    long last = destination.block();
+    long oldest = Math.max(destination.file().deploymentBlock(), last - blocksMax + 1);
+    List<Log> logs = new ArrayList<>();
+    var _ =
+        destination
+            .events(destination.inbox(), Inbox.DELIVERED_EVENT, source)
+            .since(Math.max(oldest, nextBlock))
+            .newest(log -> blockOf(log) <= last && logs.add(log) && logs.size() == deliveriesMax);
+    List<Measured> all = new ArrayList<>();
+    for (Log log : logs) {
+      measure(destination.chain(), log).ifPresent(all::add);
+    }
+    measured.stream().filter(old -> old.block() >= oldest && old.block() <= last).forEach(all::add);
+    measured = all.stream().limit(deliveriesMax).toList();
+    nextBlock = last + 1;
+  }
+
+  /** Returns the sum of the deliveries that carried at least one message. */
+  public DeliveryCost withMessages() {
+    return sum(true);
+  }
+
+  /** Returns the sum of those with only system entries, such as receipts, which pay no fee. */
+  public DeliveryCost withoutMessages() {
+    return sum(false);
+  }
+
+  private DeliveryCost sum(boolean hasMessages) {
+    return DeliveryCost.sum(
+        measured.stream()
+            .map(Measured::cost)
+            .filter(cost -> (cost.messages() > 0) == hasMessages)
+            .toList());
+  }
+
+  private static long blockOf(Log log) {
+    return log.getBlockNumber().longValueExact();
+  }
+
+  /** Empty if the RPC no longer has the transaction: it was pruned, or lost in a reorg. */
+  private static Optional<Measured> measure(ChainClient chain, Log log) throws IOException {
+    String hash = log.getTransactionHash();
+    EthTransaction response = chain.web3j().ethGetTransactionByHash(hash).send();
+    if (response.hasError()) {
+      throw new IOException(
+          "chain " + chain.chainId() + " refused: " + response.getError().getMessage());
+    }
+    Optional<TransactionReceipt> receipt = chain.receipt(hash);
+    if (response.getTransaction().isEmpty() || receipt.isEmpty()) {
+      return Optional.empty();
+    }
+    Transaction sent = response.getTransaction().get();
+    String effective = receipt.get().getEffectiveGasPrice(); // absent before EIP-1559
+    BigInteger price = effective == null ? sent.getGasPrice() : Numeric.decodeQuantity(effective);
+    BigInteger gas = receipt.get().getGasUsed();
+    DeliveryCost paid =
+        new DeliveryCost(1, gas.longValueExact(), gas.multiply(price), 0, BigInteger.ZERO, 0, 0);
+    int executed = Inbox.getDeliveredEventFromLog(log).outcomes.length;
+    return Optional.of(
+        new Measured(blockOf(log), paid.plus(DeliveryInput.messages(sent.getInput(), executed))));
+  }
+}

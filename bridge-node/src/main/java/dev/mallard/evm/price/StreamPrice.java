@@ -1,0 +1,149 @@
+package dev.mallard.evm.price;
+
+import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
+import static dev.mallard.evm.client.ContractViews.ask;
+import static dev.mallard.evm.client.ContractViews.isNonZero;
+
+import dev.mallard.evm.client.ChainTime;
+import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.guide.Governance.Notice;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.protocol.core.methods.response.EthGasPrice;
+
+/**
+ * The price of one direction, with what its deliveries cost.
+ *
+ * @param now by the source's clock
+ * @param usualMessageGas what the two validator sets need
+ * @param gasPrice the destination's current gas price, in its wei
+ * @param measured the recent deliveries with messages
+ * @param receipts the recent deliveries without messages
+ * @param hasLowestPrice whether a notice of replacement may let transfers pay less than the price
+ */
+public record StreamPrice(
+    PinnedChain source,
+    PinnedChain destination,
+    Instant now,
+    Price price,
+    PriceBounds bounds,
+    PriceSchedule.Stage stage,
+    long usualMessageGas,
+    long byteGas,
+    BigInteger gasPrice,
+    FeeShare share,
+    DeliveryCost measured,
+    DeliveryCost receipts,
+    boolean hasLowestPrice,
+    List<Notice> notices) {
+  private static final int DELIVERIES_MAX = 64;
+
+  public StreamPrice {
+    notices = List.copyOf(notices);
+  }
+
+  /**
+   * Reads both chains.
+   *
+   * @param blocks how many of the destination's newest blocks are searched for deliveries
+   * @throws IOException also if the direction has no price
+   */
+  public static StreamPrice read(PinnedChain source, PinnedChain destination, long blocks)
+      throws IOException {
+    BigInteger to = destination.number();
+    String stream = "messages from chain " + source.id() + " to chain " + destination.id();
+    PriceBounds bounds =
+        PriceBounds.read(source, to)
+            .orElseThrow(
+                () -> new IOException(stream + " have no price yet: `mallard connect` sets it"));
+    Price price =
+        new PriceHistory(source, to)
+            .present(bounds)
+            .orElseThrow(() ->
+                new IOException(
+                    ("the price of " + stream + " was set at " + bounds.setAt())
+                        + ", and the RPC did not return that log: use one that keeps logs"));
+    RecentDeliveries recent = new RecentDeliveries(source.id(), DELIVERIES_MAX, blocks);
+    recent.update(destination);
+    Instant now = ChainTime.instant(ChainTime.now(source.chain()));
+    return new StreamPrice(
+        source,
+        destination,
+        now,
+        price,
+        bounds,
+        stage(source, destination),
+        MessageGas.usual(source, to).orElse(price.messageGas()),
+        ask(source.outbox().BYTE_GAS()).longValueExact(),
+        gasPrice(destination),
+        FeeShare.of(source.version(), destination.version()),
+        recent.withMessages(),
+        recent.withoutMessages(),
+        FeeShare.isAfterVersion20(source.version())
+            && (isAnnounced(source, destination) || isAnnounced(destination, source)),
+        new PriceNotices().read(source, destination.id(), now));
+  }
+
+  private static PriceSchedule.Stage stage(PinnedChain source, PinnedChain destination)
+      throws IOException {
+    if (source.sentTo(destination) > 0) {
+      return PriceSchedule.Stage.STARTED;
+    }
+    boolean isBound =
+        source.version().has(NOTICE)
+            && isNonZero(ask(source.outbox().bridge()))
+            && !source.peer(destination.number()).equals(BridgeAddress.ZERO);
+    return isBound ? PriceSchedule.Stage.BOUND : PriceSchedule.Stage.UNBOUND;
+  }
+
+  private static boolean isAnnounced(PinnedChain on, PinnedChain remote) throws IOException {
+    return on.version().has(NOTICE)
+        && ask(on.outbox().replacementOf(remote.number())).component1().signum() != 0;
+  }
+
+  private static BigInteger gasPrice(PinnedChain on) throws IOException {
+    EthGasPrice response = on.chain().web3j().ethGasPrice().send();
+    if (response.hasError() || response.getResult() == null) {
+      throw new IOException("chain " + on.id() + " did not return its gas price");
+    }
+    return response.getGasPrice();
+  }
+
+  /** Compares the fees that the recent deliveries carried with what they cost. */
+  public Coverage past() {
+    return new Coverage(share.apply(measured.feesWei()), measured.costWei());
+  }
+
+  /**
+   * Compares the same deliveries at the present price and gas price. Without deliveries, it
+   * compares the two prices of one unit of gas.
+   */
+  public Coverage current() {
+    if (measured.deliveries() == 0) {
+      return new Coverage(price.weiPerGas(), gasPrice);
+    }
+    BigInteger fees = measured.chargedGas(price.messageGas(), byteGas).multiply(price.weiPerGas());
+    return new Coverage(share.apply(fees), gasPrice.multiply(BigInteger.valueOf(measured.gas())));
+  }
+
+  /**
+   * Returns the wei per gas at which the recent deliveries would break even; zero without any.
+   *
+   * @param rate native tokens of the destination that one of the source is worth
+   * @param destinationWei what a unit of gas costs on the destination
+   */
+  public BigInteger breakEvenWei(long messageGas, BigDecimal rate, BigInteger destinationWei) {
+    if (measured.deliveries() == 0) {
+      return BigInteger.ZERO;
+    }
+    BigDecimal cost = new BigDecimal(destinationWei.multiply(BigInteger.valueOf(measured.gas())));
+    BigDecimal earnedGas = new BigDecimal(share.apply(measured.chargedGas(messageGas, byteGas)));
+    return cost.divide(earnedGas.multiply(rate), 0, RoundingMode.CEILING).toBigInteger();
+  }
+}

@@ -1,0 +1,96 @@
+package dev.mallard.node;
+
+import dev.mallard.guide.FeeReport;
+import dev.mallard.node.ContractServices.FeeFeed;
+import dev.mallard.status.NodeStatus.Health;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Polls whether the deliveries to this chain run at a loss. It has its own thread, because a search
+ * for logs may be slow. A loss is a notice: the node stays ready and keeps delivering.
+ */
+final class FeeWatch implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(FeeWatch.class);
+  private static final Duration POLL = Duration.ofMinutes(5);
+  private static final String REMEDY =
+      "check it at the market rate with `mallard price --coin-value N`; the source chain's"
+          + " administrator raises the price with --set";
+
+  private final List<FeeFeed> feeds;
+  private final List<State> states = new CopyOnWriteArrayList<>();
+  private final Semaphore stop = new Semaphore(0);
+
+  /** {@code failure} is empty unless the last poll failed. */
+  private record State(FeeReport report, String failure) {}
+
+  FeeWatch(List<FeeFeed> feeds) {
+    this.feeds = List.copyOf(feeds);
+    feeds.forEach(feed -> states.add(new State(new FeeReport(false, "not read yet"), "")));
+  }
+
+  void start() {
+    if (!feeds.isEmpty()) {
+      Thread.ofPlatform().daemon().name("fees").start(this::run);
+    }
+  }
+
+  private void run() {
+    try {
+      do {
+        poll(LOG::warn);
+      } while (!stop.tryAcquire(POLL.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    } finally {
+      feeds.forEach(feed -> feed.closer().run());
+    }
+  }
+
+  /** Reads each stream, and warns when a loss begins. A failure keeps the last report. */
+  void poll(Consumer<String> warn) {
+    for (int i = 0; i < feeds.size(); i++) {
+      FeeReport last = states.get(i).report();
+      try {
+        FeeReport report = feeds.get(i).reading().read();
+        if (report.isLoss() && !last.isLoss()) {
+          warn.accept("stream " + feeds.get(i).stream() + ": " + report.text());
+        }
+        states.set(i, new State(report, ""));
+      } catch (IOException | RuntimeException failed) {
+        states.set(i, new State(last, " | the last poll failed: " + failed.getMessage()));
+      }
+    }
+  }
+
+  /** Returns a health check for each incoming stream. None of them fails. */
+  List<Health> health() {
+    List<Health> rows = new ArrayList<>();
+    for (int i = 0; i < feeds.size(); i++) {
+      State state = states.get(i);
+      boolean isLoss = state.report().isLoss();
+      rows.add(
+          new Health(
+              "fees " + feeds.get(i).stream(),
+              true,
+              state.report().text() + state.failure(),
+              isLoss ? REMEDY : "",
+              isLoss));
+    }
+    return rows;
+  }
+
+  /** Does not wait for a poll in progress. */
+  @Override
+  public void close() {
+    stop.release();
+  }
+}
