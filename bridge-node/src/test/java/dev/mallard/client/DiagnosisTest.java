@@ -63,6 +63,23 @@ final class DiagnosisTest {
   }
 
   @Test
+  void noticesAboutPricesAndFeesAreWarnings() {
+    String status =
+        "{"
+            + String.format(Locale.ROOT, NODE, "25")
+            + """
+            , "health": [
+              {"component": "price 1-2", "ok": true, "detail": "moved", "remedy": "ask", "isNotice": true},
+              {"component": "fees 2-1", "ok": true, "detail": "a loss", "remedy": "", "isNotice": true},
+              {"component": "fees 3-1", "ok": true, "detail": "no loss", "remedy": ""}]}
+            """;
+    assertEquals(
+        List.of(
+            "", "Warning: price 1-2: moved", "   What to do: ask", "", "Warning: fees 2-1: a loss", ""),
+        diagnosis(status, "{\"peers\": []}").subList(1, 7));
+  }
+
+  @Test
   void whatIsWrongComesWithWhatToDo() {
     String status =
         "{"

@@ -65,6 +65,21 @@ final class GovernanceWatchTest {
   }
 
   @Test
+  void noticesAboutAPriceGetACheckForTheirStream() {
+    Optional<RsmId> remote = Optional.of(new RsmId(9));
+    NodeStatus.Health governance =
+        poll(
+            new Notice(Kind.PRICE_RANGE, remote, Optional.empty(), "it moved"),
+            new Notice(Kind.MESSAGE_GAS, remote, Optional.empty(), "too much gas"));
+    assertFalse(governance.isNotice());
+    NodeStatus.Health price = GovernanceWatch.priceHealth(status).getFirst();
+    assertTrue(price.ok() && price.isNotice());
+    assertEquals("price 7-9: it moved | too much gas", price.component() + ": " + price.detail());
+    poll(WEAK);
+    assertEquals(List.of(), GovernanceWatch.priceHealth(status));
+  }
+
+  @Test
   void healthNamesOnlyTheNewestOfManyProposals() {
     NodeStatus.Health health =
         poll(notice(Kind.PROPOSAL, "3"), notice(Kind.PROPOSAL, "2"), notice(Kind.PROPOSAL, "1"));

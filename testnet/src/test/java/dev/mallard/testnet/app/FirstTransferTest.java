@@ -49,6 +49,7 @@ final class FirstTransferTest {
       Typed.run("audit", folder.chainFile(31337).toString(), folder.chainFile(31338).toString());
       String audit = Typed.run("audit", "--dir", dir);
       assertFalse(audit.contains("ot checked"), audit);
+      Typed.assertSays(Typed.run("price", "--dir", dir), "recent deliveries: 1,");
       Typed.run("gateway", "status", "--dir", dir);
       assertTheNodeReadsBothChainsGovernance(state.sides().getFirst().nodes().getFirst());
     } finally {
@@ -63,6 +64,9 @@ final class FirstTransferTest {
       Pattern both = Pattern.compile("(?s)(governance 3133[78] +nothing is pending.*){2}");
       assertTrue(
           Await.until(Duration.ofMinutes(2), () -> both.matcher(status.get()).find()), status);
+      Pattern fees = Pattern.compile("fees 31338-31337 +no recent delivery carried a message");
+      assertTrue(
+          Await.until(Duration.ofMinutes(2), () -> fees.matcher(status.get()).find()), status);
     }
   }
 

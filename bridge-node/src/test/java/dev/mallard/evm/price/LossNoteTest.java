@@ -1,0 +1,79 @@
+package dev.mallard.evm.price;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.guide.FeeReport;
+import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class LossNoteTest {
+  private static final StreamId STREAM = StreamId.parse("1-2");
+  private static final ContractsVersion V1 = ContractsVersion.UNVERSIONED;
+  private static final ContractsVersion V20 = new ContractsVersion(2, 0);
+  private static final ContractsVersion V21 = new ContractsVersion(2, 1);
+
+  /** Amounts are in whole native tokens. */
+  private static DeliveryCost cost(long cost, long fees) {
+    BigInteger one = BigInteger.TEN.pow(18);
+    return new DeliveryCost(
+        3, 1, one.multiply(BigInteger.valueOf(cost)), 4, one.multiply(BigInteger.valueOf(fees)), 0, 0);
+  }
+
+  private static LossNote.Side side(ContractsVersion version, long centre) {
+    return new LossNote.Side(version, BigInteger.valueOf(centre));
+  }
+
+  private static FeeReport note(DeliveryCost cost, LossNote.Side source, LossNote.Side destination) {
+    return LossNote.of(STREAM, cost, Optional.of(source), destination);
+  }
+
+  @Test
+  void theShareFollowsTheSourceUnlessEitherChainHasVersion1() {
+    assertEquals(FeeShare.HALF, FeeShare.of(V20, V21));
+    assertEquals(FeeShare.MOST, FeeShare.of(V21, V20));
+    assertEquals(FeeShare.BY_STAKE, FeeShare.of(V21, V1));
+    assertEquals(FeeShare.BY_STAKE, FeeShare.of(V1, V21));
+    assertTrue(note(cost(15, 16), side(V20, 1), side(V20, 1)).isLoss());
+    assertFalse(note(cost(15, 16), side(V21, 1), side(V20, 1)).isLoss());
+    assertTrue(note(cost(16, 16), side(V21, 1), side(V20, 1)).isLoss());
+    assertFalse(note(cost(16, 16), side(V1, 1), side(V20, 1)).isLoss());
+  }
+
+  @Test
+  void theRateOfTheTwoPriceRangesIsUsedAndNamed() {
+    assertFalse(note(cost(300, 2), side(V20, 5), side(V20, 2_000)).isLoss());
+    assertEquals(
+        new FeeReport(
+            true,
+            "the last 3 deliveries of messages cost 500 native tokens of chain 2, and earned 1 of"
+                + " chain 1 for the delivering validators (1/2 of the fees): a loss if one native"
+                + " token of chain 1 is worth 400 of chain 2, as the price ranges of the two"
+                + " directions imply; the break-even rate is 500"),
+        note(cost(500, 2), side(V20, 5), side(V20, 2_000)));
+  }
+
+  @Test
+  void withoutTheSourceItSaysThatItComparesOneToOne() {
+    FeeReport report = LossNote.of(STREAM, cost(3, 2), Optional.empty(), side(V20, 7));
+    assertTrue(report.isLoss());
+    assertTrue(
+        report
+            .text()
+            .endsWith(
+                "2 of chain 1 for all validators together: a loss if one native token of chain 1 is"
+                    + " worth 1 of chain 2 (this node knows no rate); the break-even rate is 1.5"),
+        report.text());
+  }
+
+  @Test
+  void freeGasAndFreeMessagesNeedNoRate() {
+    assertTrue(note(cost(1, 0), side(V20, 0), side(V20, 1)).text().endsWith(": a loss at any rate"));
+    assertFalse(note(cost(0, 0), side(V20, 0), side(V20, 0)).isLoss());
+    assertFalse(note(DeliveryCost.NONE, side(V20, 1), side(V20, 1)).isLoss());
+  }
+}

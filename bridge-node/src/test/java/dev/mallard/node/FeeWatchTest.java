@@ -1,0 +1,51 @@
+package dev.mallard.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.guide.FeeReport;
+import dev.mallard.node.ContractServices.FeeFeed;
+import dev.mallard.node.ContractServices.FeeReading;
+import dev.mallard.stake.StreamId;
+import dev.mallard.status.NodeStatus.Health;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class FeeWatchTest {
+  private final List<String> logged = new ArrayList<>();
+  private FeeReading next = () -> new FeeReport(false, "");
+  private final FeeWatch watch =
+      new FeeWatch(List.of(new FeeFeed(StreamId.parse("1-2"), () -> next.read(), () -> {})));
+
+  private Health poll(FeeReading reading) {
+    next = reading;
+    watch.poll(logged::add);
+    return watch.health().getFirst();
+  }
+
+  @Test
+  void aLossIsANoticeThatIsLoggedOnceAndEnds() {
+    poll(() -> new FeeReport(true, "a loss of 1"));
+    Health loss = poll(() -> new FeeReport(true, "a loss of 2"));
+    assertTrue(loss.ok() && loss.isNotice());
+    assertTrue(loss.remedy().contains("mallard price"));
+    assertEquals(List.of("stream 1-2: a loss of 1"), logged);
+    assertEquals(Health.passing("fees 1-2", "no loss"), poll(() -> new FeeReport(false, "no loss")));
+  }
+
+  @Test
+  void aFailedPollKeepsTheLastReportAndSaysSo() {
+    FeeReading failing =
+        () -> {
+          throw new IOException("connection refused");
+        };
+    assertFalse(poll(failing).isNotice());
+    poll(() -> new FeeReport(true, "a loss"));
+    Health health = poll(failing);
+    assertTrue(health.ok() && health.isNotice());
+    assertEquals("a loss | the last poll failed: connection refused", health.detail());
+  }
+}

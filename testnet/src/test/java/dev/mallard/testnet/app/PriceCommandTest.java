@@ -1,0 +1,378 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
+import static dev.mallard.testnet.app.JsonReport.assertHas;
+import static dev.mallard.testnet.app.Typed.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.certify.BridgeKeystore;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.admin.CouncilClient;
+import dev.mallard.evm.audit.GovernanceSource;
+import dev.mallard.evm.node.FeeSource;
+import dev.mallard.evm.price.FeeShare;
+import dev.mallard.evm.price.Price;
+import dev.mallard.evm.price.PriceHistory;
+import dev.mallard.guide.FeeReport;
+import dev.mallard.guide.Governance;
+import dev.mallard.guide.Governance.Kind;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.utils.Numeric;
+import tools.jackson.databind.JsonNode;
+
+/** {@code mallard price}, and what nodes and the audit say about prices, on real contracts. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class PriceCommandTest {
+  private static final Duration DAY = Duration.ofDays(1);
+
+  private AuditedBridge bridge;
+  private SetupChain a;
+  private SetupChain b;
+  private Price first;
+
+  @BeforeAll
+  void start(@TempDir Path temp) throws Exception {
+    bridge = new AuditedBridge(temp, 2);
+    a = bridge.a;
+    b = bridge.b;
+    first = price(a);
+  }
+
+  @BeforeEach
+  void reset() throws IOException {
+    bridge.reset();
+  }
+
+  @AfterAll
+  void stop() {
+    bridge.close();
+  }
+
+  @Test
+  void itMeasuresDeliveriesAndAssumesNoRate() throws Exception {
+    assertSays(Typed.run(command("")), "no recent delivery carried a message", "only if one native");
+    bridge.transfer(a, 100, HOLDER);
+    bridge.transfer(a, 200, HOLDER);
+    bridge.relay(a);
+    bridge.relay(b);
+    var log = b.client.logs(b.file().inbox().toHex(), Inbox.DELIVERED_EVENT, 0).getLast();
+    var receipt = b.client.receipt(log.getTransactionHash()).orElseThrow();
+    BigInteger cost =
+        receipt.getGasUsed().multiply(Numeric.decodeQuantity(receipt.getEffectiveGasPrice()));
+    BigInteger fees =
+        bridge.sent(a).stream().map(entry -> entry.fee).reduce(BigInteger.ZERO, BigInteger::add);
+    BigInteger earned = FeeShare.of(a.deployed().version(), b.deployed().version()).apply(fees);
+
+    JsonNode report = JsonReport.of(0, command(""));
+    assertHas(
+        report.at("/directions/0"),
+        "/measured/messages=2",
+        "/measured/gas=" + receipt.getGasUsed(),
+        "/measured/feesWei='" + fees + "'",
+        "/past/costWei='" + cost + "'",
+        "/past/earnedWei='" + earned + "'",
+        "/current/earnedWei='" + earned + "'",
+        "/current/isCovered=",
+        "/schedule=");
+    assertHas(report.at("/directions/1"), "/measured/deliveries=0", "/receipts/deliveries=1");
+    assertHas(JsonReport.of(0, command("--coin-value 1")), "/directions/0/current/isCovered=true");
+    assertHas(
+        JsonReport.of(0, command("--coin-value 0.01")),
+        "/directions/0/past/isCovered=false",
+        "/directions/1/current/isCovered=true");
+    b.rpc.order("anvil_mine", 10);
+    assertHas(JsonReport.of(0, command("--blocks 5")), "/directions/0/measured/deliveries=0");
+  }
+
+  @Test
+  void theDerivedPriceCoversDeliveriesAfterGasHasRisen() throws Exception {
+    bridge.transfer(a, 100, HOLDER);
+    bridge.relay(a);
+    raiseGas(b, 12);
+    String options = "--coin-value 1 --from " + a.id;
+    assertSays(Typed.run(command(options)), "DOES NOT COVER deliveries if one native token");
+    assertSays(Typed.refused(set(options, a.key)), "no step is possible now");
+    int steps = JsonReport.of(0, command(options)).at("/directions/0/schedule/steps").size();
+    assertTrue(steps > 1);
+    for (int step = 0; step < steps; step++) {
+      a.pass(Duration.ofDays(31));
+      Typed.run(set(options, a.key));
+    }
+    assertSays(Typed.run(set(options, a.key)), "the price covers deliveries", "Nothing to change");
+  }
+
+  @Test
+  void aDryRunAndAnotherAccountChangeNothing() throws Exception {
+    String options = towards(times(2));
+    assertSays(Typed.run(set(options + " --dry-run", a.key)), "will", "set the price of messages");
+    assertSays(Typed.refused(set(options, b.key)), "neither an administrator nor a validator");
+    assertEquals(first, price(a));
+    assertHas(JsonReport.of(0, set(options, a.key)), "/calls/0/state='done'");
+    assertEquals(times(2), price(a));
+  }
+
+  @Test
+  void badInputIsAUsageError() {
+    for (String options :
+        List.of(
+            "--set",
+            "--coin-value 0",
+            "--wei-per-gas 5",
+            "--from 7",
+            "--blocks 0",
+            "--message-gas 549999",
+            "--message-gas 4294967296",
+            "--from " + a.id + " --wei-per-gas -1",
+            "--from " + a.id + " --wei-per-gas " + BigInteger.TWO.pow(56))) {
+      assertEquals(2, Typed.execute(command(options)), options);
+    }
+    assertEquals(2, Typed.execute("price", a.path.toString(), a.path.toString()));
+  }
+
+  @Test
+  void theContractAcceptsEachStepAtItsTimeAndNoEarlierOrFurther() throws Exception {
+    bridge.transfer(a, 100, HOLDER);
+    BigInteger wei = first.weiPerGas();
+    for (Price wanted :
+        List.of(
+            new Price(wei.multiply(BigInteger.valueOf(45)), 1_500_001),
+            new Price(wei.divide(BigInteger.valueOf(33)), first.messageGas()),
+            new Price(BigInteger.TEN.pow(9), 7_000_000))) {
+      JsonNode schedule = JsonReport.of(0, command(towards(wanted))).at("/directions/0/schedule");
+      assertHas(schedule, "/isReachable=true");
+      for (JsonNode step : schedule.get("steps")) {
+        Price before = price(a);
+        Price next =
+            new Price(
+                new BigInteger(step.at("/price/weiPerGas").asString()),
+                step.at("/price/messageGas").asLong());
+        long time = Instant.parse(step.get("notBefore").asString()).getEpochSecond();
+        a.rpc.order("evm_mine", time - 1);
+        assertTrue(isRefused(next), step::toString);
+        String snapshot = a.rpc.ask("evm_snapshot");
+        a.rpc.order("evm_mine", time);
+        int direction = wanted.weiPerGas().compareTo(next.weiPerGas());
+        if (direction != 0) {
+          BigInteger further = next.weiPerGas().add(BigInteger.valueOf(direction));
+          assertTrue(isRefused(new Price(further, before.messageGas())), step::toString);
+        }
+        a.rpc.order("evm_revert", snapshot);
+        BigInteger movedAt = a.outbox().priceRangeMovedAt(b.id).send();
+        a.rpc.order("evm_setNextBlockTimestamp", time);
+        bridge.sendWithGas(a, a.outbox(), setPrice(next));
+        assertEquals(
+            step.get("movesRange").asBoolean(),
+            !movedAt.equals(a.outbox().priceRangeMovedAt(b.id).send()));
+      }
+      assertEquals(wanted, price(a));
+    }
+  }
+
+  @Test
+  void aMoveOfTheRangeIsANoticeForThirtyDaysButAFirstPriceIsNot() throws Exception {
+    assertEquals(List.of(), priceNotices(a.file().rpc()));
+    riseToTheEdge();
+    assertEquals(List.of(), priceNotices(a.file().rpc()));
+    assertSays(Typed.refused(set(towards(times(20)), a.key)), "moves the range");
+    a.pass(Duration.ofDays(30));
+    assertSays(Typed.run(set(towards(times(20)), a.key)), "which moves the price range");
+    a.pass(DAY);
+    Typed.run(set(towards(times(15)), a.key));
+
+    String range = times(20).weiPerGas() + " wei per gas";
+    assertEquals(List.of(Kind.PRICE_RANGE), priceNotices(a.file().rpc()));
+    assertSays(Typed.output(bridge.command()), "PRICE: the price range", " moved at ", range);
+    a.pass(Duration.ofDays(30));
+    assertEquals(List.of(), priceNotices(a.file().rpc()));
+  }
+
+  @Test
+  void aPauseHoldsTheRange() throws Exception {
+    riseToTheEdge();
+    a.pass(Duration.ofDays(30));
+    a.send(a.outbox(), a.outbox().setPaused(b.id, true));
+    assertSays(Typed.refused(set(towards(times(20)), a.key)), "A pause or a cancellation holds");
+  }
+
+  @Test
+  void anInflatedMessageGasIsANoticeUntilItIsRepaired() throws Exception {
+    for (long factor : List.of(2L, 4L)) {
+      assertEquals(List.of(), priceNotices(a.file().rpc()));
+      a.send(a.outbox(), setPrice(new Price(first.weiPerGas(), factor * first.messageGas())));
+    }
+    assertEquals(List.of(Kind.MESSAGE_GAS), priceNotices(a.file().rpc()));
+    assertSays(Typed.output(bridge.command()), "need about " + first.messageGas());
+    Typed.run(set("--from " + a.id + " --wei-per-gas " + first.weiPerGas(), a.key));
+    assertEquals(List.of(), priceNotices(a.file().rpc()));
+  }
+
+  @Test
+  void withoutLogsThePriceComesFromQuotes() throws Exception {
+    a.pass(Duration.ofDays(31));
+    a.send(a.outbox(), setPrice(new Price(first.weiPerGas(), 2 * first.messageGas())));
+    a.send(a.outbox(), setPrice(new Price(first.weiPerGas(), 3 * first.messageGas())));
+    try (DialectProxy proxy = new DialectProxy(a.file().rpc())) {
+      proxy.speak(List.of(DialectRules.result("eth_getLogs", List.of())));
+      assertEquals(List.of(Kind.MESSAGE_GAS), priceNotices(URI.create(proxy.url())));
+    }
+  }
+
+  @Test
+  void aNodeNotesALossAndReadsEachDeliveryOnce() throws Exception {
+    AtomicInteger receipts = new AtomicInteger();
+    try (DialectProxy proxy = new DialectProxy(b.file().rpc());
+        FeeSource fees =
+            new FeeSource(
+                a.file().id(),
+                Optional.of(source(a, a.file().rpc())),
+                source(b, URI.create(proxy.url())))) {
+      proxy.speak(
+          List.of(call -> {
+            receipts.addAndGet(call.is("eth_getTransactionReceipt") ? 1 : 0);
+            return call.forward();
+          }));
+      assertEquals(new FeeReport(false, "no recent delivery carried a message"), fees.read());
+      bridge.transfer(a, 100, HOLDER);
+      bridge.relay(a);
+      assertFalse(fees.read().isLoss());
+      raiseGas(b, 200);
+      bridge.transfer(a, 100, HOLDER);
+      b.rpc.order("anvil_setBalance", b.admin().address(), "0xffffffffffffffffffff");
+      bridge.relay(a);
+      FeeReport loss = fees.read();
+      assertTrue(loss.isLoss(), loss::text);
+      assertSays(loss.text(), "the last 2 deliveries", "is worth 1 of chain " + b.id + ", as the");
+      assertEquals(loss, fees.read());
+      assertEquals(2, receipts.get());
+    }
+  }
+
+  @Test
+  void aCouncilProposesAndCarriesOut(@TempDir Path temp) throws Exception {
+    CouncilClient.handOver(a.end()).open().carryOut(step -> {});
+    a.rpc.order("anvil_setBalance", a.validator.address().toHex(), "0xde0b6b3a7640000");
+    Path password = Files.writeString(temp.resolve("validator.password"), "open sesame");
+    String key =
+        Files.writeString(
+                temp.resolve("validator.json"),
+                BridgeKeystore.encrypt(a.validator, password, 1 << 12, new SecureRandom()))
+            .toString();
+    String options = towards(times(2));
+    assertSays(Typed.refused(set(options, a.key)), "one of its validators runs this command");
+    assertSays(Typed.run(set(options, key)), "propose to the council", "--set " + options);
+    assertEquals(first, price(a));
+    assertSays(Typed.refused(set("--coin-value 4 --from " + a.id, key)), "proposal 1 on chain");
+    a.pass(Duration.ofDays(2));
+    assertSays(Typed.run(set(options, b.key)), "carry out proposal 1");
+    assertEquals(times(2), price(a));
+  }
+
+  @Test
+  void version1SharesAllFeesAndHasAFixedRange(@TempDir Path temp) throws Exception {
+    try (AuditedBridge old = new AuditedBridge(temp, 1)) {
+      old.transfer(old.a, 100, HOLDER);
+      old.relay(old.a);
+      Price price = price(old.a);
+      String options = "--from " + old.a.id + " --key " + old.a.key + " --yes --set --wei-per-gas ";
+      BigInteger beyond = price.weiPerGas().multiply(BigInteger.valueOf(11));
+      assertSays(
+          Typed.refused(command(old, options + beyond)),
+          "earned by all validators together",
+          "The closest price is " + price.weiPerGas().multiply(BigInteger.TEN));
+      old.a.pass(DAY);
+      Typed.run(command(old, options + price.weiPerGas().shiftLeft(2)));
+      assertEquals(price.weiPerGas().shiftLeft(1), price(old.a).weiPerGas());
+    }
+  }
+
+  private void riseToTheEdge() throws IOException {
+    for (long factor : List.of(2L, 4L, 8L, 10L)) {
+      a.send(a.outbox(), setPrice(times(factor)));
+    }
+  }
+
+  private static void raiseGas(SetupChain on, long gwei) throws IOException {
+    on.rpc.order("anvil_setNextBlockBaseFeePerGas", DialectRules.hex(gwei * DialectRules.GWEI));
+    on.rpc.order("anvil_mine", 1);
+  }
+
+  private RemoteFunctionCall<?> setPrice(Price price) throws IOException {
+    return a.outbox().setPrice(b.id, price.weiPerGas(), BigInteger.valueOf(price.messageGas()));
+  }
+
+  private boolean isRefused(Price price) throws IOException {
+    String data = setPrice(price).encodeFunctionCall();
+    return a.client.refusal(a.admin().address(), a.file().outbox().toHex(), data).isPresent();
+  }
+
+  private static Price price(SetupChain on) throws IOException {
+    return PriceHistory.priceIn(
+        on.client.logs(on.file().outbox().toHex(), Outbox.PRICESET_EVENT, 0).getLast());
+  }
+
+  private Price times(long factor) {
+    return new Price(first.weiPerGas().multiply(BigInteger.valueOf(factor)), first.messageGas());
+  }
+
+  private GovernanceSource source(SetupChain on, URI rpc) throws IOException {
+    return new GovernanceSource(
+        on.file().id(),
+        List.of(rpc),
+        on.file().inbox(),
+        Optional.empty(),
+        List.of(bridge.other(on).file().id()));
+  }
+
+  /** The notices that a node reads about chain A's price. */
+  private List<Kind> priceNotices(URI rpc) throws IOException {
+    try (GovernanceSource source = source(a, rpc)) {
+      return source.read().notices().stream()
+          .map(Governance.Notice::kind)
+          .filter(Kind::isAboutPrice)
+          .toList();
+    }
+  }
+
+  private String towards(Price price) {
+    return ("--from " + a.id + " --wei-per-gas " + price.weiPerGas())
+        + (" --message-gas " + price.messageGas());
+  }
+
+  private String[] set(String options, String key) {
+    return command(options + " --set --yes --key " + key);
+  }
+
+  private String[] command(String options) {
+    return command(bridge, options);
+  }
+
+  private static String[] command(AuditedBridge on, String options) {
+    return Stream.concat(
+            Stream.of("price", on.a.path.toString(), on.b.path.toString()),
+            Stream.of(options.split(" ")).filter(word -> !word.isEmpty()))
+        .toArray(String[]::new);
+  }
+}
