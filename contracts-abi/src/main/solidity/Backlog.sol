@@ -18,10 +18,10 @@ abstract contract Backlog is Streams {
 
     /// @notice Gas that may wait unexecuted at the usual fee; each time as much again adds one more fee as a surcharge.
     uint256 public constant CALM_GAS = 3_000_000_000;
-    /// @notice Gas that may wait unexecuted: no more than a chain executes in some days, because a new validator set waits
-    /// behind it, and the former one must not expire meanwhile ([EPOCH-5]). Exits under a notice may fill as much again.
-    /// Receipts and validator sets always pass.
-    uint256 public constant BACKLOG_GAS_MAX = 24 * CALM_GAS;
+    /// @notice Gas that may wait unexecuted: little enough that a new validator set behind it arrives before the former one
+    /// expires, even after a pause of the Inbox ([EPOCH-5]). Exits under a notice may fill as much again. Receipts and
+    /// validator sets always pass.
+    uint256 public constant BACKLOG_GAS_MAX = 8 * CALM_GAS;
     /// @dev The unit of `Stream.segmentUnits`, in gas. A message is rounded up to whole units.
     uint256 private constant UNIT_GAS = 50_000;
 

@@ -28,7 +28,7 @@ abstract contract Claims is Notices {
     /// @param refund `SystemPayload.refundOf` the transfer, if the payout was a refund; else zero
     function noteCancelled(uint64 chain, bytes32 cause, bytes32 refund) external {
         if (msg.sender != bridge) revert OnlyBridge(msg.sender);
-        if (refund == 0) _tell(chain, SystemPayload.encodeCancellation(cause));
+        if (refund == 0) _tellLimited(chain, SystemPayload.encodeCancellation(cause));
         else _open(chain, cause, refund);
     }
 
@@ -50,14 +50,14 @@ abstract contract Claims is Notices {
         delete claims[chain][cause];
         emit Claimed(chain, cause, e.index);
         if (e.sender == bridge && subject == SystemPayload.refundOf(e.index, e.payload)) {
-            _tell(chain, SystemPayload.encodeCancellation(cause));
+            _tellLimited(chain, SystemPayload.encodeCancellation(cause));
             return false;
         }
         if (subject != hash) revert NoSuchClaim(cause);
         if (e.flags & FLAG_SYSTEM == 0) return true;
         uint8 kind = SystemPayload.kindOf(e.payload);
         if (kind != SystemPayload.ANSWER && kind != SystemPayload.CANCELLATION) revert NoSuchClaim(cause);
-        _tell(chain, e.payload);
+        _tellLimited(chain, e.payload);
     }
 
     function _open(uint64 chain, bytes32 cause, bytes32 subject) private {

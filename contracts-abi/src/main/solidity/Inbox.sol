@@ -237,6 +237,9 @@ contract Inbox is Replacements {
                     outcome = _execute(source, e, hash);
                     fees += uint128(e.feeOf());
                     flags |= e.flagsOf();
+                } else {
+                    // The source's backlog waits for a receipt of this entry too ([OUT-6]).
+                    flags |= FLAG_RECEIPT;
                 }
                 assembly ("memory-safe") {
                     mstore8(add(add(outcomes, 32), i), outcome)

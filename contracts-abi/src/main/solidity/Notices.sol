@@ -13,16 +13,24 @@ import {SystemPayload} from "./SystemPayload.sol";
 abstract contract Notices is Guarded {
     /// @dev Times are in seconds; `announcedAt` is 0 while no replacement is announced here.
     /// @param isAnnouncedThere whether the other chain has announced that it will replace this one's validators
+    /// @param disturbancesUntil how far the disturbances that were sent have used up their rate (`_later`)
+    /// @param entriesUntil the same for announcements, cancellations and the entries that claims send
     struct Notice {
         uint64 announcedAt;
         uint64 disturbedUntil;
         bool isAnnouncedThere;
+        uint40 disturbancesUntil;
+        uint40 entriesUntil;
     }
 
-    /// @notice The default notice. The longest exit takes 14 days: one rate limit on each chain.
+    /// @notice The default notice. The longest exit takes 23 days: a rate limit and a full stream in each direction.
     uint64 public constant NOTICE_SECONDS = 30 days;
     /// @notice How long a replacement may be made once its notice has passed. Then the announcement lapses.
     uint64 public constant REPLACEMENT_SECONDS = 14 days;
+    /// @dev Governance entries pay no fee and pass a full stream, so their rate is bounded: one every ten seconds, of which
+    /// a day's worth may leave at once. A flood would otherwise hold up exits, receipts and validator sets.
+    uint256 private constant ENTRY_SECONDS = 10;
+    uint256 private constant BURST_SECONDS = 1 days;
 
     /// @notice The TokenBridge whose pauses and cancellations count; set once.
     address public bridge;
@@ -45,6 +53,7 @@ abstract contract Notices is Guarded {
     error NotAnnounced(uint64 chain);
     error NoticeRuns(uint256 readyAt);
     error NoticeLapsed(uint256 lapsedAt);
+    error TooManyEntries(uint256 earliest);
 
     /// @notice Names the TokenBridge, once, before any chain is connected: other chains refund on its word. Another one
     /// can neither prolong a pause nor cancel a payout.
@@ -100,7 +109,7 @@ abstract contract Notices is Guarded {
     }
 
     /// @notice Notes that the other chain's announcement has begun or ended; for the Inbox.
-    /// @dev It restarts the notice here. These entries are free, so a flood of them could otherwise hold up exits.
+    /// @dev It restarts the notice here, because it changes what an exit costs there.
     function receiveNotice(uint64 chain, bool isAnnounced) external {
         _requireInbox();
         notices[chain].isAnnouncedThere = isAnnounced;
@@ -111,7 +120,7 @@ abstract contract Notices is Guarded {
 
     function _setAnnounced(uint64 chain, bool isAnnounced) private {
         notices[chain].announcedAt = isAnnounced ? uint64(block.timestamp) : 0;
-        _tell(chain, abi.encodePacked(SystemPayload.NOTICE, isAnnounced));
+        _tellLimited(chain, abi.encodePacked(SystemPayload.NOTICE, isAnnounced));
         _onNoticeChanged(chain);
     }
 
@@ -141,8 +150,27 @@ abstract contract Notices is Guarded {
     function _disturb(uint64 chain) internal override returns (bool) {
         if (!_isConnected(chain)) return true;
         _restart(chain, block.timestamp);
-        _tell(chain, abi.encodePacked(SystemPayload.DISTURBANCE));
+        Notice storage notice = notices[chain];
+        // At the limit, another one has left in the last seconds, and stands for this one too.
+        if (notice.disturbancesUntil < block.timestamp + BURST_SECONDS) {
+            notice.disturbancesUntil = _later(notice.disturbancesUntil);
+            _tell(chain, abi.encodePacked(SystemPayload.DISTURBANCE));
+        }
         return true;
+    }
+
+    /// Sends a governance entry within the rate. Using up most of the rate is a disturbance, because a holder's claim needs it.
+    function _tellLimited(uint64 chain, bytes memory payload) internal {
+        uint256 until = notices[chain].entriesUntil;
+        if (until >= block.timestamp + BURST_SECONDS) revert TooManyEntries(until - BURST_SECONDS + 1);
+        notices[chain].entriesUntil = _later(until);
+        if (until > block.timestamp + BURST_SECONDS / 2) _disturb(chain);
+        _tell(chain, payload);
+    }
+
+    /// Adds the time that one entry uses.
+    function _later(uint256 until) private view returns (uint40) {
+        return uint40(Math.max(until, block.timestamp) + ENTRY_SECONDS);
     }
 
     /// When the last disturbance ends or ended, in seconds.

@@ -164,6 +164,17 @@ contract ForgeryTest is HostileWorld {
         assertEq(escrow(), b.otherToken.totalSupply());
     }
 
+    /// Otherwise a stream whose messages were all copied by forgers would stay full for ever.
+    function test_anEntryThatIsPassedOverStillGetsItsReceipt() public {
+        sendHome(1 ether);
+        forge(B, entryAt(B, anchorCount + 1));
+        reanchor();
+        a.inbox.unwind(B, anchorAcc, forged);
+        uint256 before = sentCount(A);
+        relaySome(B, anchorCount + 1, ALL);
+        assertEq(sentCount(A), before + 1);
+    }
+
     /// The forgers make a copy of a genuine transfer expire, and B refunds it.
     function test_aGenuineEntryThatWasRefundedDoesNotRun() public {
         sendHome(5 ether);

@@ -26,7 +26,7 @@ abstract contract LiveStreams is TokenWorld {
     }
 
     /// @dev The least that a chain must execute for the holder's guarantee (docs/SECURITY.md).
-    uint256 private constant GAS_A_DAY = 15_000_000_000;
+    uint256 private constant GAS_A_DAY = 20_000_000_000;
 
     mapping(uint64 source => mapping(uint64 index => Logged)) internal logged;
     /// @dev The gas of the entries that stand for many messages each. All others count as free.

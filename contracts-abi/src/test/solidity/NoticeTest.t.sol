@@ -12,6 +12,10 @@ import {HostileWorld} from "./HostileWorld.sol";
 
 /// [EPOCH-8] [OUT-6] While a notice runs, holders can leave and nobody can deposit. Messages are free at first.
 contract NoticeTest is HostileWorld {
+    /// @dev The least that a chain must execute for the holder's guarantee (docs/SECURITY.md).
+    uint256 private constant GAS_A_DAY = 20e9;
+    uint256 private constant ENTRIES_A_DAY = 8640;
+
     function setUp() public override {
         super.setUp();
         settle();
@@ -71,7 +75,7 @@ contract NoticeTest is HostileWorld {
     function test_aHolderLeavesThroughAFullBacklog() public {
         b.outbox.setPrice(A, 1, type(uint32).max);
         b.outbox.announceReplacement(A);
-        assertEq(fill(), 17);
+        assertEq(fill(), 6);
         leaveForFree();
     }
 
@@ -95,21 +99,21 @@ contract NoticeTest is HostileWorld {
 
     function test_theBacklogIsBoundedAtPriceZero() public {
         b.outbox.setPrice(A, 0, type(uint32).max);
-        assertEq(fill(), 17);
+        assertEq(fill(), 6);
         refused(IOutboxErrors.BacklogTooLarge.selector);
         b.outbox.quote(A, GAS, 0, 0);
         settle();
         assertEq(b.outbox.backlog(A), 0, "the Outbox has asked for receipts");
-        assertGe(fill(), 16);
+        assertGe(fill(), 5);
     }
 
     function test_theBacklogShrinksAsReceiptsArrive() public {
         b.outbox.setPrice(A, 1, type(uint32).max);
         uint256 before = sentCount(B);
         fill();
-        relaySome(B, before + 7, ALL);
+        relaySome(B, before + 3, ALL);
         relay(A);
-        assertEq(b.outbox.backlog(A), 42e9, "ten segments end within seven messages");
+        assertEq(b.outbox.backlog(A), 12e9, "four segments end within three messages");
     }
 
     function test_aHigherPriceDoesNotShrinkTheBacklog() public {
@@ -153,6 +157,37 @@ contract NoticeTest is HostileWorld {
         for (bool isSent = true; isSent;) (isSent,) = address(b.outbox).call(data);
         assertEq(b.outbox.backlog(A), 2 * b.outbox.BACKLOG_GAS_MAX());
         assertEq(readyAt(b), time() + 30 days);
+
+        // A set of 14 days has 7 left when the next one is sent. A pause can take half of them.
+        assertLe(b.outbox.backlog(A) + b.outbox.CALM_GAS(), 3 * GAS_A_DAY, "the next set arrives in time");
+    }
+
+    function test_disturbancesCannotFloodAStream() public {
+        vm.pauseGasMetering();
+        (uint64 before,) = a.outbox.stream(B);
+        for (uint256 i = 0; i < ENTRIES_A_DAY + 10; i++) a.bridge.cancelRange(B, 1, 0);
+        (uint64 count,) = a.outbox.stream(B);
+        assertEq(count, before + ENTRIES_A_DAY);
+        pass(10);
+        a.bridge.cancelRange(B, 1, 0);
+        (count,) = a.outbox.stream(B);
+        assertEq(count, before + ENTRIES_A_DAY + 1);
+    }
+
+    function test_cancellationsCannotFloodAStreamOrBlockClaimsUnnoticed() public {
+        vm.pauseGasMetering();
+        a.outbox.announceReplacement(B);
+        pass(1 days);
+        vm.startPrank(address(a.bridge));
+        for (uint256 i = 0; i < ENTRIES_A_DAY; i++) a.outbox.noteCancelled(B, bytes32(i), 0);
+        vm.expectRevert(abi.encodeWithSignature("TooManyEntries(uint256)", time() + 1));
+        a.outbox.noteCancelled(B, 0, 0);
+        assertEq(readyAt(a), time() + 30 days);
+        vm.stopPrank();
+        refused(bytes4(keccak256("TooManyEntries(uint256)")));
+        a.outbox.withdrawReplacement(B);
+        pass(1);
+        a.outbox.withdrawReplacement(B);
     }
 
     function test_aFloodOfAnnouncementsRestartsTheOtherNotice() public {

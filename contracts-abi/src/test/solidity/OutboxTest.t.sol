@@ -188,7 +188,7 @@ contract OutboxTest is World {
         uint256 most = a.outbox.BACKLOG_GAS_MAX();
         a.outbox.setPrice(B, 1, type(uint32).max);
         startHoax(makeAddr("dapp"), 1 ether);
-        for (uint256 i = 0; i < 17; i++) a.outbox.send{value: 1e12}(B, address(1), GAS, 0, 0, "");
+        for (uint256 i = 0; i < 6; i++) a.outbox.send{value: 1e12}(B, address(1), GAS, 0, 0, "");
         uint256 waiting = a.outbox.backlog(B);
         assertEq(waiting, most);
         bytes memory reason = abi.encodeWithSelector(IOutboxErrors.BacklogTooLarge.selector, waiting, most);
@@ -198,7 +198,7 @@ contract OutboxTest is World {
         a.outbox.quote(B, GAS, 0, 0);
         vm.stopPrank();
         vm.prank(address(a.inbox));
-        assertEq(a.outbox.sendSystem(B, hex"04"), 19, "behind the disturbance");
+        assertEq(a.outbox.sendSystem(B, hex"04"), 8, "behind the disturbance");
     }
 
     /// The more waits, the dearer: a surcharge that nobody gets, and that has a ceiling.
@@ -208,7 +208,7 @@ contract OutboxTest is World {
         uint256 fee = a.outbox.quote(B, GAS, 0, 0);
         uint256 paid = 0;
         vm.deal(address(this), 40_000 * fee);
-        for (uint256 i = 0; i < 4500; i++) {
+        for (uint256 i = 0; i < 3999; i++) {
             uint256 times = i < 3500 ? i / 500 + 1 : 8;
             assertEq(a.outbox.quote(B, GAS, 0, 0), times * fee);
             a.outbox.send{value: times * fee}(B, address(1), GAS, 0, 0, "");
@@ -217,7 +217,7 @@ contract OutboxTest is World {
         }
         assertEq(address(a.outbox).balance, paid);
         vm.prank(address(a.inbox));
-        a.outbox.creditFees(B, EPOCH, 4500 * fee);
+        a.outbox.creditFees(B, EPOCH, 3999 * fee);
         assertEq(a.outbox.quote(B, GAS, 0, 0), fee);
     }
 

@@ -69,6 +69,7 @@ contract TableEndTest is World {
         b.inbox.renewTable(7, table);
         vm.expectPartialRevert(Certificates.TableEnded.selector);
         b.inbox.renewTable(A, same);
+        vm.getRecordedLogs(); // Forge has recorded the logs of the reverted call
         b.outbox.withdrawReplacement(A);
         b.outbox.announceReplacement(A);
         pass(1 hours - 1);
