@@ -28,7 +28,10 @@ public final class Diagnosis {
 
   private Diagnosis() {}
 
-  /** Returns the overdue streams, faulty RPC endpoints and notices about prices in a response of {@code /v1/status}. */
+  /**
+   * Returns the overdue streams, faulty RPC endpoints and notices about prices in a response of
+   * {@code /v1/status}.
+   */
   public static List<Warning> warnings(JsonNode status) {
     return Json.read(status, StatusJson.class).map(Diagnosis::warnings).orElse(List.of());
   }

@@ -113,10 +113,13 @@ final class GovernanceWatch implements AutoCloseable {
         texts.merge(notice.remote().orElseThrow(), notice.text(), (a, b) -> a + " | " + b);
       }
     }
-    String remedy = "see `mallard price`, and ask the administrator of chain " + status.chain() + " why";
+    String remedy =
+        "see `mallard price`, and ask the administrator of chain " + status.chain() + " why";
     List<NodeStatus.Health> rows = new ArrayList<>();
     texts.forEach((remote, text) ->
-        rows.add(new NodeStatus.Health("price " + new StreamId(status.chain(), remote), true, text, remedy, true)));
+        rows.add(
+            new NodeStatus.Health(
+                "price " + new StreamId(status.chain(), remote), true, text, remedy, true)));
     return rows;
   }
 

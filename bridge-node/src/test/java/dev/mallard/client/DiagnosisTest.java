@@ -75,7 +75,12 @@ final class DiagnosisTest {
             """;
     assertEquals(
         List.of(
-            "", "Warning: price 1-2: moved", "   What to do: ask", "", "Warning: fees 2-1: a loss", ""),
+            "",
+            "Warning: price 1-2: moved",
+            "   What to do: ask",
+            "",
+            "Warning: fees 2-1: a loss",
+            ""),
         diagnosis(status, "{\"peers\": []}").subList(1, 7));
   }
 

@@ -33,7 +33,8 @@ final class FeeWatchTest {
     assertTrue(loss.ok() && loss.isNotice());
     assertTrue(loss.remedy().contains("mallard price"));
     assertEquals(List.of("stream 1-2: a loss of 1"), logged);
-    assertEquals(Health.passing("fees 1-2", "no loss"), poll(() -> new FeeReport(false, "no loss")));
+    assertEquals(
+        Health.passing("fees 1-2", "no loss"), poll(() -> new FeeReport(false, "no loss")));
   }
 
   @Test

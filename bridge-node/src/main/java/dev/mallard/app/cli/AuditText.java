@@ -65,7 +65,8 @@ final class AuditText {
     List<String> pending =
         chain.governance().notices().stream()
             .filter(notice -> notice.kind() != Governance.Kind.WEAKNESS) // among the warnings
-            .map(notice -> (notice.kind().isAboutPrice() ? "  PRICE: " : "  PENDING: ") + notice.text())
+            .map(notice ->
+                (notice.kind().isAboutPrice() ? "  PRICE: " : "  PENDING: ") + notice.text())
             .toList();
     lines.addAll(pending.isEmpty() ? List.of("  no pending governance") : pending);
     lines.add("");

@@ -271,7 +271,8 @@ public final class ChainConnection {
 
   /** Says what a message costs, because the price can later change only slowly. */
   private Step price(StakeTable there, BigInteger weiPerGas) throws IOException {
-    long signers = MessageGas.signersMax(here.finalRegistry().table()) + MessageGas.signersMax(there);
+    long signers =
+        MessageGas.signersMax(here.finalRegistry().table()) + MessageGas.signersMax(there);
     BigInteger messageGas = ask(here.outbox().messageGasFor(BigInteger.valueOf(signers)));
     String fee =
         Amounts.ofWei(messageGas.add(BigInteger.valueOf(USUAL_GAS)).multiply(weiPerGas), SHOWN);

@@ -20,9 +20,9 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
 /**
- * One administrator's call on a TokenBridge or an Outbox. An administrator with a key makes it; a council
- * proposes it, approves it and carries it out. The chain holds all progress, so each party repeats
- * the same command.
+ * One administrator's call on a TokenBridge or an Outbox. An administrator with a key makes it; a
+ * council proposes it, approves it and carries it out. The chain holds all progress, so each party
+ * repeats the same command.
  */
 public final class TokenChange {
   private final ChainEnd end;
@@ -65,12 +65,16 @@ public final class TokenChange {
    * @param contract its name in {@link DeployedChain#guarded}
    */
   TokenChange(
-      ChainEnd end, String contract, RemoteFunctionCall<?> encoded, String what, long gas, Step.Check isDone) {
+      ChainEnd end,
+      String contract,
+      RemoteFunctionCall<?> encoded,
+      String what,
+      long gas,
+      Step.Check isDone) {
     this.end = end;
     this.target = Objects.requireNonNull(end.guarded().get(contract));
     this.data = encoded.encodeFunctionCall();
-    this.call =
-        CouncilCall.selected(contract, Numeric.hexStringToByteArray(data)).orElseThrow();
+    this.call = CouncilCall.selected(contract, Numeric.hexStringToByteArray(data)).orElseThrow();
     this.step = new Step(what, gas, isDone, end.transaction(target, encoded));
     this.prerequisite = Optional.empty();
   }

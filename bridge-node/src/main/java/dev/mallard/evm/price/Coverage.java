@@ -21,11 +21,13 @@ public record Coverage(BigInteger earnedWei, BigInteger costWei) {
     if (costWei.signum() == 0 || earnedWei.signum() == 0) {
       return Optional.of(costWei.signum() == 0);
     }
-    return rate.map(known ->
-        new BigDecimal(earnedWei).multiply(known).compareTo(new BigDecimal(costWei)) >= 0);
+    return rate.map(
+        known -> new BigDecimal(earnedWei).multiply(known).compareTo(new BigDecimal(costWei)) >= 0);
   }
 
-  /** Returns the lowest rate that covers the cost, rounded up; empty if the rate does not matter. */
+  /**
+   * Returns the lowest rate that covers the cost, rounded up; empty if the rate does not matter.
+   */
   public Optional<String> breakEvenRate() {
     if (isCovered(Optional.empty()).isPresent()) {
       return Optional.empty();

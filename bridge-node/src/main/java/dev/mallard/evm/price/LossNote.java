@@ -33,11 +33,13 @@ public final class LossNote {
     if (cost.deliveries() == 0) {
       return new FeeReport(false, "no recent delivery carried a message");
     }
-    Optional<FeeShare> share = source.map(side -> FeeShare.of(side.version(), destination.version()));
+    Optional<FeeShare> share =
+        source.map(side -> FeeShare.of(side.version(), destination.version()));
     Coverage coverage =
         new Coverage(
             share.map(part -> part.apply(cost.feesWei())).orElse(cost.feesWei()), cost.costWei());
-    // `connect` gives both directions the same value, so their centres record the rate it was given.
+    // `connect` gives both directions the same value, so their centres record the rate it was
+    // given.
     Optional<BigDecimal> implied =
         source
             .map(Side::centreWei)
@@ -45,9 +47,12 @@ public final class LossNote {
             .map(wei ->
                 new BigDecimal(destination.centreWei())
                     .divide(new BigDecimal(wei), MathContext.DECIMAL64));
-    boolean isLoss = !coverage.isCovered(implied.or(() -> Optional.of(BigDecimal.ONE))).orElseThrow();
+    boolean isLoss =
+        !coverage.isCovered(implied.or(() -> Optional.of(BigDecimal.ONE))).orElseThrow();
     String facts =
-        (cost.deliveries() == 1 ? "the last delivery" : "the last " + cost.deliveries() + " deliveries")
+        (cost.deliveries() == 1
+                ? "the last delivery"
+                : "the last " + cost.deliveries() + " deliveries")
             + (" of messages cost " + Amounts.rounded(cost.costWei()))
             + (" native tokens of chain " + stream.destination() + ", and earned ")
             + (Amounts.rounded(coverage.earnedWei()) + " of chain " + stream.source() + " for ")

@@ -14,7 +14,6 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.web3j.protocol.core.methods.response.EthGasPrice;
 
 /**

@@ -38,7 +38,8 @@ final class DeliveryInputTest {
             entry(OutboxEntry.SYSTEM, 0, 0, 90),
             entry(OutboxEntry.ANSWER, 50_000, 4_000, 0));
     Inbox.Certificate certificate =
-        new Inbox.Certificate(BigInteger.ONE, BigInteger.ONE, new byte[32], new byte[1], new byte[64]);
+        new Inbox.Certificate(
+            BigInteger.ONE, BigInteger.ONE, new byte[32], new byte[1], new byte[64]);
     return FunctionEncoder.encode(
         new Function(
             "deliver",

@@ -21,14 +21,21 @@ final class LossNoteTest {
   private static DeliveryCost cost(long cost, long fees) {
     BigInteger one = BigInteger.TEN.pow(18);
     return new DeliveryCost(
-        3, 1, one.multiply(BigInteger.valueOf(cost)), 4, one.multiply(BigInteger.valueOf(fees)), 0, 0);
+        3,
+        1,
+        one.multiply(BigInteger.valueOf(cost)),
+        4,
+        one.multiply(BigInteger.valueOf(fees)),
+        0,
+        0);
   }
 
   private static LossNote.Side side(ContractsVersion version, long centre) {
     return new LossNote.Side(version, BigInteger.valueOf(centre));
   }
 
-  private static FeeReport note(DeliveryCost cost, LossNote.Side source, LossNote.Side destination) {
+  private static FeeReport note(
+      DeliveryCost cost, LossNote.Side source, LossNote.Side destination) {
     return LossNote.of(STREAM, cost, Optional.of(source), destination);
   }
 
@@ -72,7 +79,8 @@ final class LossNoteTest {
 
   @Test
   void freeGasAndFreeMessagesNeedNoRate() {
-    assertTrue(note(cost(1, 0), side(V20, 0), side(V20, 1)).text().endsWith(": a loss at any rate"));
+    assertTrue(
+        note(cost(1, 0), side(V20, 0), side(V20, 1)).text().endsWith(": a loss at any rate"));
     assertFalse(note(cost(0, 0), side(V20, 0), side(V20, 0)).isLoss());
     assertFalse(note(DeliveryCost.NONE, side(V20, 1), side(V20, 1)).isLoss());
   }

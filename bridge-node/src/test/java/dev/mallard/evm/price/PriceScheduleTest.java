@@ -78,8 +78,7 @@ final class PriceScheduleTest {
 
   @Test
   void aFreeStreamCanGetAPriceButNotTheReverse() {
-    assertEquals(
-        List.of("1: 1", "30: 2 moves"), days(plan(gwei(0), gwei(2), Stage.STARTED, true)));
+    assertEquals(List.of("1: 1", "30: 2 moves"), days(plan(gwei(0), gwei(2), Stage.STARTED, true)));
     assertFalse(plan(gwei(1), gwei(0), Stage.STARTED, true).isReachable());
   }
 
@@ -88,7 +87,8 @@ final class PriceScheduleTest {
     Price odd = new Price(BigInteger.valueOf(8 * GWEI + 1), GAS);
     PriceSchedule schedule = plan(odd, gwei(1), Stage.STARTED, true);
     assertTrue(schedule.isReachable());
-    assertEquals(new Price(BigInteger.valueOf(4 * GWEI + 1), GAS), schedule.steps().getFirst().price());
+    assertEquals(
+        new Price(BigInteger.valueOf(4 * GWEI + 1), GAS), schedule.steps().getFirst().price());
   }
 
   @Test

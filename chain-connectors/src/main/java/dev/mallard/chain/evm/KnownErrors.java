@@ -113,6 +113,9 @@ final class KnownErrors {
         Outbox.FLAGSNOTALLOWED_ERROR,
         "the flags {0} don't go together, or there are no such flags");
     add(Outbox.PAYLOADTOOLONG_ERROR, "the message has {0} bytes, and {1} are allowed");
+    add(
+        Outbox.TOOMANYENTRIES_ERROR,
+        "too many cancellations, claims or announcements have left for that chain: one fits every 10 s");
     add(Outbox.BACKLOGTOOLARGE_ERROR, "too much waits for that chain: try again later");
     add(
         Outbox.BUNDLELIMITSFIXED_ERROR,

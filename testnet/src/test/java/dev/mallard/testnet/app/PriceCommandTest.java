@@ -73,7 +73,8 @@ final class PriceCommandTest {
 
   @Test
   void itMeasuresDeliveriesAndAssumesNoRate() throws Exception {
-    assertSays(Typed.run(command("")), "no recent delivery carried a message", "only if one native");
+    assertSays(
+        Typed.run(command("")), "no recent delivery carried a message", "only if one native");
     bridge.transfer(a, 100, HOLDER);
     bridge.transfer(a, 200, HOLDER);
     bridge.relay(a);
