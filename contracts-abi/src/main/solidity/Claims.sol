@@ -14,7 +14,10 @@ abstract contract Claims is Notices {
     /// @notice What must be proven for a claim: the hash of an entry sent from here, or its `refundOf`; zero if the
     /// claim is not open. `cause` is the hash of the entry, from the other chain, on which the claim rests.
     mapping(uint64 chain => mapping(bytes32 cause => bytes32 subject)) public claims;
+    /// @notice Whether an entry's payout is cancelled, and its source has yet to be told with `sendCancellation`.
+    mapping(uint64 chain => mapping(bytes32 cause => bool)) public isCancellationDeferred;
 
+    event CancellationDeferred(uint64 indexed chain, bytes32 indexed cause);
     event ClaimOpened(uint64 indexed chain, bytes32 indexed cause, bytes32 subject);
     event Claimed(uint64 indexed chain, bytes32 indexed cause, uint64 index);
 
@@ -28,8 +31,18 @@ abstract contract Claims is Notices {
     /// @param refund `SystemPayload.refundOf` the transfer, if the payout was a refund; else zero
     function noteCancelled(uint64 chain, bytes32 cause, bytes32 refund) external {
         if (msg.sender != bridge) revert OnlyBridge(msg.sender);
-        if (refund == 0) _tellLimited(chain, SystemPayload.encodeCancellation(cause));
-        else _open(chain, cause, refund);
+        if (refund != 0) return _open(chain, cause, refund);
+        if (!_isRateUsedUp(chain)) return _tellLimited(chain, SystemPayload.encodeCancellation(cause));
+        // Forgers can use up the rate with claims, and that must not save their payouts.
+        isCancellationDeferred[chain][cause] = true;
+        emit CancellationDeferred(chain, cause);
+    }
+
+    /// @notice Sends a cancellation that had no room when it was made. Permissionless.
+    function sendCancellation(uint64 chain, bytes32 cause) external {
+        if (!isCancellationDeferred[chain][cause]) revert NoSuchClaim(cause);
+        delete isCancellationDeferred[chain][cause];
+        _tellLimited(chain, SystemPayload.encodeCancellation(cause));
     }
 
     /// @notice Opens a claim, because the other chain has cancelled the payout of an entry; for the Inbox.

@@ -162,10 +162,14 @@ abstract contract Notices is Guarded {
     /// Sends a governance entry within the rate. Using up most of the rate is a disturbance, because a holder's claim needs it.
     function _tellLimited(uint64 chain, bytes memory payload) internal {
         uint256 until = notices[chain].entriesUntil;
-        if (until >= block.timestamp + BURST_SECONDS) revert TooManyEntries(until - BURST_SECONDS + 1);
+        if (_isRateUsedUp(chain)) revert TooManyEntries(until - BURST_SECONDS + 1);
         notices[chain].entriesUntil = _later(until);
         if (until > block.timestamp + BURST_SECONDS / 2) _disturb(chain);
         _tell(chain, payload);
+    }
+
+    function _isRateUsedUp(uint64 chain) internal view returns (bool) {
+        return notices[chain].entriesUntil >= block.timestamp + BURST_SECONDS;
     }
 
     /// Adds the time that one entry uses.

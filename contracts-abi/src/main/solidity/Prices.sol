@@ -135,8 +135,8 @@ abstract contract Prices is Backlog {
         }
     }
 
-    /// Under a notice the TokenBridge takes no deposits, so all of its messages are exits. Nothing that the administrator sets
-    /// raises their price, and they have room in a full stream ([EPOCH-8]).
+    /// Under a notice the TokenBridge takes no deposits, so all of its messages are exits. No price that the administrator
+    /// sets applies to them, and they have room in a full stream ([EPOCH-8]).
     /// @return gas that the message is priced and counted for
     /// @return fee for those who execute the message
     /// @return needed the fee with its surcharge, which nobody gets: filling a stream pays nobody

@@ -76,8 +76,6 @@ contract TokenBridge is TokenPayouts, IMessageReceiver, IReceiptReceiver, IOutbo
     error AlreadyAnswered(uint64 index);
     /// @notice The Outbox's refusal of a cancellation: it does not name this bridge (`setBridge`).
     error OnlyBridge(address caller);
-    /// @notice The Outbox's refusal of a cancellation: too many have left in a short time.
-    error TooManyEntries(uint256 earliest);
     /// @notice Nothing could come back from that chain: the Inbox no longer trusts its validators.
     error RemoteSetExpired(uint64 chain, uint256 end);
     /// @notice The administrator of either chain has announced that it will replace the other one's validators.

@@ -27,12 +27,14 @@ contract ForgerInvariant is HolderHandler {
         if (time() < connectedAt + 25 days) live(1 days);
     }
 
-    /// B's council changes its limit, pauses or resumes payouts, or cancels one.
+    /// B's council changes its limit, pauses or resumes payouts, announces or withdraws a replacement, or cancels a payout.
+    /// Using the notice is beyond any limit (docs/SECURITY.md), so a run ends before that.
     function governB(uint8 what, uint8 how) public move {
         if (time() > connectedAt + 25 days) return;
         if (b.bridge.admin() != address(councils[B])) b.bridge.setAdmin(address(councils[B]));
-        if (what % 3 == 0) limit(false, 0, 0, how);
-        else if (what % 3 == 1) hold(false, 2, how);
+        if (what % 4 == 0) limit(false, 0, 0, how);
+        else if (what % 4 == 1) hold(false, 2, how);
+        else if (what % 4 == 2) announce(false, how % 2 == 0);
         else cancel(false, how, false);
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {Vm} from "forge-std/Vm.sol";
+import {Claims} from "mallard/Claims.sol";
 import {Guarded} from "mallard/Guarded.sol";
 import {Notices} from "mallard/Notices.sol";
 import {Outbox} from "mallard/Outbox.sol";
@@ -75,7 +77,8 @@ contract NoticeTest is HostileWorld {
     function test_aHolderLeavesThroughAFullBacklog() public {
         b.outbox.setPrice(A, 1, type(uint32).max);
         b.outbox.announceReplacement(A);
-        assertEq(fill(), 6);
+        fill();
+        assertEq(fill(), 0);
         leaveForFree();
     }
 
@@ -180,14 +183,44 @@ contract NoticeTest is HostileWorld {
         pass(1 days);
         vm.startPrank(address(a.bridge));
         for (uint256 i = 0; i < ENTRIES_A_DAY; i++) a.outbox.noteCancelled(B, bytes32(i), 0);
-        vm.expectRevert(abi.encodeWithSignature("TooManyEntries(uint256)", time() + 1));
+        (uint64 before,) = a.outbox.stream(B);
         a.outbox.noteCancelled(B, 0, 0);
+        (uint64 count,) = a.outbox.stream(B);
+        assertEq(count, before);
         assertEq(readyAt(a), time() + 30 days);
         vm.stopPrank();
-        refused(bytes4(keccak256("TooManyEntries(uint256)")));
+        refused(Notices.TooManyEntries.selector);
         a.outbox.withdrawReplacement(B);
         pass(1);
         a.outbox.withdrawReplacement(B);
+    }
+
+    function test_aUsedUpRateDefersACancellationAndLosesNoClaim() public {
+        throttle();
+        sendHome(LOCKED);
+        (uint64 index, bytes32 exit) = (lastIndex(B), lastHash(B));
+        settle();
+        vm.pauseGasMetering();
+        vm.startPrank(address(a.bridge));
+        for (uint256 i = 0; i < ENTRIES_A_DAY; i++) a.outbox.noteCancelled(B, bytes32(i), 0);
+        vm.stopPrank();
+
+        a.bridge.cancel(1);
+        assertEq(escrow(), LOCKED);
+        vm.expectRevert(abi.encodeWithSelector(Notices.TooManyEntries.selector, time() + 1));
+        a.outbox.sendCancellation(B, exit);
+        pass(1);
+        vm.getRecordedLogs(); // the flood is not relayed
+        vm.prank(bob);
+        a.outbox.sendCancellation(B, exit);
+        Vm.Log[] memory logs = vm.getRecordedLogs();
+        (,,,,, bytes memory payload,) =
+            abi.decode(logs[logs.length - 1].data, (address, uint32, uint8, uint64, uint96, bytes, bytes32));
+        claim(B, forge(A, system(payload)), index);
+        assertEq(b.otherToken.balanceOf(alice), LOCKED);
+        pass(10);
+        refused(Claims.NoSuchClaim.selector);
+        a.outbox.sendCancellation(B, exit);
     }
 
     function test_aFloodOfAnnouncementsRestartsTheOtherNotice() public {

@@ -14,7 +14,8 @@ import java.util.Optional;
 
 /** What stands in the way between two chains, as it is found. One use. */
 final class QuoteWarnings {
-  private static final String LATER = "Try again later; a pause ends by itself, in a week at most.";
+  private static final String LATER =
+      "Try again later; a pause ends within a week, unless the administrator prolongs it.";
 
   private final DeployedChain here;
   private final DeployedChain there;

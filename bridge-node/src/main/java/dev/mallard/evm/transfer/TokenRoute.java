@@ -4,6 +4,7 @@ import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.IoFuture;
+import dev.mallard.evm.client.RefusedException;
 import dev.mallard.evm.client.RemoteSetStatus;
 import dev.mallard.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
@@ -12,6 +13,8 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
 
 /**
  * What every transfer of a token from one chain to another meets now.
@@ -34,6 +37,9 @@ record TokenRoute(
     BigInteger arrivalGas,
     Optional<LimitBucket> limit,
     List<Quote.Warning> trust) {
+  private static final String GAS_LIMIT_OUTSIDE =
+      Hash.sha3String("GasLimitOutside(uint256,uint256,uint256)").substring(0, 10);
+
   /** Which one. */
   record Key(RsmId from, RsmId to, BridgeAddress token) {}
 
@@ -62,7 +68,7 @@ record TokenRoute(
         homeChain,
         homeToken,
         arrives,
-        isBridgeHeldHere.get() || isOutboxHeld.get(),
+        isOutboxHeld.get() || (isBridgeHeldHere.get() && !passesPause(here, there, token)),
         isBridgeHeldThere.get() || isInboxHeld.get(),
         arrivalGas.get(),
         arrives.isEmpty()
@@ -70,5 +76,34 @@ record TokenRoute(
             : LimitBucket.read(there, arrives.get(), here.number()),
         TrustWarnings.of(
             setHere.get(), Optional.of(setThere.get()), homeChain.equals(here.number())));
+  }
+
+  /**
+   * Wrapped tokens can return once the guardian's part of a pause is over, but no view says when
+   * that is. A call with too little gas for its recipient is refused right after the pause check.
+   */
+  private static boolean passesPause(DeployedChain here, DeployedChain there, BridgeAddress token)
+      throws IOException {
+    String nobody = BridgeAddress.ZERO.toHex();
+    BigInteger zero = BigInteger.ZERO;
+    String data =
+        here.bridge()
+            .send(
+                token.toHex(),
+                there.number(),
+                nobody,
+                zero,
+                zero,
+                BigInteger.ONE,
+                new byte[0],
+                nobody,
+                zero)
+            .encodeFunctionCall();
+    try {
+      String _ = here.chain().call(here.file().bridge().toHex(), data);
+      return false;
+    } catch (RefusedException refused) {
+      return Numeric.toHexString(refused.revertData()).startsWith(GAS_LIMIT_OUTSIDE);
+    }
   }
 }

@@ -58,7 +58,13 @@ public enum ContractsFeature {
    * Bonds that return to the set have an allowance of their own, and a top-up needs admission.
    * Before: they return as new stake, and only a new owner needs admission.
    */
-  RETURNING_BONDS(2, 1);
+  RETURNING_BONDS(2, 1),
+
+  /**
+   * A cancellation above the rate of governance entries waits for {@code Outbox.sendCancellation}.
+   * Before: each is sent at once.
+   */
+  DEFERRED_CANCELLATIONS(2, 1);
 
   private final int sinceMajor;
   private final int sinceMinor;

@@ -6,6 +6,7 @@ import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.app.HolderChains.address;
 import static dev.mallard.testnet.app.HolderChains.tokens;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bundle.EntriesCodec;
 import dev.mallard.c3b.stream.BundleHeader;
@@ -20,12 +21,15 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
 
 /** {@code mallard claim}: a holder gets back what the administrator cancelled ([DLV-6]). */
 @Tag("system")
@@ -67,6 +71,61 @@ final class ClaimCommandTest extends HolderScene {
     v2.run("claim").is(0, first + " is refunded");
     assertEquals(BigInteger.ZERO, escrow());
     v2.run("claim").is(0, "no open claim");
+  }
+
+  @Test
+  void sendsACancellationThatHadNoRoom() throws Exception {
+    pause(v2.b, v2.a, true);
+    String id = v2.transfer("--amount 1");
+    v2.deliver(id).is(0);
+    useUpGovernanceRate();
+    cancelLast(v2.b);
+    v2.run("claim " + id).is(1, "too many cancellations");
+
+    chains.b.pass(Duration.ofHours(2));
+    v2.run("claim " + id).is(0, "report the cancelled payout of " + id);
+    v2.deliver(v2.b.last(v2.a)).is(0);
+    v2.run("claim " + id).is(0, id + " is refunded");
+  }
+
+  /** Writes {@code Notice.entriesUntil} on chain B, which saves thousands of transactions. */
+  private void useUpGovernanceRate() throws Exception {
+    String outbox = v2.b.outbox().getContractAddress();
+    long until =
+        chains.b.rpc.block("latest").orElseThrow().timestampSeconds()
+            + Duration.ofHours(25).toSeconds();
+    for (int mapping = 0; ; mapping++) {
+      assertTrue(mapping < 100, "the mapping of notices is found");
+      String slot = Hash.sha3(String.format(Locale.ROOT, "0x%064x%064x", chains.a.id, mapping));
+      String before = chains.b.rpc.ask("eth_getStorageAt", outbox, slot, "latest");
+      BigInteger word = Numeric.toBigInt(before);
+      chains.b.rpc.order("anvil_setStorageAt", outbox, slot, word(word.setBit(128)));
+      boolean isNotice = v2.b.outbox().isUnderNotice(chains.a.id).send();
+      BigInteger next = isNotice ? word.or(BigInteger.valueOf(until).shiftLeft(176)) : word;
+      chains.b.rpc.order("anvil_setStorageAt", outbox, slot, word(next));
+      if (isNotice) {
+        return;
+      }
+    }
+  }
+
+  private static String word(BigInteger value) {
+    return Numeric.toHexStringWithPrefixZeroPadded(value, 64);
+  }
+
+  @Test
+  void wrappedTokensReturnDuringAProlongedPause() throws Exception {
+    v2.deliver(v2.transfer("--amount 2")).is(0);
+    String home =
+        "transfer --from " + chains.b.id + " --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE);
+    pause(v2.b, v2.a, true);
+    v2.run(home).is(1, "Nothing may leave");
+
+    chains.b.pass(Duration.ofDays(6));
+    chains.b.asAdmin(v2.b.bridge(), v2.b.bridge().prolongPause(chains.a.id));
+    chains.b.pass(Duration.ofDays(2));
+    v2.run(home).is(0);
+    assertEquals(tokens(1), wrapped(v2));
   }
 
   @Test
