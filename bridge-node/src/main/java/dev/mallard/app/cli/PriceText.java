@@ -91,7 +91,7 @@ final class PriceText {
     DeliveryCost receipts = stream.receipts();
     if (receipts.deliveries() > 0) {
       lines.add(
-          ("  not counted: deliveries of only receipts or validator sets, which pay no fee: ")
+          "  not counted: deliveries of only receipts or validator sets, which pay no fee: "
               + (receipts.deliveries() + ", for " + Amounts.rounded(receipts.costWei()) + " ")
               + ChainText.nativeUnit(stream.destination().file()));
     }

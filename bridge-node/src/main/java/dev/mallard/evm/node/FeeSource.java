@@ -30,6 +30,7 @@ public final class FeeSource implements AutoCloseable {
   private final GovernanceSource destination;
   private final Optional<GovernanceSource> source;
   private final RecentDeliveries recent;
+  private Optional<LossNote.Side> lastSource = Optional.empty();
 
   /**
    * Sends no request yet.
@@ -75,14 +76,15 @@ public final class FeeSource implements AutoCloseable {
     return LossNote.of(stream, cost, cost.deliveries() == 0 ? Optional.empty() : there(), here);
   }
 
-  /** An unreachable source must not hide a loss; its governance check reports the failure. */
+  /** While the source is unreachable, what was last read of it stands. */
   private Optional<LossNote.Side> there() {
     try {
-      return source.isEmpty()
-          ? Optional.empty()
-          : Optional.of(source.get().read(chain -> side(chain, stream.destination())));
+      if (source.isPresent()) {
+        lastSource = Optional.of(source.get().read(chain -> side(chain, stream.destination())));
+      }
+      return lastSource;
     } catch (IOException unreachable) {
-      return Optional.empty();
+      return lastSource; // its governance check reports the failure
     }
   }
 

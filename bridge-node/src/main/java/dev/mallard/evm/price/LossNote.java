@@ -47,8 +47,7 @@ public final class LossNote {
             .map(wei ->
                 new BigDecimal(destination.centreWei())
                     .divide(new BigDecimal(wei), MathContext.DECIMAL64));
-    boolean isLoss =
-        !coverage.isCovered(implied.or(() -> Optional.of(BigDecimal.ONE))).orElseThrow();
+    boolean isLoss = !coverage.isCovered(implied).orElse(true);
     String facts =
         (cost.deliveries() == 1
                 ? "the last delivery"
@@ -61,13 +60,16 @@ public final class LossNote {
     if (breakEven.isEmpty()) {
       return new FeeReport(isLoss, facts + (isLoss ? ": a loss" : ": no loss") + " at any rate");
     }
+    if (implied.isEmpty()) {
+      return new FeeReport(
+          false,
+          facts + "; this node knows no rate, and the break-even rate is " + breakEven.get());
+    }
     String assumed =
-        implied
-            .map(rate ->
-                Coverage.shown(rate)
-                    + (" of chain " + stream.destination())
-                    + ", as the price ranges of the two directions imply")
-            .orElse("1 of chain " + stream.destination() + " (this node knows no rate)");
+        Coverage.shown(implied.get())
+            + (" of chain " + stream.destination())
+            + ", as the price ranges of the two directions imply";
+
     return new FeeReport(
         isLoss,
         (facts + (isLoss ? ": a loss" : ": no loss"))

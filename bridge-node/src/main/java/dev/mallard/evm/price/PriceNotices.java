@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the notices about one chain's prices: a moved range and an unusual {@code messageGas}.
@@ -27,31 +28,52 @@ public final class PriceNotices {
 
   private final Map<RsmId, Result> results = new HashMap<>();
 
-  private record Result(PriceBounds bounds, Instant expiresAt, List<Notice> notices) {}
+  private record Result(
+      PriceBounds bounds, Instant expiresAt, boolean isCertain, List<Notice> notices) {
+    Result until(Instant time) {
+      return new Result(bounds, time, isCertain, notices);
+    }
+  }
 
-  /** Returns the notices about the stream to a remote chain. */
+  /**
+   * Returns the notices about the stream to a remote chain. A failed search keeps the last ones, so
+   * that it neither raises a false warning nor hides the other governance notices.
+   */
   public List<Notice> read(PinnedChain source, RsmId remote, Instant now) throws IOException {
     Optional<PriceBounds> bounds = PriceBounds.read(source, BigInteger.valueOf(remote.value()));
     if (bounds.isEmpty()) {
       return List.of();
     }
-    Result last = results.get(remote);
+    @Nullable Result last = results.get(remote);
     if (last == null || !last.bounds().equals(bounds.get()) || now.isAfter(last.expiresAt())) {
-      last = examine(source, remote, bounds.get(), now);
+      Result next = examine(source, remote, bounds.get(), now);
+      if (!next.isCertain()
+          && last != null
+          && last.isCertain()
+          && last.bounds().equals(bounds.get())
+          && isMoveRecent(bounds.get(), now)) {
+        next = last.until(next.expiresAt());
+      }
+      last = last == null && !next.isCertain() ? next.until(now) : next; // one quick second try
       results.put(remote, last);
     }
     return last.notices();
   }
 
-  private static Result examine(PinnedChain source, RsmId remote, PriceBounds bounds, Instant now)
-      throws IOException {
+  private static boolean isMoveRecent(PriceBounds bounds, Instant now) {
+    return bounds
+        .rangeSetAt()
+        .filter(time -> time.plus(PriceBounds.RANGE_INTERVAL).isAfter(now))
+        .isPresent();
+  }
+
+  private static Result examine(PinnedChain source, RsmId remote, PriceBounds bounds, Instant now) {
     BigInteger destination = BigInteger.valueOf(remote.value());
     PriceHistory history = new PriceHistory(source, destination);
     String stream = "messages from chain " + source.id() + " to chain " + remote;
     List<Notice> notices = new ArrayList<>();
     boolean isCertain = true;
-    Optional<Instant> recent =
-        bounds.rangeSetAt().filter(time -> time.plus(PriceBounds.RANGE_INTERVAL).isAfter(now));
+    Optional<Instant> recent = bounds.rangeSetAt().filter(time -> isMoveRecent(bounds, now));
     if (recent.isPresent()) {
       // A first price becomes the centre. A price that moves the range is never the new centre.
       List<Price> set = history.setAt(recent.get());
@@ -61,15 +83,20 @@ public final class PriceNotices {
         notices.add(new Notice(Kind.PRICE_RANGE, Optional.of(remote), Optional.empty(), text));
       }
     }
-    Optional<Long> gas = history.present(bounds).map(Price::messageGas);
-    Optional<Long> usual = MessageGas.usual(source, destination);
-    if (gas.isPresent() && usual.isPresent() && MessageGas.isUnusual(gas.get(), usual.get())) {
-      String text =
-          (stream + " are each charged a messageGas of " + gas.get())
-              + (", but the two validator sets need about " + usual.get());
-      notices.add(new Notice(Kind.MESSAGE_GAS, Optional.of(remote), Optional.empty(), text));
+    try {
+      Optional<Long> gas = history.present(bounds).map(Price::messageGas);
+      Optional<Long> usual = MessageGas.usual(source, destination);
+      if (gas.isPresent() && usual.isPresent() && MessageGas.isUnusual(gas.get(), usual.get())) {
+        String text =
+            (stream + " are each charged a messageGas of " + gas.get())
+                + (", but the two validator sets need about " + usual.get());
+        notices.add(new Notice(Kind.MESSAGE_GAS, Optional.of(remote), Optional.empty(), text));
+      }
+    } catch (IOException unavailable) {
+      isCertain = false;
     }
-    return new Result(bounds, now.plus(isCertain ? REFRESH : RETRY), List.copyOf(notices));
+    return new Result(
+        bounds, now.plus(isCertain ? REFRESH : RETRY), isCertain, List.copyOf(notices));
   }
 
   private static String rangeText(
@@ -80,7 +107,9 @@ public final class PriceNotices {
             ? " moved at " + time
             : " was first set or moved at " + time + " (the RPC lacks the log that says which)")
         + (", and is now " + wei.min() + " to " + wei.max() + " wei per gas")
-        + "; repeated moves can make leaving unaffordable, so holders who do not trust the"
-        + " administrator should return wrapped tokens to their origin chain";
+        + (isCertain
+            ? "; repeated moves can make leaving unaffordable, so holders who do not trust the"
+                + " administrator should return wrapped tokens to their origin chain"
+            : "");
   }
 }

@@ -21,7 +21,9 @@ public record PriceRange(Price centre) {
 
     /** Returns the part that one change can reach from the present value. */
     private Interval around(BigInteger present, BigInteger small) {
-      return new Interval(min.max(present.shiftRight(1)), max.min(present.shiftLeft(1).max(small)));
+      BigInteger lowest = min.max(present.shiftRight(1));
+      BigInteger highest = max.min(present.shiftLeft(1).max(small));
+      return new Interval(lowest, highest);
     }
   }
 

@@ -79,7 +79,7 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
     boolean isAtEdge = inside.equals(present);
     if (bounds.rangeSetAt().isPresent() && !range.contains(outside) && !outside.equals(present)) {
       Instant movable = bounds.rangeSetAt().get().plus(PriceBounds.RANGE_INTERVAL);
-      if (isAtEdge || !movable.isAfter(later(allowed, now))) {
+      if (isAtEdge || (!range.contains(wanted) && !movable.isAfter(later(allowed, now)))) {
         return Optional.of(new Step(outside, later(allowed, movable), true));
       }
     }

@@ -1,8 +1,11 @@
 package dev.mallard.evm.price;
 
+import static dev.mallard.evm.client.ContractViews.ask;
+
 import dev.mallard.contracts.Inbox;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.PinnedChain;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -16,8 +19,9 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.utils.Numeric;
 
 /**
- * The newest successful deliveries of one stream, by any submitter. An update reads only the logs
- * of new blocks, and the transaction and receipt of each delivery that it keeps. For one thread.
+ * The newest successful deliveries of one stream by validators; any other account could pad its
+ * own. An update reads only the logs of new blocks, and the transaction and receipt of each
+ * delivery that it keeps. For one thread.
  */
 public final class RecentDeliveries {
   private final BigInteger source;
@@ -50,7 +54,11 @@ public final class RecentDeliveries {
             .newest(log -> blockOf(log) <= last && logs.add(log) && logs.size() == deliveriesMax);
     List<Measured> all = new ArrayList<>();
     for (Log log : logs) {
-      measure(destination.chain(), log).ifPresent(all::add);
+      String submitter = Inbox.getDeliveredEventFromLog(log).submitter;
+      if (!BridgeAddress.fromHex(ask(destination.registry().ownerOf(submitter)))
+          .equals(BridgeAddress.ZERO)) {
+        measure(destination.chain(), log).ifPresent(all::add);
+      }
     }
     measured.stream().filter(old -> old.block() >= oldest && old.block() <= last).forEach(all::add);
     measured = all.stream().limit(deliveriesMax).toList();
@@ -79,7 +87,7 @@ public final class RecentDeliveries {
     return log.getBlockNumber().longValueExact();
   }
 
-  /** Empty if the RPC no longer has the transaction: it was pruned, or lost in a reorg. */
+  /** Empty if the transaction was pruned, was lost in a reorg, or cannot be decoded. */
   private static Optional<Measured> measure(ChainClient chain, Log log) throws IOException {
     String hash = log.getTransactionHash();
     EthTransaction response = chain.web3j().ethGetTransactionByHash(hash).send();
@@ -98,7 +106,11 @@ public final class RecentDeliveries {
     DeliveryCost paid =
         new DeliveryCost(1, gas.longValueExact(), gas.multiply(price), 0, BigInteger.ZERO, 0, 0);
     int executed = Inbox.getDeliveredEventFromLog(log).outcomes.length;
-    return Optional.of(
-        new Measured(blockOf(log), paid.plus(DeliveryInput.messages(sent.getInput(), executed))));
+    try {
+      return Optional.of(
+          new Measured(blockOf(log), paid.plus(DeliveryInput.messages(sent.getInput(), executed))));
+    } catch (IOException unusualEncoding) {
+      return Optional.empty();
+    }
   }
 }

@@ -65,15 +65,11 @@ final class LossNoteTest {
   }
 
   @Test
-  void withoutTheSourceItSaysThatItComparesOneToOne() {
+  void withoutARateItClaimsNoLoss() {
     FeeReport report = LossNote.of(STREAM, cost(3, 2), Optional.empty(), side(V20, 7));
-    assertTrue(report.isLoss());
+    assertFalse(report.isLoss());
     assertTrue(
-        report
-            .text()
-            .endsWith(
-                "2 of chain 1 for all validators together: a loss if one native token of chain 1 is"
-                    + " worth 1 of chain 2 (this node knows no rate); the break-even rate is 1.5"),
+        report.text().endsWith("this node knows no rate, and the break-even rate is 1.5"),
         report.text());
   }
 

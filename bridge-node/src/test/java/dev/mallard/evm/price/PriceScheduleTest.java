@@ -64,6 +64,17 @@ final class PriceScheduleTest {
   }
 
   @Test
+  void aPriceInsideTheRangeMovesNoRange() {
+    PriceBounds old =
+        new PriceBounds(
+            new PriceRange(gwei(10)), START, Optional.of(START.minus(Duration.ofDays(30))));
+    Price wanted = new Price(gwei(40).weiPerGas(), GAS * 5 / 2);
+    assertEquals(
+        List.of("1: 50", "2: 40"),
+        days(PriceSchedule.plan(gwei(100), old, Stage.STARTED, wanted, START)));
+  }
+
+  @Test
   void theRangeOfVersion1NeverMoves() {
     PriceSchedule schedule = plan(gwei(10), gwei(300), Stage.STARTED, false);
     assertFalse(schedule.isReachable());

@@ -34,6 +34,7 @@ final class AuditedBridge implements AutoCloseable {
 
   final SetupChain a;
   final SetupChain b;
+  private boolean isSubmittedByValidators;
   private List<String> snapshots = List.of();
 
   AuditedBridge(Path folder, int version, String... deployOptions) throws Exception {
@@ -214,7 +215,13 @@ final class AuditedBridge implements AutoCloseable {
     signature[32] = (byte) (signature[32] & 0x7f);
     Inbox.Certificate certificate =
         new Inbox.Certificate(epoch, sequence, header, signers, signature);
-    sendWithGas(to, to.inbox(), to.inbox().deliver(from.id, entries, certificate));
+    var call = to.inbox().deliver(from.id, entries, certificate);
+    if (isSubmittedByValidators) {
+      to.rpc.order("anvil_setBalance", to.validator.address().toHex(), "0xffffffffffffffffffff");
+      Wallet.open(to.client, to.validator).send(to.inbox(), BigInteger.ZERO, call);
+    } else {
+      sendWithGas(to, to.inbox(), call);
+    }
   }
 
   List<byte[]> hashes(SetupChain from, List<Inbox.Entry> entries) throws IOException {
@@ -280,5 +287,15 @@ final class AuditedBridge implements AutoCloseable {
   public void close() {
     a.close();
     b.close();
+  }
+
+  /** As {@link #relay}, from the account of the destination's validator. */
+  void relayByValidator(SetupChain from) throws Exception {
+    isSubmittedByValidators = true;
+    try {
+      relay(from);
+    } finally {
+      isSubmittedByValidators = false;
+    }
   }
 }

@@ -77,8 +77,8 @@ final class PriceCommandTest {
         Typed.run(command("")), "no recent delivery carried a message", "only if one native");
     bridge.transfer(a, 100, HOLDER);
     bridge.transfer(a, 200, HOLDER);
-    bridge.relay(a);
-    bridge.relay(b);
+    bridge.relayByValidator(a);
+    bridge.relayByValidator(b);
     var log = b.client.logs(b.file().inbox().toHex(), Inbox.DELIVERED_EVENT, 0).getLast();
     var receipt = b.client.receipt(log.getTransactionHash()).orElseThrow();
     BigInteger cost =
@@ -111,7 +111,7 @@ final class PriceCommandTest {
   @Test
   void theDerivedPriceCoversDeliveriesAfterGasHasRisen() throws Exception {
     bridge.transfer(a, 100, HOLDER);
-    bridge.relay(a);
+    bridge.relayByValidator(a);
     raiseGas(b, 12);
     String options = "--coin-value 1 --from " + a.id;
     assertSays(Typed.run(command(options)), "DOES NOT COVER deliveries if one native token");
@@ -257,17 +257,21 @@ final class PriceCommandTest {
           }));
       assertEquals(new FeeReport(false, "no recent delivery carried a message"), fees.read());
       bridge.transfer(a, 100, HOLDER);
-      bridge.relay(a);
+      bridge.relayByValidator(a);
       assertFalse(fees.read().isLoss());
       raiseGas(b, 200);
       bridge.transfer(a, 100, HOLDER);
       b.rpc.order("anvil_setBalance", b.admin().address(), "0xffffffffffffffffffff");
-      bridge.relay(a);
+      bridge.relayByValidator(a);
       FeeReport loss = fees.read();
       assertTrue(loss.isLoss(), loss::text);
       assertSays(loss.text(), "the last 2 deliveries", "is worth 1 of chain " + b.id + ", as the");
       assertEquals(loss, fees.read());
       assertEquals(2, receipts.get());
+
+      bridge.transfer(a, 100, HOLDER);
+      bridge.relay(a);
+      assertEquals(loss, fees.read(), "another account's delivery does not count");
     }
   }
 
@@ -295,7 +299,7 @@ final class PriceCommandTest {
   void version1SharesAllFeesAndHasAFixedRange(@TempDir Path temp) throws Exception {
     try (AuditedBridge old = new AuditedBridge(temp, 1)) {
       old.transfer(old.a, 100, HOLDER);
-      old.relay(old.a);
+      old.relayByValidator(old.a);
       Price price = price(old.a);
       String options = "--from " + old.a.id + " --key " + old.a.key + " --yes --set --wei-per-gas ";
       BigInteger beyond = price.weiPerGas().multiply(BigInteger.valueOf(11));
