@@ -108,8 +108,15 @@ groups:
           summary: "The administrator of chain {{ $labels.rsm }} can replace the validator set of chain {{ $labels.remote }} from {{ $value | humanizeTimestamp }}."
           remedy: "Find out why, and tell the holders: those who do not trust the administrator must leave before then."
 
+      - alert: MallardRemoteReplacementAnnounced
+        expr: mallard_governance_notices{kind="remote_replacement"} > 0
+        labels: { severity: page }
+        annotations:
+          summary: "Another chain has announced that it will replace the validator set of chain {{ $labels.rsm }}."
+          remedy: "Read the date with `mallard audit`, and tell the holders: those who do not trust that administrator must leave."
+
       - alert: MallardGovernancePending
-        expr: mallard_governance_notices{kind=~"rewind|expiry|price_range|message_gas|pause|proposal"} > 0
+        expr: mallard_governance_notices{kind=~"lapsed|rewind|expiry|price_range|message_gas|pause|proposal"} > 0
         for: 3m
         labels: { severity: ticket }
         annotations:

@@ -8,7 +8,7 @@ const POLL_MILLIS = 30_000;
 
 type Item = GovernanceNotice & { chain: number };
 
-/** Above every view: announced and lapsed replacements in full, other notices folded. */
+/** Above every view: announced and lapsed replacements and moved price ranges in full, other notices folded. */
 export function GovernanceBanner(): JSX.Element | null {
   const mallard = useCell(bridge);
   const { value } = useAnswer((signal) => mallard.governance(signal), [mallard], POLL_MILLIS);
@@ -17,16 +17,16 @@ export function GovernanceBanner(): JSX.Element | null {
   const items = all.filter((item) => !isRepeated(item, all));
   if (items.length === 0) return null;
   const replacements = items.filter(({ kind }) => kind === 'replacement');
-  const closures = items.filter(({ kind }) => kind === 'remote_replacement' || kind === 'lapsed');
-  const others = items.filter((item) => !replacements.includes(item) && !closures.includes(item));
+  const warnings = items.filter(({ kind }) => ['remote_replacement', 'lapsed', 'price_range'].includes(kind));
+  const others = items.filter((item) => !replacements.includes(item) && !warnings.includes(item));
   const { deployment } = mallard;
   return (
     <aside class="governance" aria-label="Governance">
       {replacements.map((item) => (
         <Replacement key={item.text} item={item} deployment={deployment} />
       ))}
-      {closures.map(({ chain, kind, text }) => (
-        <div key={text} class={kind === 'lapsed' ? 'notice waits' : 'notice bad'} role="alert">
+      {warnings.map(({ chain, kind, text }) => (
+        <div key={text} class={kind === 'remote_replacement' ? 'notice bad' : 'notice waits'} role="alert">
           <b>{nameOf(deployment, chain)}:</b> {sentence(text)}
         </div>
       ))}
@@ -79,7 +79,7 @@ function Replacement({ item, deployment }: { item: Item; deployment: Deployment 
       </strong>
       <p>
         A set of its choice could take the locked tokens. Unless you trust that administrator, return your wrapped
-        tokens on both chains to their origin chain now. Rate limits can delay that by up to 14 days.
+        tokens on both chains to their origin chain now. Rate limits and a backlog can delay that by three weeks.
       </p>
     </div>
   );

@@ -102,7 +102,7 @@ final class LimitsText {
               cap
                   + " The bond of "
                   + amount(own.bonded())
-                  + " is too large to come back at once: withdraw it when it is free, and join again");
+                  + " is too large to come back at once: withdraw it after the unbonding period, and join again");
     };
   }
 

@@ -20,8 +20,13 @@ final class TokenChanges {
   @Mixin private JsonOption output = new JsonOption();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
+  /**
+   * {@code isComplete} leaves out the first rate limits of a token, and {@code hasAllSteps} counts
+   * them.
+   */
   record Report(
       boolean isComplete,
+      boolean hasAllSteps,
       List<Step> steps,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes) {}
 
@@ -94,7 +99,7 @@ final class TokenChanges {
     } else if (!takesPart) {
       out.println("This account is neither an administrator nor a validator on a council there.");
     }
-    output.print(new Report(isComplete, steps, limits.notes()));
+    output.print(new Report(hasRequired, isComplete, steps, limits.notes()));
     return end != TransactionOptions.End.REFUSED && (hasRequired || takesPart)
         ? ExitCode.OK
         : ExitCode.FAILED;

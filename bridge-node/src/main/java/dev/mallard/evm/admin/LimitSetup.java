@@ -34,6 +34,12 @@ public final class LimitSetup {
       return to.id().equals(asset.origin().id());
     }
 
+    boolean isInUse() throws IOException {
+      ChainEnd other = isReturn() ? from : to;
+      return ask(asset.origin().bridge().escrowed(asset.address().toHex(), other.number())).signum()
+          > 0;
+    }
+
     String label() {
       return (isReturn() ? "returns of " : "arrivals of ")
           + (asset.metadata().symbol() + " from " + ChainText.label(from.file()));
@@ -141,10 +147,13 @@ public final class LimitSetup {
     }
     String none = "Warning: " + chain + " has no rate limit on " + direction.label();
     try {
-      if (!wasEverSet(direction, token)) {
+      if (wasEverSet(direction, token)) {
+        notes.add(none + ", as its administrator chose; only " + REMEDY + " sets one.");
+      } else if (choice.capacity().isEmpty() && direction.isInUse()) {
+        notes.add(none + ". The token is in use, so no default is proposed; --limit sets one.");
+      } else {
         return false;
       }
-      notes.add(none + ", as its administrator chose; only " + REMEDY + " sets one.");
     } catch (IOException unread) {
       notes.add(
           (none + ". None is proposed, because its administrator may have removed one (")

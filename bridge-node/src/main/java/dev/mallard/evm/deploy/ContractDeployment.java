@@ -62,14 +62,16 @@ public record ContractDeployment(
 
   /**
    * Whether an earlier release stopped this account's deployment before its last contract. Such a
-   * deployment was never usable, and versions cannot be mixed, so it must begin again.
+   * deployment was never usable, and versions cannot be mixed, so it must begin again. If it holds
+   * a bond, its chain file must be kept.
    */
   public static boolean isAbandoned(ChainEnd end) throws IOException {
     return end.has(end.outbox())
         && end.version().isOutdated()
         && !end.has(end.bridge())
         && !isNonZero(ask(end.outbox().inbox()))
-        && end.isAdmin();
+        && end.isAdmin()
+        && end.chain().balance(end.file().registry().toHex()).signum() == 0;
   }
 
   private static boolean isVersion1(ChainEnd end) throws IOException {

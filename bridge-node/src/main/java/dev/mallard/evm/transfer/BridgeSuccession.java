@@ -67,9 +67,16 @@ public record BridgeSuccession(
       throw new IOException(
           "--successor names the old bridge on chain " + next.id() + ": give the new one's files");
     }
-    if (!ContractsVersion.read(old.chain().web3j(), next.outbox().toHex()).protectsHolders()) {
+    ContractsVersion version = ContractsVersion.read(old.chain().web3j(), next.outbox().toHex());
+    if (!version.protectsHolders()) {
       throw new IOException(
           "the successor has no version 2 contracts on chain " + next.id() + ": check its file");
+    }
+    if (version.isOutdated() && !old.version().isOutdated()) {
+      throw new IOException(
+          "the successor has older contracts than the old bridge on chain "
+              + next.id()
+              + ": check whether the files are swapped");
     }
   }
 

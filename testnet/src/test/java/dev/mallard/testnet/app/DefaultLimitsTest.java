@@ -213,12 +213,31 @@ final class DefaultLimitsTest {
         assertSendsNothing(words("token add " + later, first)),
         "The token is registered. Its rate limits are not all set yet.");
 
+    JsonObject report = TokenFixtures.json(0, String.join(" ", words("token add " + later, first)));
+    assertEquals(
+        List.of(true, false),
+        List.of(report.getBoolean("isComplete"), report.getBoolean("hasAllSteps")));
+
     assertSays(run("token add " + later, a.key), "Still to do on chain 72: limit arrivals");
     assertEquals(List.of("0", "200"), capacities(a, later));
     assertTrue(
         TokenFixtures.json(0, String.join(" ", words("token add " + later, b.key)))
-            .getBoolean("isComplete"));
+            .getBoolean("hasAllSteps"));
     assertEquals(List.of("200", "200"), capacities(a, later));
+  }
+
+  @Test
+  void aTokenInUseGetsOnlyALimitThatIsAskedFor() throws Exception {
+    connect("");
+    a.send(a.bridge(), a.bridge().registerHome(later));
+    b.send(
+        b.bridge(),
+        b.bridge().registerWrapped(a.id, later, "LATER", "LATER", BigInteger.valueOf(18)));
+    Typed.run(words("transfer --amount 1 --from 71 --token " + later, a.key));
+
+    assertSays(assertSendsNothing(words("token add " + later, a.key)), "The token is in use");
+    run("token add " + later + " --limit 7", a.key);
+    assertEquals(List.of("0", "7"), capacities(a, later));
   }
 
   @Test
