@@ -13,6 +13,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.node.FeeSource;
+import dev.mallard.evm.price.Coverage;
 import dev.mallard.evm.price.FeeShare;
 import dev.mallard.evm.price.Price;
 import dev.mallard.evm.price.PriceHistory;
@@ -20,7 +21,9 @@ import dev.mallard.guide.FeeReport;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,7 +164,7 @@ final class PriceCommandTest {
         List.of(
             new Price(wei.multiply(BigInteger.valueOf(45)), 1_500_001),
             new Price(wei.divide(BigInteger.valueOf(33)), first.messageGas()),
-            new Price(BigInteger.TEN.pow(9), 7_000_000))) {
+            new Price(BigInteger.TEN.pow(9), 10 * first.messageGas()))) {
       JsonNode schedule = JsonReport.of(0, command(towards(wanted))).at("/directions/0/schedule");
       assertHas(schedule, "/isReachable=true");
       for (JsonNode step : schedule.get("steps")) {
@@ -190,6 +193,9 @@ final class PriceCommandTest {
       }
       assertEquals(wanted, price(a));
     }
+    Price beyond = new Price(BigInteger.TEN.pow(9), 11 * first.messageGas());
+    assertHas(
+        JsonReport.of(0, command(towards(beyond))), "/directions/0/schedule/isReachable=false");
   }
 
   @Test
@@ -265,7 +271,13 @@ final class PriceCommandTest {
       bridge.relayByValidator(a);
       FeeReport loss = fees.read();
       assertTrue(loss.isLoss(), loss::text);
-      assertSays(loss.text(), "the last 2 deliveries", "is worth 1 of chain " + b.id + ", as the");
+      BigDecimal rate =
+          new BigDecimal(price(b).weiPerGas())
+              .divide(new BigDecimal(price(a).weiPerGas()), MathContext.DECIMAL64);
+      assertSays(
+          loss.text(),
+          "the last 2 deliveries",
+          "is worth " + Coverage.shown(rate) + " of chain " + b.id);
       assertEquals(loss, fees.read());
       assertEquals(2, receipts.get());
 
