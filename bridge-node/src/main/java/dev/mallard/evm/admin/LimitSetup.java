@@ -99,7 +99,13 @@ public final class LimitSetup {
         return;
       }
     }
-    changes.add(call.setting(proposed.capacity(), basis));
+    if (isRegistered && direction.isInUse()) {
+      notes.add(
+          noLimit(direction)
+              + ". The token is in use, so no default is proposed; --limit sets one.");
+    } else {
+      changes.add(call.setting(proposed.capacity(), basis));
+    }
   }
 
   /** All arguments of a {@code setLimit} call but its capacity. */
@@ -145,12 +151,10 @@ public final class LimitSetup {
       }
       return true;
     }
-    String none = "Warning: " + chain + " has no rate limit on " + direction.label();
+    String none = noLimit(direction);
     try {
       if (wasEverSet(direction, token)) {
         notes.add(none + ", as its administrator chose; only " + REMEDY + " sets one.");
-      } else if (choice.capacity().isEmpty() && direction.isInUse()) {
-        notes.add(none + ". The token is in use, so no default is proposed; --limit sets one.");
       } else {
         return false;
       }
@@ -160,6 +164,13 @@ public final class LimitSetup {
               + (unread.getMessage() + "); " + REMEDY + " sets one."));
     }
     return true;
+  }
+
+  private static String noLimit(Direction direction) {
+    return "Warning: "
+        + ChainText.label(direction.to().file())
+        + " has no rate limit on "
+        + direction.label();
   }
 
   /** An RPC that has the log of a token's registration also has those of its limits. */

@@ -1,6 +1,7 @@
 package dev.mallard.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.chain.evm.ContractsFeature.DEFERRED_CANCELLATIONS;
 
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -40,6 +41,9 @@ final class BridgeHistory {
   /** Causes, in hex, for which a claim was opened towards the other chain. */
   final Set<String> claims = new LinkedHashSet<>();
 
+  /** Causes, in hex, of the cancellations that were not sent to the other chain at once. */
+  final Set<String> deferredCancellations = new LinkedHashSet<>();
+
   private final BigInteger other;
   private long next;
 
@@ -78,6 +82,11 @@ final class BridgeHistory {
     if (at.version().has(CLAIMS)) {
       for (Log log : logs(at, at.outbox(), Outbox.CLAIMOPENED_EVENT, other)) {
         claims.add(log.getTopics().get(2));
+      }
+    }
+    if (at.version().has(DEFERRED_CANCELLATIONS)) {
+      for (Log log : logs(at, at.outbox(), Outbox.CANCELLATIONDEFERRED_EVENT, other)) {
+        deferredCancellations.add(log.getTopics().get(2));
       }
     }
     next = at.block() + 1;

@@ -91,6 +91,7 @@ final class Obligations {
       all.readUndelivered(side);
       all.readRetries(side);
       all.readClaims(side);
+      all.readDeferredCancellations(side);
     }
     return all;
   }
@@ -202,6 +203,18 @@ final class Obligations {
         add(InFlight.CLAIMS, refundOf(side, cancelled.get()));
       } else if (brought.isPresent() && side.sent.hasTransfer(subject)) {
         add(InFlight.CLAIMS, refundOf(other, brought.get())); // a refund was cancelled here
+      }
+    }
+  }
+
+  private void readDeferredCancellations(Side side) throws IOException {
+    Side other = other(side);
+    for (String deferred : side.history.deferredCancellations) {
+      Hash32 cause = Hash32.fromHex(deferred);
+      Optional<Entry> cancelled = other.sent.withHash(cause);
+      if (cancelled.isPresent()
+          && ask(side.at.outbox().isCancellationDeferred(other.at.number(), cause.toBytes()))) {
+        add(InFlight.CLAIMS, refundOf(other, cancelled.get()));
       }
     }
   }

@@ -3,15 +3,17 @@ package dev.mallard.evm.price;
 import static dev.mallard.evm.client.ContractViews.ask;
 
 import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.evm.client.ChainClient;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.web3j.protocol.core.methods.response.EthTransaction;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.Transaction;
@@ -46,20 +48,22 @@ public final class RecentDeliveries {
   public void update(PinnedChain destination) throws IOException {
     long last = destination.block();
     long oldest = Math.max(destination.file().deploymentBlock(), last - blocksMax + 1);
+    Set<String> validators = validators(destination);
     List<Log> logs = new ArrayList<>();
     var _ =
         destination
             .events(destination.inbox(), Inbox.DELIVERED_EVENT, source)
             .since(Math.max(oldest, nextBlock))
-            .newest(log -> blockOf(log) <= last && logs.add(log) && logs.size() == deliveriesMax);
+            .newest(log ->
+                blockOf(log) <= last
+                    && validators.contains(Inbox.getDeliveredEventFromLog(log).submitter)
+                    && logs.add(log)
+                    && logs.size() == deliveriesMax);
     List<Measured> all = new ArrayList<>();
     for (Log log : logs) {
-      String submitter = Inbox.getDeliveredEventFromLog(log).submitter;
-      if (!BridgeAddress.fromHex(ask(destination.registry().ownerOf(submitter)))
-          .equals(BridgeAddress.ZERO)) {
-        measure(destination.chain(), log).ifPresent(all::add);
-      }
+      measure(destination.chain(), log).ifPresent(all::add);
     }
+
     measured.stream().filter(old -> old.block() >= oldest && old.block() <= last).forEach(all::add);
     measured = all.stream().limit(deliveriesMax).toList();
     nextBlock = last + 1;
@@ -81,6 +85,13 @@ public final class RecentDeliveries {
             .map(Measured::cost)
             .filter(cost -> (cost.messages() > 0) == hasMessages)
             .toList());
+  }
+
+  private static Set<String> validators(PinnedChain chain) throws IOException {
+    List<?> candidates = ask(chain.registry().candidates());
+    return candidates.stream()
+        .map(one -> ((StakeRegistry.Validator) one).bridgeKey)
+        .collect(Collectors.toSet());
   }
 
   private static long blockOf(Log log) {

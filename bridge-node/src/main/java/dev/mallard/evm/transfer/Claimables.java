@@ -1,19 +1,14 @@
 package dev.mallard.evm.transfer;
 
-import static dev.mallard.evm.client.ContractViews.ask;
-
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TokenTransfer;
-import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.DeployedChain;
 import dev.mallard.evm.client.SentSearch;
 import dev.mallard.evm.client.SentSearch.Sent;
-import dev.mallard.evm.client.Step;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +16,6 @@ import java.util.OptionalLong;
 
 /** What a holder can collect on the chains of a bridge: claims and delayed payouts. */
 public final class Claimables {
-  private static final long CANCELLATION_GAS = 200_000;
 
   private Claimables() {}
 
@@ -32,6 +26,7 @@ public final class Claimables {
       for (ChainEnd there : ends) {
         if (!here.equals(there)) {
           found.addAll(on(here, there, Optional.empty(), here.admin().address()));
+          found.addAll(new DeferredCancellations(there, here).all());
         }
       }
     }
@@ -46,31 +41,8 @@ public final class Claimables {
     List<Claimable> found = new ArrayList<>();
     found.addAll(on(source, destination, Optional.of(sent), transfer.refundTo().toHex()));
     found.addAll(on(destination, source, Optional.of(sent), transfer.recipient().toHex()));
-    deferredCancellation(sent, destination).ifPresent(found::add);
+    new DeferredCancellations(source, destination).of(sent).ifPresent(found::add);
     return found;
-  }
-
-  private static Optional<Claimable> deferredCancellation(Sent sent, ChainEnd destination)
-      throws IOException {
-    BigInteger source = BigInteger.valueOf(sent.stream().source().value());
-    byte[] cause = sent.hash().toBytes();
-    Step.Check isSent = () -> !ask(destination.outbox().isCancellationDeferred(source, cause));
-    if (!destination.version().has(ContractsFeature.DEFERRED_CANCELLATIONS) || isSent.holds()) {
-      return Optional.empty();
-    }
-    Step.Act send =
-        destination.transaction(
-            destination.outbox(), destination.outbox().sendCancellation(source, cause));
-    Step step =
-        new Step(
-            "report the cancelled payout of " + sent.id() + " to chain " + source,
-            CANCELLATION_GAS,
-            isSent,
-            send.unlessPreempted(isSent));
-    return Optional.of(
-        new Claimable.Due(
-            destination.plan(List.of(step)),
-            () -> List.of("Then repeat this command: a claim opens on chain " + source + ".")));
   }
 
   /** The delayed payout of one transfer on its destination, or its delayed refund on its source. */

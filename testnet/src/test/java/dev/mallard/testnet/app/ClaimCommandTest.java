@@ -81,9 +81,10 @@ final class ClaimCommandTest extends HolderScene {
     useUpGovernanceRate();
     cancelLast(v2.b);
     v2.run("claim " + id).is(1, "too many cancellations");
+    Typed.run(v2.reading("audit")); // the refund is counted, so nothing is missing
 
     chains.b.pass(Duration.ofHours(2));
-    v2.run("claim " + id).is(0, "report the cancelled payout of " + id);
+    v2.run("claim").is(0, "report the cancelled payout of " + id);
     v2.deliver(v2.b.last(v2.a)).is(0);
     v2.run("claim " + id).is(0, id + " is refunded");
   }

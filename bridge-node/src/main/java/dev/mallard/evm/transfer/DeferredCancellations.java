@@ -1,0 +1,72 @@
+package dev.mallard.evm.transfer;
+
+import static dev.mallard.evm.client.ContractViews.ask;
+
+import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.evm.client.ChainEnd;
+import dev.mallard.evm.client.SentSearch;
+import dev.mallard.evm.client.SentSearch.Sent;
+import dev.mallard.evm.client.Step;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * The cancelled payouts of one chain that their source has not been told of, because the rate of
+ * governance entries was used up ([DLV-6]).
+ */
+record DeferredCancellations(ChainEnd source, ChainEnd destination) {
+  private static final long GAS = 200_000;
+
+  /** Those of transfers that the source really sent. A forged one has no holder. */
+  List<Claimable> all() throws IOException {
+    if (!canDefer()) {
+      return List.of();
+    }
+    Set<Hash32> causes = new HashSet<>();
+    for (Log log :
+        destination
+            .events(destination.outbox(), Outbox.CANCELLATIONDEFERRED_EVENT, source.number())
+            .all()) {
+      causes.add(Hash32.of(Outbox.getCancellationDeferredEventFromLog(log).cause));
+    }
+    List<Sent> genuine = new ArrayList<>();
+    if (!causes.isEmpty()) {
+      var _ =
+          new SentSearch(source, destination.number())
+              .newest(sent -> causes.remove(sent.hash()) && genuine.add(sent) && causes.isEmpty());
+    }
+    List<Claimable> found = new ArrayList<>();
+    for (Sent sent : genuine) {
+      of(sent).ifPresent(found::add);
+    }
+    return found;
+  }
+
+  /** That of one transfer, if it still waits. */
+  Optional<Claimable> of(Sent sent) throws IOException {
+    Outbox outbox = destination.outbox();
+    byte[] cause = sent.hash().toBytes();
+    Step.Check isSent = () -> !ask(outbox.isCancellationDeferred(source.number(), cause));
+    if (!canDefer() || isSent.holds()) {
+      return Optional.empty();
+    }
+    Step.Act send =
+        destination.transaction(outbox, outbox.sendCancellation(source.number(), cause));
+    String what = "report the cancelled payout of " + sent.id() + " to chain " + source.id();
+    Step step = new Step(what, GAS, isSent, send.unlessPreempted(isSent));
+    List<String> next =
+        List.of("Then repeat this command: a claim opens on chain " + source.id() + ".");
+    return Optional.of(new Claimable.Due(destination.plan(List.of(step)), () -> next));
+  }
+
+  private boolean canDefer() throws IOException {
+    return destination.version().has(ContractsFeature.DEFERRED_CANCELLATIONS);
+  }
+}
