@@ -158,6 +158,7 @@ abstract contract HolderHandler is WaryHolder {
     /// @dev Each message of a flood weighs the gas that it is priced for, so that a few stand for thousands.
     function beforeHerTurn() internal virtual override {
         for (uint64 id = A; id <= B; id++) {
+            // solhint-disable-next-line check-send-result, multiple-sends
             bytes memory data = abi.encodeCall(Outbox.send, (other(id), address(1), 10_000, 0, 0, ""));
             uint256 count = isFlooded[id] && !isReplaced && messageGasOf[id] > 1e8 ? FLOOD_MESSAGES : 0;
             for (uint256 i = 0; i < count; i++) {

@@ -30,6 +30,7 @@ contract NoticeTest is HostileWorld {
 
     /// @dev Sends empty messages from B until the Outbox refuses one, or a hundred have left.
     function fill() private returns (uint256 count) {
+        // solhint-disable-next-line check-send-result
         bytes memory data = abi.encodeCall(Outbox.send, (A, address(1), 10_000, 0, 0, ""));
         for (; count < 100; count++) {
             hoax(thief, 1 ether);
@@ -156,6 +157,7 @@ contract NoticeTest is HostileWorld {
         pass(1 days);
         vm.pauseGasMetering();
         vm.startPrank(address(b.bridge));
+        // solhint-disable-next-line check-send-result
         bytes memory data = abi.encodeCall(Outbox.send, (A, address(1), 2_000_000, 0, 0, ""));
         for (bool isSent = true; isSent;) (isSent,) = address(b.outbox).call(data);
         assertEq(b.outbox.backlog(A), 2 * b.outbox.BACKLOG_GAS_MAX());
