@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A running node in sentences: what is wrong and what to do first, then how all else is. */
 public final class Diagnosis {
-  private static final List<String> PRICE_CHECKS = List.of("price ", "fees ");
+  private static final List<String> NOTICE_CHECKS = List.of("governance ", "price ", "fees ");
 
   private final List<String> lines = new ArrayList<>();
 
@@ -29,8 +29,8 @@ public final class Diagnosis {
   private Diagnosis() {}
 
   /**
-   * Returns the overdue streams, faulty RPC endpoints and notices about prices in a response of
-   * {@code /v1/status}.
+   * Returns the overdue streams, faulty RPC endpoints and notices about governance and prices in a
+   * response of {@code /v1/status}.
    */
   public static List<Warning> warnings(JsonNode status) {
     return Json.read(status, StatusJson.class).map(Diagnosis::warnings).orElse(List.of());
@@ -57,7 +57,7 @@ public final class Diagnosis {
       }
     }
     for (NodeStatus.Health row : status.health()) {
-      if (row.isNotice() && PRICE_CHECKS.stream().anyMatch(row.component()::startsWith)) {
+      if (row.isNotice() && NOTICE_CHECKS.stream().anyMatch(row.component()::startsWith)) {
         warnings.add(new Warning(row.component(), Printable.of(row.detail()), row.remedy()));
       }
     }

@@ -85,6 +85,21 @@ final class DiagnosisTest {
   }
 
   @Test
+  void anAnnouncedReplacementIsAWarning() {
+    String status =
+        "{"
+            + String.format(Locale.ROOT, NODE, "25")
+            + """
+            , "health": [
+              {"component": "governance 1", "ok": true, "detail": "announced", "remedy": "", "isNotice": true},
+              {"component": "governance 2", "ok": true, "detail": "nothing is pending", "remedy": ""}]}
+            """;
+    assertEquals(
+        List.of("", "Warning: governance 1: announced", ""),
+        diagnosis(status, "{\"peers\": []}").subList(1, 4));
+  }
+
+  @Test
   void whatIsWrongComesWithWhatToDo() {
     String status =
         "{"

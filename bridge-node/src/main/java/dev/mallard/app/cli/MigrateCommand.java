@@ -210,8 +210,8 @@ public final class MigrateCommand extends BaseCommand {
             + (" " + ChainText.nativeUnit(bridges.newOrigin()))
             + (" on " + ChainText.label(bridges.newOrigin()))
             + (migration.isNative()
-                ? ", which come out of the amount."
-                : ", which are prepaid twice over."));
+                ? "; the second comes out of the amount."
+                : "; the second is prepaid twice over."));
     TransactionOptions.End end = options.carryOut(migration.works());
     if (!end.isDone()) {
       return end.exitCode();
