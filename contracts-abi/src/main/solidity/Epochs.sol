@@ -190,20 +190,24 @@ abstract contract Epochs is ModuleStake, EcdsaCertificates, Evidence, StakeLimit
         uint256[] memory rows = new uint256[](listed);
         uint256 length = 0;
         uint256 place = 0;
-        for (address key = links[address(0)].next; key != END; key = links[key].next) {
-            while (place < before.length && address(uint160(before[place])) < key) place++;
-            uint256 had = place < before.length && address(uint160(before[place])) == key ? before[place] >> 160 : 0;
-            Node memory node = nodes[key];
-            uint256 stake = _stakeOf(key);
-            uint256 keeps = Math.min(stake, node.inheritedIn == epoch ? node.inherited : had);
-            bool isAwake = _isAwake(node);
-            if (!isAwake) stake = keeps;
-            else if (!_isSettled(node.bondedAt)) stake = Math.max(keeps, Math.min(stake, settled[key]));
-            if (isAwake) next.awake += stake;
-            else if (_isSilent(node)) (stake, next.silent) = (0, next.silent + keeps);
-            next.total += Math.max(stake, keeps);
-            next.kept += Math.min(stake, had);
-            if (stake != 0) rows[length++] = (stake << 160) | uint160(key);
+        // Stakes have 96 bits, so no sum overflows. The checks would push the largest set past one transaction.
+        unchecked {
+            for (address key = links[address(0)].next; key != END; key = links[key].next) {
+                while (place < before.length && address(uint160(before[place])) < key) place++;
+                bool isPresent = place < before.length && address(uint160(before[place])) == key;
+                uint256 had = isPresent ? before[place] >> 160 : 0;
+                Node memory node = nodes[key];
+                uint256 stake = _stakeOf(key);
+                uint256 keeps = Math.min(stake, node.inheritedIn == epoch ? node.inherited : had);
+                bool isAwake = _isAwake(node);
+                if (!isAwake) stake = keeps;
+                else if (!_isSettled(node.bondedAt)) stake = Math.max(keeps, Math.min(stake, settled[key]));
+                if (isAwake) next.awake += stake;
+                else if (_isSilent(node)) (stake, next.silent) = (0, next.silent + keeps);
+                next.total += Math.max(stake, keeps);
+                next.kept += Math.min(stake, had);
+                if (stake != 0) rows[length++] = (stake << 160) | uint160(key);
+            }
         }
         _cut(rows, length);
         next.rows = rows;

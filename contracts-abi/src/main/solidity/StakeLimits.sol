@@ -47,7 +47,7 @@ abstract contract StakeLimits {
     /// Uses an allowance.
     /// @param least what a newcomer must bond
     function _takeRoom(uint256 kind, uint256 amount, uint256 least) internal {
-        if (!_isCapped()) return;
+        if (!_isCapped() || (amount == 0 && usages[kind].used == 0)) return;
         uint256 before = _usedNow(kind);
         uint256 room = Math.saturatingSub(allowance, before);
         if (amount > room && (before != 0 || amount > least)) revert BondTooFast(amount, room);
