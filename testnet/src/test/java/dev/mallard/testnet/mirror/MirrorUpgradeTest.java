@@ -30,6 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A mirror that a release has set up is upgraded node by node under writes. */
 @Tag("system")
+@Tag("alone")
 final class MirrorUpgradeTest {
   private static final String BLOCKS = "mallard/blocks/";
   private static final String SWITCH = "digestsFromBlock";

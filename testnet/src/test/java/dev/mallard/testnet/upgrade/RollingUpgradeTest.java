@@ -40,6 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A 4 + 4 network that a release has set up is upgraded node by node, under traffic. */
 @Tag("system")
+@Tag("alone")
 @Tag("WIRE-1")
 final class RollingUpgradeTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
