@@ -211,10 +211,11 @@ final class Obligations {
     Side other = other(side);
     for (String deferred : side.history.deferredCancellations) {
       Hash32 cause = Hash32.fromHex(deferred);
-      Optional<Entry> cancelled = other.sent.withHash(cause);
-      if (cancelled.isPresent()
-          && ask(side.at.outbox().isCancellationDeferred(other.at.number(), cause.toBytes()))) {
-        add(InFlight.CLAIMS, refundOf(other, cancelled.get()));
+      if (ask(side.at.outbox().isCancellationDeferred(other.at.number(), cause.toBytes()))) {
+        Optional<Entry> cancelled = other.sent.withHash(cause);
+        if (cancelled.isPresent()) {
+          add(InFlight.CLAIMS, refundOf(other, cancelled.get()));
+        }
       }
     }
   }

@@ -89,7 +89,12 @@ public final class RecentDeliveries {
 
   private static Set<String> validators(PinnedChain chain) throws IOException {
     List<?> candidates = ask(chain.registry().candidates());
-    return candidates.stream()
+    List<Object> all = new ArrayList<>(candidates);
+    BigInteger epoch = ask(chain.registry().epoch());
+    if (epoch.signum() > 0) { // a key that has left validates until the epoch ends
+      all.addAll(ask(chain.registry().table(epoch)).component1());
+    }
+    return all.stream()
         .map(one -> ((StakeRegistry.Validator) one).bridgeKey)
         .collect(Collectors.toSet());
   }

@@ -34,15 +34,29 @@ record DeferredCancellations(ChainEnd source, ChainEnd destination) {
         destination
             .events(destination.outbox(), Outbox.CANCELLATIONDEFERRED_EVENT, source.number())
             .all()) {
-      causes.add(Hash32.of(Outbox.getCancellationDeferredEventFromLog(log).cause));
+      byte[] cause = Outbox.getCancellationDeferredEventFromLog(log).cause;
+      if (ask(destination.outbox().isCancellationDeferred(source.number(), cause))) {
+        causes.add(Hash32.of(cause));
+      }
     }
     List<Sent> genuine = new ArrayList<>();
-    if (!causes.isEmpty()) {
-      var _ =
-          new SentSearch(source, destination.number())
-              .newest(sent -> causes.remove(sent.hash()) && genuine.add(sent) && causes.isEmpty());
-    }
     List<Claimable> found = new ArrayList<>();
+    try {
+      if (!causes.isEmpty()) {
+        var _ =
+            new SentSearch(source, destination.number())
+                .newest(
+                    sent -> causes.remove(sent.hash()) && genuine.add(sent) && causes.isEmpty());
+      }
+    } catch (IOException unfinished) {
+      found.add(
+          new Claimable.Left(
+              "Not all deferred cancellations on chain "
+                  + destination.id()
+                  + " were checked, so give your transfer's ID: "
+                  + unfinished.getMessage()));
+    }
+
     for (Sent sent : genuine) {
       of(sent).ifPresent(found::add);
     }

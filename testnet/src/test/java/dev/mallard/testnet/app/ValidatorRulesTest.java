@@ -199,7 +199,7 @@ final class ValidatorRulesTest {
     on(nodes.get(1), "join");
     awake(contracts, nodes.get(1));
     contracts.send(contracts.registry, contracts.registry.endEpoch());
-    assertSays(refused(nodes.get(0), "join"), "withdraw it when it is free");
+    assertSays(refused(nodes.get(0), "join"), "withdraw it after the unbonding period");
   }
 
   @Test
