@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 record PriceJson(List<Direction> directions, List<TokenChanges.Step> calls) {
   /**
-   * What the command found for one direction.
+   * The result for one direction.
    *
    * @param rate native tokens of the destination that one of the source is worth, if it was given
    */

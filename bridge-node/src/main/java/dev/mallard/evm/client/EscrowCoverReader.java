@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /** Reads the stake that can be slashed for an escrow, from views alone. */
 public final class EscrowCoverReader {
-  /** What version 1 registries report as the owner of a slashed key. */
+  /** The owner that version 1 registries report for a slashed key. */
   private static final String TOMBSTONE = "0x" + "f".repeat(40);
 
   private static final MathContext RATE_DIGITS = new MathContext(6);

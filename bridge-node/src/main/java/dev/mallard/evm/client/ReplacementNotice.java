@@ -11,8 +11,8 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * What one chain's Outbox knows about announced replacements of validator sets on one connection.
- * Times are in seconds.
+ * One Outbox's record of the announced replacements of validator sets on one connection. Times are
+ * in seconds.
  *
  * @param readyAt from when this chain's administrator may replace the remote set; empty if it has
  *     announced nothing

@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import java.util.Collection;
 
 /**
- * What delivery transactions cost on the destination, and what their messages paid on the source.
+ * The cost of deliveries on the destination, and the fees that their messages paid on the source.
  *
  * @param gas the gas that the transactions used
  * @param costWei what that gas cost, in wei of the destination

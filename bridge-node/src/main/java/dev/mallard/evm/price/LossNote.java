@@ -17,7 +17,7 @@ public final class LossNote {
   private LossNote() {}
 
   /**
-   * What the comparison needs to know about one chain.
+   * One chain's inputs to the comparison.
    *
    * @param centreWei the centre of the price range towards the other chain; zero without a price
    */

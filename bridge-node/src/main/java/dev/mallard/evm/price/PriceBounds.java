@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What an Outbox stores to bound the next change of one stream's price.
+ * The Outbox state that bounds the next change of one stream's price.
  *
  * @param setAt when the price was last set
  * @param rangeSetAt when the range was set or last moved; empty on version 1, whose range is fixed

@@ -70,7 +70,7 @@ public record PriceSchedule(Price wanted, List<Step> steps, Price reached) {
     return new PriceSchedule(wanted, steps, price);
   }
 
-  /** Waits for a move of the range only if the present range allows no more progress. */
+  /** Returns the next step. It waits for a range move only when no step fits the present range. */
   private static Optional<Step> next(
       Price present, PriceBounds bounds, Price wanted, Instant allowed, Instant now) {
     PriceRange range = bounds.range();

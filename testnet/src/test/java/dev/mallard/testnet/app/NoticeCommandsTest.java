@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What holders see and can do during a notice, on a bridge whose messages were free at first. */
+/** Tests the holders' commands during a notice, on a bridge whose messages were free at first. */
 @Tag("system")
 @Tag("EPOCH-8")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
