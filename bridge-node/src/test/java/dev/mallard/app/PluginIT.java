@@ -4,10 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.net.TestPorts;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,7 +50,7 @@ final class PluginIT {
       }
     }
 
-    List<Integer> ports = freePorts();
+    List<Integer> ports = Stream.generate(TestPorts::free).limit(4).toList();
     for (int id = 1; id <= 2; id++) {
       String endpoint = "127.0.0.1:" + ports.get(id - 1);
       String said =
@@ -159,16 +158,5 @@ final class PluginIT {
 
   private String text(String file) throws IOException {
     return Files.readString(folder.resolve(file), StandardCharsets.ISO_8859_1);
-  }
-
-  private static List<Integer> freePorts() throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
-    for (int i = 0; i < 4; i++) {
-      sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-    }
-    for (ServerSocket socket : sockets) {
-      socket.close();
-    }
-    return sockets.stream().map(ServerSocket::getLocalPort).toList();
   }
 }

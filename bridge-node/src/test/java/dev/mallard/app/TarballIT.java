@@ -4,13 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.evm.client.ChainFile;
+import dev.mallard.net.TestPorts;
 import dev.mallard.node.Await;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -119,8 +118,8 @@ final class TarballIT {
 
   @Test
   void takesAValidatorFromNothingToARunningNode() throws Exception {
-    int peerPort = freePort();
-    int restPort = freePort();
+    int peerPort = TestPorts.free();
+    int restPort = TestPorts.free();
     Files.writeString(folder.resolve("a.toml"), chain(31337).toToml());
     Files.writeString(folder.resolve("b.toml"), chain(31338).toToml());
     run(
@@ -198,12 +197,6 @@ final class TarballIT {
       return Files.readString(file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
     }
   }
 

@@ -77,7 +77,7 @@ class ContactsTest {
     PeerNetworkTest.awaitAllConnected(networks);
 
     moving.close();
-    fixture.setEndpoint(3, new Endpoint(NetworkFixture.HOST, NetworkFixture.freePort()));
+    fixture.setEndpoint(3, new Endpoint(NetworkFixture.HOST, TestPorts.free()));
     PeerNetwork moved = fixture.lonely(3, new FakeListener());
     for (int i = 0; i < 3; i++) { // what an earlier run would have written down
       moved.seek(

@@ -36,7 +36,7 @@ class HostFinderTest {
                     new AddressResolverOptions()
                         .setHostsPath(names.toString())
                         .setHostsRefreshPeriod(1)
-                        .addServer("127.0.0.1:" + NetworkFixture.freePort())
+                        .addServer("127.0.0.1:" + TestPorts.free())
                         .setQueryTimeout(50)));
     finder = new HostFinder(vertx, wanted::contains, found::put);
   }

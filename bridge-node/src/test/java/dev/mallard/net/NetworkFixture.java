@@ -25,8 +25,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -57,11 +55,6 @@ final class NetworkFixture implements AutoCloseable {
   private static final List<BridgeKey> KEYS =
       Stream.concat(keys(0, 2), keys(2, REPLICAS_MAX)).toList();
 
-  /** Below those that systems give to outgoing connections: one of them could hold it later. */
-  private static final int PORTS_FROM = 20_000;
-
-  private static final int PORTS_TO = 32_000;
-
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
   private final Path folder;
   private final List<TlsIdentity> identities = new ArrayList<>();
@@ -79,7 +72,7 @@ final class NetworkFixture implements AutoCloseable {
     }
     for (int i = 0; i < replicas; i++) {
       identities.add(TlsIdentity.generate(new SecureRandom()));
-      endpoints.add(new Endpoint(HOST, freePort()));
+      endpoints.add(new Endpoint(HOST, TestPorts.free()));
     }
   }
 
@@ -294,18 +287,6 @@ final class NetworkFixture implements AutoCloseable {
   List<Channel> sockets() {
     synchronized (sockets) {
       return List.copyOf(sockets);
-    }
-  }
-
-  static int freePort() {
-    SecureRandom random = new SecureRandom();
-    while (true) {
-      int port = random.nextInt(PORTS_FROM, PORTS_TO);
-      try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        return socket.getLocalPort();
-      } catch (IOException taken) {
-        Thread.onSpinWait();
-      }
     }
   }
 

@@ -35,6 +35,7 @@ import dev.mallard.net.NetLimits;
 import dev.mallard.net.PeerListener;
 import dev.mallard.net.PeerNetwork;
 import dev.mallard.net.PeerNetworkOptions;
+import dev.mallard.net.TestPorts;
 import dev.mallard.replica.BridgeReplica;
 import dev.mallard.replica.PeerRouter;
 import dev.mallard.replica.ReplicaPorts;
@@ -56,8 +57,6 @@ import dev.mallard.store.kv.StoreLimits;
 import dev.mallard.wire.PeerMessage;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -169,8 +168,8 @@ class LyingPeerTest {
 
   private void lie(ReplicaId liar, IntFunction<PeerMessage> lies) throws IOException {
     ReplicaId victim = local.replica(0);
-    endpoints.put(victim, freeEndpoint());
-    endpoints.put(liar, freeEndpoint());
+    endpoints.put(victim, new Endpoint(HOST, TestPorts.free()));
+    endpoints.put(liar, new Endpoint(HOST, TestPorts.free()));
     try (BridgeStore store =
         BridgeStore.open(
             folder.resolve("store"),
@@ -209,12 +208,6 @@ class LyingPeerTest {
       } else {
         LockSupport.parkNanos(1_000_000);
       }
-    }
-  }
-
-  private static Endpoint freeEndpoint() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return new Endpoint(HOST, free.getLocalPort());
     }
   }
 

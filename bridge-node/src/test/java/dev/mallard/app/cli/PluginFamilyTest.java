@@ -19,6 +19,7 @@ import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.chain.spi.NodeService;
 import dev.mallard.config.KeyPlace;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.net.TestPorts;
 import dev.mallard.node.Await;
 import dev.mallard.node.MallardNode;
 import dev.mallard.node.NodeEnvironment;
@@ -27,8 +28,6 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -83,10 +82,9 @@ final class PluginFamilyTest {
   private NodeConfig config() throws IOException {
     Path file = folder.resolve("blocks.log");
     LogLedger.create(file);
-    try (ServerSocket peers = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ServerSocket rest = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        LedgerDesk desk = new LedgerDesk(ID, new LogLedger(file), InstantSource.system())) {
-      String endpoint = HOST + ":" + peers.getLocalPort();
+    int peerPort = TestPorts.free();
+    try (LedgerDesk desk = new LedgerDesk(ID, new LogLedger(file), InstantSource.system())) {
+      String endpoint = HOST + ":" + peerPort;
       desk.name(Map.of(KEY.address(), endpoint));
       RsmId other = new RsmId(2);
       return new NodeConfig(
@@ -95,9 +93,8 @@ final class PluginFamilyTest {
           List.of(
               new NodeConfig.Remote(
                   other, other.asAddress(), Optional.empty(), List.of(), Optional.empty())),
-          new NodeConfig.Net(
-              Endpoint.parse(endpoint), HOST, peers.getLocalPort(), Protection.SIGNED),
-          new NodeConfig.Api(HOST, rest.getLocalPort(), Optional.empty()),
+          new NodeConfig.Net(Endpoint.parse(endpoint), HOST, peerPort, Protection.SIGNED),
+          new NodeConfig.Api(HOST, TestPorts.free(), Optional.empty()),
           folder.resolve("data"),
           C3bParameters.defaults(),
           new NodeConfig.Delivery(12, 12_000_000, 10_000, 1_800));

@@ -1,0 +1,31 @@
+package dev.mallard.net;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.security.SecureRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Ports for servers that a test starts later, or never. */
+public final class TestPorts {
+  /** Below the ephemeral ports, which any other socket may take before the server listens. */
+  private static final int FIRST = 10_000;
+
+  private static final int COUNT = 10_000;
+  private static final AtomicInteger NEXT = new AtomicInteger(new SecureRandom().nextInt(COUNT));
+
+  private TestPorts() {}
+
+  /** Returns a free port that differs from the ones returned before. */
+  public static int free() {
+    for (int attempt = 0; attempt < COUNT; attempt++) {
+      int port = FIRST + NEXT.getAndIncrement() % COUNT;
+      try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+        return socket.getLocalPort();
+      } catch (IOException taken) {
+        continue;
+      }
+    }
+    throw new IllegalStateException("no port is free");
+  }
+}
