@@ -3,7 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.api.json.GovernanceJson;
 import dev.mallard.evm.admin.PriceChange;
 import dev.mallard.evm.price.Coverage;
-import dev.mallard.evm.price.DeliveryCost;
+import dev.mallard.evm.price.DeliveryTotals;
 import dev.mallard.evm.price.Price;
 import dev.mallard.evm.price.PriceRange;
 import dev.mallard.evm.price.PriceSchedule;
@@ -39,8 +39,8 @@ record PriceJson(List<Direction> directions, List<TokenChanges.Step> calls) {
       BigInteger destinationGasPrice,
       String feeShare,
       Optional<String> rate,
-      DeliveryCost measured,
-      DeliveryCost receipts,
+      DeliveryTotals measured,
+      DeliveryTotals receipts,
       Optional<Comparison> past,
       Comparison current,
       boolean transfersMayPayLowestPrice,

@@ -4,7 +4,7 @@ import dev.mallard.config.Amounts;
 import dev.mallard.evm.admin.PriceChange;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.price.Coverage;
-import dev.mallard.evm.price.DeliveryCost;
+import dev.mallard.evm.price.DeliveryTotals;
 import dev.mallard.evm.price.PriceRange;
 import dev.mallard.evm.price.PriceSchedule;
 import dev.mallard.evm.price.StreamPrice;
@@ -71,7 +71,7 @@ final class PriceText {
   }
 
   private void deliveries() {
-    DeliveryCost measured = stream.measured();
+    DeliveryTotals measured = stream.measured();
     if (measured.deliveries() == 0) {
       lines.add("  no recent delivery carried a message, so only the prices of gas are compared");
     } else {
@@ -88,7 +88,7 @@ final class PriceText {
       table.lines().forEach(line -> lines.add("    " + line));
       lines.add("    in each chain's native token; earned by " + stream.share().earners());
     }
-    DeliveryCost receipts = stream.receipts();
+    DeliveryTotals receipts = stream.receipts();
     if (receipts.deliveries() > 0) {
       lines.add(
           "  not counted: deliveries of only receipts or validator sets, which pay no fee: "

@@ -5,7 +5,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.evm.audit.GovernanceSource;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.client.PinnedChain;
-import dev.mallard.evm.price.DeliveryCost;
+import dev.mallard.evm.price.DeliveryTotals;
 import dev.mallard.evm.price.LossNote;
 import dev.mallard.evm.price.PriceBounds;
 import dev.mallard.evm.price.RecentDeliveries;
@@ -72,7 +72,7 @@ public final class FeeSource implements AutoCloseable {
           recent.update(chain);
           return side(chain, stream.source());
         });
-    DeliveryCost cost = recent.withMessages();
+    DeliveryTotals cost = recent.withMessages();
     return LossNote.of(stream, cost, cost.deliveries() == 0 ? Optional.empty() : there(), here);
   }
 

@@ -31,7 +31,7 @@ final class DeliveryInput {
    * @param executed how many entries the Inbox executed; it had accepted the earlier ones before
    * @throws IOException if the data is not the call of such a delivery
    */
-  static DeliveryCost messages(String input, int executed) throws IOException {
+  static DeliveryTotals messages(String input, int executed) throws IOException {
     try {
       return new DeliveryInput(Bytes.fromHexString(input).slice(SELECTOR_BYTES)).read(executed);
     } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException wrong) {
@@ -39,13 +39,13 @@ final class DeliveryInput {
     }
   }
 
-  private DeliveryCost read(int executed) {
+  private DeliveryTotals read(int executed) {
     int array = number(WORD);
     int length = number(array);
     if (executed > length) {
       throw new IllegalArgumentException("it has only " + length + " entries");
     }
-    DeliveryCost sum = DeliveryCost.NONE;
+    DeliveryTotals sum = DeliveryTotals.NONE;
     for (int i = length - executed; i < length; i++) {
       int entry = array + WORD + number(array + WORD + Math.multiplyExact(i, WORD));
       int flags = number(entry + FLAGS);
@@ -55,7 +55,7 @@ final class DeliveryInput {
         long gasLimit = word(entry + GAS_LIMIT).longValueExact();
         sum =
             sum.plus(
-                new DeliveryCost(0, 0, BigInteger.ZERO, 1, word(entry + FEE), gasLimit, bytes));
+                new DeliveryTotals(0, 0, BigInteger.ZERO, 1, word(entry + FEE), gasLimit, bytes));
       }
     }
     return sum;

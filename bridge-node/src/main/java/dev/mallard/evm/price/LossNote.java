@@ -29,7 +29,7 @@ public final class LossNote {
    * @param source empty if the node cannot read the source chain
    */
   public static FeeReport of(
-      StreamId stream, DeliveryCost cost, Optional<Side> source, Side destination) {
+      StreamId stream, DeliveryTotals cost, Optional<Side> source, Side destination) {
     if (cost.deliveries() == 0) {
       return new FeeReport(false, "no recent delivery carried a message");
     }

@@ -35,7 +35,7 @@ public final class RecentDeliveries {
 
   private long nextBlock;
 
-  private record Measured(long block, DeliveryCost cost) {}
+  private record Measured(long block, DeliveryTotals cost) {}
 
   /** Keeps at most {@code deliveriesMax} deliveries of the newest {@code blocksMax} blocks. */
   public RecentDeliveries(RsmId source, int deliveriesMax, long blocksMax) {
@@ -70,17 +70,17 @@ public final class RecentDeliveries {
   }
 
   /** Returns the sum of the deliveries that carried at least one message. */
-  public DeliveryCost withMessages() {
+  public DeliveryTotals withMessages() {
     return sum(true);
   }
 
   /** Returns the sum of those with only system entries, such as receipts, which pay no fee. */
-  public DeliveryCost withoutMessages() {
+  public DeliveryTotals withoutMessages() {
     return sum(false);
   }
 
-  private DeliveryCost sum(boolean hasMessages) {
-    return DeliveryCost.sum(
+  private DeliveryTotals sum(boolean hasMessages) {
+    return DeliveryTotals.sum(
         measured.stream()
             .map(Measured::cost)
             .filter(cost -> (cost.messages() > 0) == hasMessages)
@@ -119,8 +119,8 @@ public final class RecentDeliveries {
     String effective = receipt.get().getEffectiveGasPrice(); // absent before EIP-1559
     BigInteger price = effective == null ? sent.getGasPrice() : Numeric.decodeQuantity(effective);
     BigInteger gas = receipt.get().getGasUsed();
-    DeliveryCost paid =
-        new DeliveryCost(1, gas.longValueExact(), gas.multiply(price), 0, BigInteger.ZERO, 0, 0);
+    DeliveryTotals paid =
+        new DeliveryTotals(1, gas.longValueExact(), gas.multiply(price), 0, BigInteger.ZERO, 0, 0);
     int executed = Inbox.getDeliveredEventFromLog(log).outcomes.length;
     try {
       return Optional.of(

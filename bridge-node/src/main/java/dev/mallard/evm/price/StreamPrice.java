@@ -37,8 +37,8 @@ public record StreamPrice(
     long byteGas,
     BigInteger gasPrice,
     FeeShare share,
-    DeliveryCost measured,
-    DeliveryCost receipts,
+    DeliveryTotals measured,
+    DeliveryTotals receipts,
     boolean hasLowestPrice,
     List<Notice> notices) {
   private static final int DELIVERIES_MAX = 64;

@@ -50,7 +50,7 @@ final class DeliveryInputTest {
   @Test
   void skippedEntriesAndSystemEntriesAreNotCounted() throws IOException {
     assertEquals(
-        new DeliveryCost(0, 0, BigInteger.ZERO, 2, BigInteger.valueOf(4_700), 70_000, 33 + 1_024),
+        new DeliveryTotals(0, 0, BigInteger.ZERO, 2, BigInteger.valueOf(4_700), 70_000, 33 + 1_024),
         DeliveryInput.messages(call(), 3));
   }
 

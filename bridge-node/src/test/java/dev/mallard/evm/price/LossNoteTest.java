@@ -18,9 +18,9 @@ final class LossNoteTest {
   private static final ContractsVersion V21 = new ContractsVersion(2, 1);
 
   /** Amounts are in whole native tokens. */
-  private static DeliveryCost cost(long cost, long fees) {
+  private static DeliveryTotals cost(long cost, long fees) {
     BigInteger one = BigInteger.TEN.pow(18);
-    return new DeliveryCost(
+    return new DeliveryTotals(
         3,
         1,
         one.multiply(BigInteger.valueOf(cost)),
@@ -35,7 +35,7 @@ final class LossNoteTest {
   }
 
   private static FeeReport note(
-      DeliveryCost cost, LossNote.Side source, LossNote.Side destination) {
+      DeliveryTotals cost, LossNote.Side source, LossNote.Side destination) {
     return LossNote.of(STREAM, cost, Optional.of(source), destination);
   }
 
@@ -78,6 +78,6 @@ final class LossNoteTest {
     assertTrue(
         note(cost(1, 0), side(V20, 0), side(V20, 1)).text().endsWith(": a loss at any rate"));
     assertFalse(note(cost(0, 0), side(V20, 0), side(V20, 0)).isLoss());
-    assertFalse(note(DeliveryCost.NONE, side(V20, 1), side(V20, 1)).isLoss());
+    assertFalse(note(DeliveryTotals.NONE, side(V20, 1), side(V20, 1)).isLoss());
   }
 }

@@ -13,7 +13,7 @@ import java.util.Collection;
  * @param gasLimits the sum of their gas limits
  * @param chargedBytes the payload bytes that they paid for, including room for answers
  */
-public record DeliveryCost(
+public record DeliveryTotals(
     int deliveries,
     long gas,
     BigInteger costWei,
@@ -22,15 +22,15 @@ public record DeliveryCost(
     long gasLimits,
     long chargedBytes) {
   /** No delivery. */
-  public static final DeliveryCost NONE =
-      new DeliveryCost(0, 0, BigInteger.ZERO, 0, BigInteger.ZERO, 0, 0);
+  public static final DeliveryTotals NONE =
+      new DeliveryTotals(0, 0, BigInteger.ZERO, 0, BigInteger.ZERO, 0, 0);
 
-  static DeliveryCost sum(Collection<DeliveryCost> costs) {
-    return costs.stream().reduce(NONE, DeliveryCost::plus);
+  static DeliveryTotals sum(Collection<DeliveryTotals> costs) {
+    return costs.stream().reduce(NONE, DeliveryTotals::plus);
   }
 
-  DeliveryCost plus(DeliveryCost other) {
-    return new DeliveryCost(
+  DeliveryTotals plus(DeliveryTotals other) {
+    return new DeliveryTotals(
         deliveries + other.deliveries,
         gas + other.gas,
         costWei.add(other.costWei),
