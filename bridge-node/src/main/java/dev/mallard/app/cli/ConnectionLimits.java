@@ -1,9 +1,9 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.evm.admin.AdminChange;
 import dev.mallard.evm.admin.BridgedAsset;
 import dev.mallard.evm.admin.LimitChoice;
 import dev.mallard.evm.admin.LimitSetup;
-import dev.mallard.evm.admin.TokenChange;
 import dev.mallard.evm.admin.TokenSetup;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainText;
@@ -40,7 +40,7 @@ final class ConnectionLimits {
     setup.notes().forEach(out::println);
   }
 
-  List<TokenChange> on(ChainEnd chain) {
+  List<AdminChange> on(ChainEnd chain) {
     return setup.changesOn(chain);
   }
 
@@ -50,7 +50,7 @@ final class ConnectionLimits {
       if (!TokenSetup.isConnected(chain, chain.equals(left) ? right : left)) {
         continue;
       }
-      for (TokenChange change : on(chain)) {
+      for (AdminChange change : on(chain)) {
         if (!change.isDone()) {
           out.println("Still to do on " + ChainText.label(chain.file()) + ": " + change.what());
           out.println("  Next: its administrator or council runs `mallard token add` for it.");

@@ -1,8 +1,8 @@
 package dev.mallard.app.cli;
 
+import dev.mallard.evm.admin.AdminChange;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.admin.PriceChange;
-import dev.mallard.evm.admin.TokenChange;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.ChainTime;
@@ -25,7 +25,7 @@ final class PriceSetting {
   private final List<TokenChanges.Step> calls = new ArrayList<>();
 
   /** A step that the Outbox accepts now. */
-  private record Due(PriceChange change, PriceSchedule.Step step, ChainEnd end, TokenChange call) {}
+  private record Due(PriceChange change, PriceSchedule.Step step, ChainEnd end, AdminChange call) {}
 
   /** {@code isDerived} says that the wanted prices follow from the current gas prices. */
   PriceSetting(TransactionOptions options, ChainEnds ends, boolean isDerived) {
@@ -114,11 +114,11 @@ final class PriceSetting {
   }
 
   private void report(Due due, boolean isOnlyPlanned) throws IOException {
-    TokenChange call = due.call();
-    TokenChange.Status status = call.status();
+    AdminChange call = due.call();
+    AdminChange.Status status = call.status();
     String chain = ChainText.label(call.chain());
     String next = "";
-    if (status.state() != TokenChange.State.DONE) {
+    if (status.state() != AdminChange.State.DONE) {
       next = status.next() + ". The options for this step: " + optionsFor(due, due.step().price());
     } else if (due.change().schedule().steps().size() > 1) {
       next =
@@ -138,7 +138,7 @@ final class PriceSetting {
       return;
     }
     out.println(
-        status.state() == TokenChange.State.DONE
+        status.state() == AdminChange.State.DONE
             ? "The price on " + chain + " is now " + due.step().price().text() + "."
             : "Still to do on " + chain + ": " + call.what());
     if (!next.isEmpty()) {

@@ -2,8 +2,8 @@ package dev.mallard.app.cli;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.certify.BridgeKey;
+import dev.mallard.evm.admin.AdminChange;
 import dev.mallard.evm.admin.LimitSetup;
-import dev.mallard.evm.admin.TokenChange;
 import dev.mallard.evm.client.ChainText;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.stake.BridgeAddress;
@@ -35,7 +35,7 @@ final class TokenChanges {
       String description,
       BridgeAddress to,
       String data,
-      TokenChange.State state,
+      AdminChange.State state,
       OptionalLong proposal,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) String next) {}
 
@@ -47,7 +47,7 @@ final class TokenChanges {
    * @param done what is printed once all changes are made
    * @return the exit code
    */
-  int carryOut(List<TokenChange> changes, String done) throws IOException {
+  int carryOut(List<AdminChange> changes, String done) throws IOException {
     return carryOut(changes, new LimitSetup(), done);
   }
 
@@ -55,14 +55,14 @@ final class TokenChanges {
    * The same, followed by the token's first rate limits. A limit that another party has yet to set
    * is reported, and does not fail a command whose token is registered.
    */
-  int carryOut(List<TokenChange> required, LimitSetup limits, String done) throws IOException {
+  int carryOut(List<AdminChange> required, LimitSetup limits, String done) throws IOException {
     PrintWriter out = options.dialog();
     limits.notes().forEach(out::println);
-    List<TokenChange> changes = new ArrayList<>(required);
+    List<AdminChange> changes = new ArrayList<>(required);
     changes.addAll(limits.changes());
     List<TransactionPlan> works = new ArrayList<>();
     boolean takesPart = false;
-    for (TokenChange change : changes) {
+    for (AdminChange change : changes) {
       works.add(change.work());
       takesPart |= !works.getLast().steps().isEmpty() || change.hasRole();
     }
@@ -71,8 +71,8 @@ final class TokenChanges {
     boolean isComplete = true;
     boolean hasRequired = true;
     for (int i = 0; i < changes.size(); i++) {
-      TokenChange change = changes.get(i);
-      TokenChange.Status status = change.status();
+      AdminChange change = changes.get(i);
+      AdminChange.Status status = change.status();
       steps.add(
           new Step(
               change.chain().id(),
@@ -83,7 +83,7 @@ final class TokenChanges {
               status.proposal(),
               status.next()));
       boolean isOnlyPlanned = !end.isDone() && !works.get(i).steps().isEmpty();
-      if (status.state() != TokenChange.State.DONE) {
+      if (status.state() != AdminChange.State.DONE) {
         isComplete = false;
         hasRequired &= i >= required.size();
         if (!isOnlyPlanned) {

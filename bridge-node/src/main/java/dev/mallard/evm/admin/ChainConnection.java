@@ -55,7 +55,7 @@ public final class ChainConnection {
 
   private final ChainEnd here;
   private final BigInteger remote;
-  private final List<TokenChange> rateLimits;
+  private final List<AdminChange> rateLimits;
 
   /**
    * @param here the chain that is to register the other one
@@ -67,7 +67,7 @@ public final class ChainConnection {
   /**
    * @param rateLimits calls on this chain that end the last stage
    */
-  public ChainConnection(ChainEnd here, RsmId other, List<TokenChange> rateLimits) {
+  public ChainConnection(ChainEnd here, RsmId other, List<AdminChange> rateLimits) {
     this.rateLimits = List.copyOf(rateLimits);
     this.here = here;
     this.remote = BigInteger.valueOf(other.value());
@@ -213,7 +213,7 @@ public final class ChainConnection {
     steps.add(leaving(BridgeAddress.ZERO));
     here.file().tokens().forEach(token -> steps.add(leaving(token)));
     steps.addAll(arriving(there));
-    for (TokenChange limit : rateLimits) {
+    for (AdminChange limit : rateLimits) {
       steps.addAll(limit.work().steps());
     }
     return here.plan(steps).open();

@@ -25,7 +25,7 @@ import org.web3j.utils.Numeric;
 public final class LimitSetup {
   private static final String REMEDY = "`mallard token limit`";
 
-  private final List<TokenChange> changes = new ArrayList<>();
+  private final List<AdminChange> changes = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
   /** Transfers of a token that arrive on one chain from another. */
@@ -45,7 +45,7 @@ public final class LimitSetup {
           + (asset.metadata().symbol() + " from " + ChainText.label(from.file()));
     }
 
-    TokenChange registration() {
+    AdminChange registration() {
       OriginToken token = new OriginToken(asset.origin().file(), asset.address(), asset.metadata());
       return isReturn()
           ? TokenSetup.allowing(asset)
@@ -54,12 +54,12 @@ public final class LimitSetup {
   }
 
   /** Returns the calls that are still to be made. Each must follow its token's registration. */
-  public List<TokenChange> changes() {
+  public List<AdminChange> changes() {
     return List.copyOf(changes);
   }
 
   /** Returns those of one chain. */
-  public List<TokenChange> changesOn(ChainEnd chain) {
+  public List<AdminChange> changesOn(ChainEnd chain) {
     return changes.stream().filter(change -> change.chain().id().equals(chain.id())).toList();
   }
 
@@ -77,7 +77,7 @@ public final class LimitSetup {
   private void add(Direction direction, LimitChoice choice) throws IOException {
     ChainEnd to = direction.to();
     long block = to.chain().latestBlock();
-    TokenChange registration = direction.registration();
+    AdminChange registration = direction.registration();
     boolean isRegistered = registration.isDone();
     BridgeAddress token = address(direction, registration);
     if (isRegistered && isLeftAlone(direction, token, choice)) {
@@ -93,7 +93,7 @@ public final class LimitSetup {
     DefaultLimit proposed = DefaultLimit.read(asset.origin(), asset.address(), asset.decimals());
     String basis = " (" + proposed.basis() + "; see --limit)";
     for (BigInteger capacity : proposed.withNeighbours()) {
-      TokenChange change = call.setting(capacity, basis);
+      AdminChange change = call.setting(capacity, basis);
       if (change.status().proposal().isPresent()) {
         changes.add(change);
         return;
@@ -113,13 +113,13 @@ public final class LimitSetup {
       Direction direction,
       BridgeAddress token,
       LimitChoice choice,
-      TokenChange registration,
+      AdminChange registration,
       EventQuery laterCalls) {
-    TokenChange setting(BigInteger capacity, String basis) {
+    AdminChange setting(BigInteger capacity, String basis) {
       ChainEnd to = direction.to();
       BigInteger from = direction.from().number();
       String limit = "limit " + direction.label() + " to ";
-      return new TokenChange(
+      return new AdminChange(
               to,
               to.bridge().setLimit(token.toHex(), from, capacity, choice.perSecond(capacity)),
               choice.isNone()
@@ -206,7 +206,7 @@ public final class LimitSetup {
    * Returns the token's address on the destination. A wrapped token that does not exist yet gets
    * its address from a simulated registration, so that a council can vote on both calls at once.
    */
-  private static BridgeAddress address(Direction direction, TokenChange registration)
+  private static BridgeAddress address(Direction direction, AdminChange registration)
       throws IOException {
     BridgeAddress original = direction.asset().address();
     if (direction.isReturn()) {

@@ -73,7 +73,7 @@ public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean is
   }
 
   /** Returns the call that makes a step, for an account on the source chain. */
-  public TokenChange call(ChainEnd end, PriceSchedule.Step step) {
+  public AdminChange call(ChainEnd end, PriceSchedule.Step step) {
     EventQuery later =
         end.events(end.outbox(), Outbox.PRICESET_EVENT, stream.destination().number())
             .since(stream.source().block() + 1);
@@ -83,7 +83,7 @@ public record PriceChange(StreamPrice stream, PriceSchedule schedule, boolean is
             + (step.movesRange()
                 ? ", which moves the price range: holders are warned, and notices restart"
                 : "");
-    return new TokenChange(
+    return new AdminChange(
         end,
         "Outbox",
         setPrice(stream, step.price()),

@@ -37,7 +37,7 @@ public final class TokenSetup {
    *
    * @param changes the wrapped token on each destination, then the registration on the origin chain
    */
-  public record Addition(BridgedAsset asset, List<TokenChange> changes) {
+  public record Addition(BridgedAsset asset, List<AdminChange> changes) {
     public Addition {
       changes = List.copyOf(changes);
     }
@@ -62,7 +62,7 @@ public final class TokenSetup {
     }
     BridgedAsset asset =
         new BridgedAsset(origin, address, token.complete(given.or(token.reported()).or(known)));
-    List<TokenChange> changes = new ArrayList<>();
+    List<AdminChange> changes = new ArrayList<>();
     for (ChainEnd there : destinations) {
       changes.add(wrapping(token, asset.metadata(), there));
     }
@@ -70,8 +70,8 @@ public final class TokenSetup {
     return new Addition(asset, changes);
   }
 
-  static TokenChange wrapping(OriginToken token, TokenMetadata metadata, ChainEnd there) {
-    return new TokenChange(
+  static AdminChange wrapping(OriginToken token, TokenMetadata metadata, ChainEnd there) {
+    return new AdminChange(
         there,
         token.registration(there.bridge(), metadata),
         token.wrapping(metadata),
@@ -79,11 +79,11 @@ public final class TokenSetup {
         () -> there.wrapped(token.file().number(), token.address()).isPresent());
   }
 
-  static TokenChange allowing(BridgedAsset asset) {
+  static AdminChange allowing(BridgedAsset asset) {
     TokenBridge bridge = asset.origin().bridge();
     String address = asset.address().toHex();
     String token = ChainText.token(asset.origin().file(), asset.address());
-    return new TokenChange(
+    return new AdminChange(
         asset.origin(),
         bridge.registerHome(address),
         "permanently allow deposits of " + token + ", " + asset.metadata().symbol(),
@@ -117,7 +117,7 @@ public final class TokenSetup {
    * @param token which must be on both chains
    * @param capacity in the smallest unit; zero for no limit
    */
-  public static TokenChange limiting(
+  public static AdminChange limiting(
       TokenCatalog.Entry token,
       ChainFile from,
       ChainEnd to,
@@ -128,7 +128,7 @@ public final class TokenSetup {
     BigInteger source = from.number();
     TokenMetadata metadata = token.metadata();
     String arrivals = "arrivals of " + metadata.symbol() + " from " + ChainText.label(from);
-    return new TokenChange(
+    return new AdminChange(
         to,
         bridge.setLimit(address, source, capacity, perSecond),
         capacity.signum() == 0

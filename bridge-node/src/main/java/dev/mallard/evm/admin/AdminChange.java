@@ -24,13 +24,13 @@ import org.web3j.utils.Numeric;
  * council proposes it, approves it and carries it out. The chain holds all progress, so each party
  * repeats the same command.
  */
-public final class TokenChange {
+public final class AdminChange {
   private final ChainEnd end;
   private final TokenBridge target;
   private final CouncilCall call;
   private final String data;
   private final Step step;
-  private final Optional<TokenChange> prerequisite;
+  private final Optional<AdminChange> prerequisite;
 
   /** How far it is. */
   public enum State {
@@ -56,7 +56,7 @@ public final class TokenChange {
   /**
    * @param what the call does, with all its values
    */
-  TokenChange(
+  AdminChange(
       ChainEnd end, RemoteFunctionCall<?> encoded, String what, long gas, Step.Check isDone) {
     this(end, "TokenBridge", encoded, what, gas, isDone);
   }
@@ -64,7 +64,7 @@ public final class TokenChange {
   /**
    * @param contract its name in {@link DeployedChain#guarded}
    */
-  TokenChange(
+  AdminChange(
       ChainEnd end,
       String contract,
       RemoteFunctionCall<?> encoded,
@@ -79,7 +79,7 @@ public final class TokenChange {
     this.prerequisite = Optional.empty();
   }
 
-  private TokenChange(TokenChange change, TokenChange prerequisite) {
+  private AdminChange(AdminChange change, AdminChange prerequisite) {
     this.end = change.end;
     this.target = change.target;
     this.data = change.data;
@@ -92,8 +92,8 @@ public final class TokenChange {
    * Returns the same call for a contract that accepts it only after another one, which must precede
    * it in the plan. A council votes on both at once, and carries them out in order.
    */
-  TokenChange after(TokenChange earlier) {
-    return new TokenChange(this, earlier);
+  AdminChange after(AdminChange earlier) {
+    return new AdminChange(this, earlier);
   }
 
   /** Whether the chain has it. */
@@ -195,7 +195,7 @@ public final class TokenChange {
     return council
         .get()
         .find(call, data)
-        .map(TokenChange::status)
+        .map(AdminChange::status)
         .orElse(
             new Status(
                 State.OPEN,
