@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code mallard audit}: is the bridge between two chains solvent, and who can change that? */
 @Command(
@@ -29,12 +28,7 @@ import picocli.CommandLine.Parameters;
       "Exits with 1 on a mismatch, and with 69 if a file or a chain cannot be read."
     })
 public final class AuditCommand extends BaseCommand {
-
-  @Parameters(
-      arity = "0..2",
-      paramLabel = "FILE",
-      description = "The two chains, as `mallard deploy` described them; the same as --chain.")
-  private List<Path> files = List.of();
+  @Mixin private ChainPairParameters files = new ChainPairParameters();
 
   @Option(
       names = "--coin-value",
@@ -57,12 +51,9 @@ public final class AuditCommand extends BaseCommand {
     AuditReport report;
     List<RsmId> unasked;
     try {
-      List<ChainFile> chains = chains();
+      List<ChainFile> chains = files.chains(bridge);
       ChainFile first = chains.getFirst();
       ChainFile second = chains.getLast();
-      require(
-          !first.id().equals(second.id()),
-          "both files describe chain " + first.id() + ": give the other chain's too");
       StreamId stream = new StreamId(first.id(), second.id());
       Path folder = files.isEmpty() ? bridge.folder() : Path.of("");
       HaltReports halts = HaltReports.read(nodes, folder, first, second);
@@ -81,16 +72,5 @@ public final class AuditCommand extends BaseCommand {
     AuditText.lines(report, unasked).forEach(json::printText);
     json.print(AuditJson.of(report, unasked));
     return report.mismatches().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
-  }
-
-  private List<ChainFile> chains() throws IOException {
-    if (files.isEmpty()) {
-      List<ChainFile> found = bridge.chains();
-      require(found.size() == 2, "there are " + found.size() + " chains: name two files");
-      return found;
-    }
-    require(
-        files.size() == 2 && !bridge.isChosen(), "name two files, or use only --chain or --dir");
-    return List.of(ChainFile.read(files.getFirst()), ChainFile.read(files.getLast()));
   }
 }

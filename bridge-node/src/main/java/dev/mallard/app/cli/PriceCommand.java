@@ -14,7 +14,6 @@ import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code mallard price}: compares the price of messages with their cost, and changes it. */
 @Command(
@@ -38,11 +36,7 @@ import picocli.CommandLine.Parameters;
       "With --set it exits with 1 if the account can do nothing towards the wanted price now."
     })
 public final class PriceCommand extends BaseCommand {
-  @Parameters(
-      arity = "0..2",
-      paramLabel = "FILE",
-      description = "The two chains, as `mallard deploy` described them; the same as --chain.")
-  private List<Path> files = List.of();
+  @Mixin private ChainPairParameters files = new ChainPairParameters();
 
   @Option(
       names = "--coin-value",
@@ -146,17 +140,7 @@ public final class PriceCommand extends BaseCommand {
   }
 
   private List<ChainFile> chains() throws IOException {
-    require(
-        files.isEmpty() || (files.size() == 2 && !bridge.isChosen()),
-        "name two files, or use only --chain or --dir");
-    List<ChainFile> chains =
-        files.isEmpty()
-            ? bridge.chains()
-            : List.of(ChainFile.read(files.getFirst()), ChainFile.read(files.getLast()));
-    require(chains.size() == 2, "there are " + chains.size() + " chains: name two files");
-    require(
-        !chains.getFirst().id().equals(chains.getLast().id()),
-        "both files describe chain " + chains.getFirst().id() + ": give the other chain's too");
+    List<ChainFile> chains = files.chains(bridge);
     if (from != null) {
       ChainFile _ = new TokenChoice(this).chain("--from", from, chains);
     }

@@ -1,0 +1,40 @@
+package dev.mallard.app.cli;
+
+import dev.mallard.evm.client.ChainFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Parameters;
+
+/** The optional FILE parameters of a command that works on exactly two chains. */
+final class ChainPairParameters extends CommandSupport {
+  @Parameters(
+      arity = "0..2",
+      paramLabel = "FILE",
+      description = "The two chains, as `mallard deploy` described them; the same as --chain.")
+  private List<Path> files = List.of();
+
+  /** Returns whether the command line has no FILE parameter. */
+  boolean isEmpty() {
+    return files.isEmpty();
+  }
+
+  /**
+   * Reads two different chains from the FILE parameters or, if there are none, from {@code --chain}
+   * or {@code --dir}.
+   */
+  List<ChainFile> chains(BridgeOptions bridge) throws IOException {
+    require(
+        files.isEmpty() || (files.size() == 2 && !bridge.isChosen()),
+        "name two files, or use only --chain or --dir");
+    List<ChainFile> chains =
+        files.isEmpty()
+            ? bridge.chains()
+            : List.of(ChainFile.read(files.getFirst()), ChainFile.read(files.getLast()));
+    require(chains.size() == 2, "there are " + chains.size() + " chains: name two files");
+    require(
+        !chains.getFirst().id().equals(chains.getLast().id()),
+        "both files describe chain " + chains.getFirst().id() + ": give the other chain's too");
+    return chains;
+  }
+}
