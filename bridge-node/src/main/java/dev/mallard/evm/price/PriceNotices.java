@@ -36,8 +36,9 @@ public final class PriceNotices {
   }
 
   /**
-   * Returns the notices about the stream to a remote chain. A failed search keeps the last ones, so
-   * that it neither raises a false warning nor hides the other governance notices.
+   * Returns the notices about the stream to a remote chain. A failed log search is not an error, so
+   * that it does not hide the other governance notices. While the range is less than 30 days old
+   * and the bounds are unchanged, it keeps the last notices, so that it raises no false warning.
    */
   public List<Notice> read(PinnedChain source, RsmId remote, Instant now) throws IOException {
     Optional<PriceBounds> bounds = PriceBounds.read(source, BigInteger.valueOf(remote.value()));
@@ -45,19 +46,25 @@ public final class PriceNotices {
       return List.of();
     }
     @Nullable Result last = results.get(remote);
-    if (last == null || !last.bounds().equals(bounds.get()) || now.isAfter(last.expiresAt())) {
-      Result next = examine(source, remote, bounds.get(), now);
-      if (!next.isCertain()
-          && last != null
-          && last.isCertain()
-          && last.bounds().equals(bounds.get())
-          && isMoveRecent(bounds.get(), now)) {
-        next = last.until(next.expiresAt());
-      }
-      last = last == null && !next.isCertain() ? next.until(now) : next; // one quick second try
-      results.put(remote, last);
+    if (last != null && last.bounds().equals(bounds.get()) && !now.isAfter(last.expiresAt())) {
+      return last.notices();
     }
-    return last.notices();
+    Result found = examine(source, remote, bounds.get(), now);
+    Result next = found.isCertain() ? found : afterFailedSearch(last, found, now);
+    results.put(remote, next);
+    return next.notices();
+  }
+
+  /** Chooses between the last result and an uncertain new result. */
+  private static Result afterFailedSearch(@Nullable Result last, Result uncertain, Instant now) {
+    if (last == null) {
+      return uncertain.until(now); // A failure of the first search is retried without a delay.
+    }
+    boolean isLastStillTrue =
+        last.isCertain()
+            && last.bounds().equals(uncertain.bounds())
+            && isMoveRecent(last.bounds(), now);
+    return isLastStillTrue ? last.until(uncertain.expiresAt()) : uncertain;
   }
 
   private static boolean isMoveRecent(PriceBounds bounds, Instant now) {

@@ -12,14 +12,18 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.evm.admin.CouncilClient;
 import dev.mallard.evm.audit.GovernanceSource;
+import dev.mallard.evm.client.ChainClient;
+import dev.mallard.evm.client.PinnedChain;
 import dev.mallard.evm.node.FeeSource;
 import dev.mallard.evm.price.Coverage;
 import dev.mallard.evm.price.FeeShare;
 import dev.mallard.evm.price.Price;
 import dev.mallard.evm.price.PriceHistory;
+import dev.mallard.evm.price.PriceNotices;
 import dev.mallard.guide.FeeReport;
 import dev.mallard.guide.Governance;
 import dev.mallard.guide.Governance.Kind;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -245,6 +249,40 @@ final class PriceCommandTest {
       proxy.speak(List.of(DialectRules.result("eth_getLogs", List.of())));
       assertEquals(List.of(Kind.MESSAGE_GAS), priceNotices(URI.create(proxy.url())));
     }
+  }
+
+  @Test
+  void aFailedLogSearchKeepsTheLastNotices() throws Exception {
+    for (long factor : List.of(2L, 4L)) {
+      a.send(a.outbox(), setPrice(new Price(first.weiPerGas(), factor * first.messageGas())));
+    }
+    try (DialectProxy proxy = new DialectProxy(a.file().rpc());
+        ChainClient client = ChainClient.connect(URI.create(proxy.url()))) {
+      PinnedChain source = PinnedChain.newest(a.file(), client, a.deployed().version());
+      RsmId remote = b.file().id();
+      Instant now = source.timeOf(source.block());
+      PriceNotices notices = new PriceNotices();
+      List<Governance.Notice> last = notices.read(source, remote, now);
+      assertEquals(List.of(Kind.MESSAGE_GAS), last.stream().map(Governance.Notice::kind).toList());
+
+      proxy.speak(List.of(DialectRules.lacks("eth_getLogs")));
+      Instant afterExpiry = now.plus(Duration.ofHours(2));
+      assertEquals(last, notices.read(source, remote, afterExpiry));
+      assertEquals(last, notices.read(source, remote, afterExpiry.plus(DAY)));
+      // A reader without an earlier result cannot tell the first price from a move of the range.
+      assertSays(
+          new PriceNotices().read(source, remote, afterExpiry).toString(), "the RPC lacks the log");
+    }
+  }
+
+  @Test
+  void deliveriesByAValidatorThatIsLeavingAreMeasured() throws Exception {
+    b.send(b.registry(), b.registry().resign(b.validator.address().toHex()));
+    assertEquals(List.of(), b.registry().candidates().send());
+    bridge.transfer(a, 100, HOLDER);
+    bridge.relayByValidator(a);
+
+    assertHas(JsonReport.of(0, command("")), "/directions/0/measured/deliveries=1");
   }
 
   @Test
