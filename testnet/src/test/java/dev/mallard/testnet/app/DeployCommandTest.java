@@ -19,6 +19,8 @@ import dev.mallard.evm.deploy.ContractDeployment;
 import dev.mallard.evm.deploy.DeploymentCheck;
 import dev.mallard.evm.deploy.RegistryRules;
 import dev.mallard.evm.deploy.Safeguards;
+import dev.mallard.evm.validator.Registration;
+import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -196,6 +198,22 @@ final class DeployCommandTest {
     Typed.run(chain.deployCommand());
     assertEquals(ReleasedContracts.VERSION_2_0.weaknesses().size(), warnings().size());
     assertEquals(ReleasedContracts.VERSION_2_0, chain.deployed().version());
+  }
+
+  @Test
+  void anUnfinishedOlderDeploymentThatHoldsABondKeepsItsChainFile() throws Exception {
+    chain.beginVersion20(3);
+    ChainFile begun = chain.file();
+    new Registration(begun.registry(), chain.admin(), chain.validator.address())
+        .joining(chain.validator, new Endpoint("127.0.0.1", 1), BigInteger.TEN)
+        .carryOut(step -> {});
+    assertEquals(BigInteger.TEN, chain.client.balance(begun.registry().toHex()));
+    String text = Files.readString(chain.path);
+    long block = chain.client.latestBlock();
+
+    Typed.assertSays(Typed.refused(chain.deployCommand()), "deploy again with another file");
+    assertEquals(text, Files.readString(chain.path));
+    assertEquals(block, chain.client.latestBlock());
   }
 
   @Test
