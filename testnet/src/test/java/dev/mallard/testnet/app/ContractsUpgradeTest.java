@@ -121,6 +121,16 @@ final class ContractsUpgradeTest {
   }
 
   @Test
+  void migrateRefusesASuccessorWithOlderContracts() throws Exception {
+    current.deliver(current.transfer("--amount 10")).is(0);
+    List<String> swapped = new ArrayList<>(current.files("--chain"));
+    swapped.addAll(old.files("--successor"));
+
+    chains.run("migrate", swapped).is(1, "the successor has older contracts than the old bridge");
+    assertEquals(tokens(10), wrapped(current.b, current.a));
+  }
+
+  @Test
   void transfersAndRefundsCrossBetweenVersionsInBothDirections() throws Exception {
     long deadline = 7_200; // from the clock, which does not advance with the chains
     for (List<Side> way : List.of(List.of(mixed.a, mixed.b), List.of(mixed.b, mixed.a))) {
