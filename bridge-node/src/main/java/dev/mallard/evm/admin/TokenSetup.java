@@ -11,7 +11,9 @@ import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.transfer.TokenCatalog;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,8 @@ import java.util.Optional;
 public final class TokenSetup {
   /** Limits are stored per second, and shown per day. */
   public static final BigInteger DAY_SECONDS = BigInteger.valueOf(Duration.ofDays(1).toSeconds());
+
+  private static final MathContext REFILL_DIGITS = new MathContext(6);
 
   static final long WRAP_GAS = 900_000;
   static final long CALL_GAS = 100_000;
@@ -142,11 +146,17 @@ public final class TokenSetup {
         });
   }
 
-  /** A limit in whole tokens, exactly as it is stored. */
+  /**
+   * Describes a limit in whole tokens. The contract stores a rate per second, so the daily refill
+   * is rarely a round number, and is shown with six significant digits.
+   */
   public static String describe(TokenMetadata token, BigInteger capacity, BigInteger perSecond) {
+    BigInteger perDay = perSecond.multiply(DAY_SECONDS);
+    BigInteger shown = new BigDecimal(perDay).round(REFILL_DIGITS).toBigInteger();
     return token.format(capacity)
         + " at once, refilled by "
-        + token.format(perSecond.multiply(DAY_SECONDS))
+        + (shown.equals(perDay) ? "" : "about ")
+        + token.format(shown)
         + " a day";
   }
 }

@@ -171,7 +171,9 @@ final class DefaultLimitsTest {
     run("token limit LISTED --none", b.key);
     for (SetupChain turn : List.of(a, b)) {
       assertSendsNothing(connecting(turn.key, ""));
-      assertSendsNothing(connecting(turn.key, " --no-limit"));
+      assertSays(
+          assertSendsNothing(connecting(turn.key, " --no-limit")),
+          "5 LISTED at once, refilled by about 5 LISTED a day");
       assertSays(
           assertSendsNothing(words("token add " + listed + " --limit 9", turn.key)),
           "chain 71 keeps its limit on returns of LISTED from chain 72, 5 LISTED at once",
@@ -254,6 +256,23 @@ final class DefaultLimitsTest {
     assertSays(run(add, b.key), "carry out proposal 1", "carry out proposal 2");
     assertEquals(List.of("200", "200"), capacities(a, later));
     assertSendsNothing(words(add, first));
+  }
+
+  @Test
+  void aCouncilsOpenLimitProposalIsStillRecognisedAfterADeposit() throws Exception {
+    connect("");
+    CouncilClient.handOver(b.end()).open().carryOut(step -> {});
+    String add = "token add " + later;
+    run(add, a.key);
+    run(add, first);
+    run("council approve 1 --at 72", second);
+    b.pass(Duration.ofDays(1));
+    assertSays(run(add, b.key), "carry out proposal 1");
+    run("transfer --amount 1 --from 71 --token " + later, a.key);
+
+    String told = run(add, second);
+    assertSays(told, "approve proposal 2: limit arrivals of LATER from chain 71 to 200");
+    assertFalse(told.contains("The token is in use"), told);
   }
 
   @Test
