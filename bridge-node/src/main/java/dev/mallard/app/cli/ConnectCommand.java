@@ -170,7 +170,8 @@ public final class ConnectCommand extends BaseCommand {
 
   private int connect(ChainEnd left, ChainEnd right, Set<BridgeAddress> leftOut)
       throws IOException {
-    ConnectionComparison.requireNoError(ConnectionComparison.compare(left, right));
+    List<Finding> findings = ConnectionComparison.compare(left, right);
+    ConnectionComparison.requireNoError(findings);
     List<ChainEnd> mine = new ArrayList<>();
     for (ChainEnd end : List.of(left, right)) {
       if (end.isAdmin()) {
@@ -209,6 +210,9 @@ public final class ConnectCommand extends BaseCommand {
     if (end.isDone()) {
       limits.warnOfMissing(out());
       end = finish(turns);
+    } else if (end == TransactionOptions.End.ONLY_SHOWN) {
+      printWarnings(findings);
+      new GatewayLinking(left, right, options).preview();
     }
     return end.exitCode();
   }
@@ -280,12 +284,7 @@ public final class ConnectCommand extends BaseCommand {
     boolean isMadeHere = turns.getFirst().connection().isMade();
     boolean isMadeThere = new ChainConnection(other, mine.file().id()).isMade();
     boolean isDone = isMadeHere && (isMadeThere || turns.size() == 1);
-    for (Finding finding : findings) {
-      if (finding.severity() == Severity.WARNING
-          && !finding.remedy().equals(ConnectionComparison.CONNECT)) {
-        println("Warning: " + finding.part() + ": " + finding.detail() + ".");
-      }
-    }
+    printWarnings(findings);
     if (!isDone && turns.size() == 2) {
       throw new IOException(
           "the chains are not connected: resolve the warnings above, then repeat this command");
@@ -313,6 +312,16 @@ public final class ConnectCommand extends BaseCommand {
               + " alone: once all chains are connected, run this again with --hand-over.");
     }
     return TransactionOptions.End.DONE;
+  }
+
+  /** Prints the warnings that connecting the chains does not resolve. */
+  private void printWarnings(List<Finding> findings) {
+    for (Finding finding : findings) {
+      if (finding.severity() == Severity.WARNING
+          && !finding.remedy().equals(ConnectionComparison.CONNECT)) {
+        println("Warning: " + finding.part() + ": " + finding.detail() + ".");
+      }
+    }
   }
 
   private List<TransactionPlan> activations(List<ChainEnd> mine, Set<BridgeAddress> leftOut)

@@ -3,6 +3,7 @@ package dev.mallard.app.cli;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.gateway.GatewayLink;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Links two chains' gateways, as far as the account administers them. */
@@ -18,6 +19,25 @@ record GatewayLinking(ChainEnd one, ChainEnd other, TransactionOptions options) 
       tell(check());
     }
     return end != TransactionOptions.End.REFUSED;
+  }
+
+  /** Shows what {@link #afterConnect} would do, for a dry run that ends before the connection. */
+  void preview() throws IOException {
+    GatewayLink link = check();
+    if (!link.lacksOnlyLinks()) {
+      tell(link);
+      return;
+    }
+    List<String> lines = new ArrayList<>();
+    for (ChainEnd end : List.of(one, other)) {
+      for (String step : link.stepsAfterConnection(end)) {
+        lines.add("  - on chain " + end.id() + ", " + step);
+      }
+    }
+    if (!lines.isEmpty()) {
+      options.println("Later, once the chains are connected:");
+      lines.forEach(options::println);
+    }
   }
 
   GatewayLink check() throws IOException {

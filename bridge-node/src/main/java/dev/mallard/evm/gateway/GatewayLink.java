@@ -3,6 +3,7 @@ package dev.mallard.evm.gateway;
 import dev.mallard.config.Eip55;
 import dev.mallard.evm.client.ChainEnd;
 import dev.mallard.evm.client.DeployedChain;
+import dev.mallard.evm.client.Step;
 import dev.mallard.evm.client.TransactionPlan;
 import dev.mallard.evm.deploy.ConnectionComparison;
 import dev.mallard.evm.deploy.ConnectionComparison.Finding;
@@ -33,17 +34,21 @@ public final class GatewayLink {
   private final String detail;
   private final List<Half> open;
 
-  /** A verified link that one gateway's administrator can make now. */
+  /** The links that are missing, including those that must wait for the chains' connection. */
+  private final List<Half> missing;
+
+  /** A link from one verified gateway to the other, which its administrator makes. */
   private record Half(GatewayContract here, GatewayContract there) {}
 
-  private GatewayLink(State state, String detail, List<Half> open) {
+  private GatewayLink(State state, String detail, List<Half> open, List<Half> missing) {
     this.state = state;
     this.detail = detail;
     this.open = open;
+    this.missing = missing;
   }
 
   private GatewayLink(State state, String detail) {
-    this(state, detail, List.of());
+    this(state, detail, List.of(), List.of());
   }
 
   /**
@@ -77,6 +82,7 @@ public final class GatewayLink {
 
   private static GatewayLink compare(List<Half> halves) throws IOException {
     List<Half> open = new ArrayList<>();
+    List<Half> missing = new ArrayList<>();
     List<String> steps = new ArrayList<>();
     for (Half half : halves) {
       RsmId remote = half.there().chain();
@@ -100,6 +106,7 @@ public final class GatewayLink {
         return new GatewayLink(
             State.BROKEN, gateway + " was sealed without a link with chain " + remote + AGAIN);
       }
+      missing.add(half);
       if (half.here().side().receivesFrom(half.there().side())) {
         open.add(half);
         steps.add(
@@ -119,7 +126,8 @@ public final class GatewayLink {
     }
     return steps.isEmpty()
         ? new GatewayLink(State.LINKED, "each gateway is genuine and names the other")
-        : new GatewayLink(State.INCOMPLETE, steps.getFirst(), List.copyOf(open));
+        : new GatewayLink(
+            State.INCOMPLETE, steps.getFirst(), List.copyOf(open), List.copyOf(missing));
   }
 
   /** How far it is. */
@@ -134,8 +142,26 @@ public final class GatewayLink {
 
   /** The links that the accounts of these ends can make now. */
   public List<TransactionPlan> works(List<ChainEnd> ends) throws IOException {
+    return plans(open, ends);
+  }
+
+  /** Describes the links that an end's account can make once the chains are connected. */
+  public List<String> stepsAfterConnection(ChainEnd end) throws IOException {
+    return plans(missing, List.of(end)).stream()
+        .flatMap(plan -> plan.steps().stream())
+        .map(Step::what)
+        .toList();
+  }
+
+  /** Returns whether both gateways are genuine, and only links between them are missing. */
+  public boolean lacksOnlyLinks() {
+    return !missing.isEmpty();
+  }
+
+  private static List<TransactionPlan> plans(List<Half> halves, List<ChainEnd> ends)
+      throws IOException {
     List<TransactionPlan> works = new ArrayList<>();
-    for (Half half : open) {
+    for (Half half : halves) {
       for (ChainEnd end : ends) {
         if (end.id().equals(half.here().chain()) && half.here().isAdministeredBy(end.admin())) {
           works.add(half.here().linking(end.admin(), half.there()));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.config.Eip55;
 import dev.mallard.evm.admin.FirstEpoch;
 import dev.mallard.evm.client.ChainFile;
 import dev.mallard.evm.deploy.ConnectionComparison;
@@ -137,6 +138,31 @@ final class ConnectCommandTest {
     b.send(b.outbox(), b.outbox().setPrice(a.id, BigInteger.ONE, b.outbox().LONE_GAS().send()));
     b.send(b.bridge(), b.bridge().bindPeer(a.id, typo));
     assertRefused("", "", "chain 31432 has bound " + typo + " as the TokenBridge");
+  }
+
+  @Test
+  void aDryRunShowsTheWarningsAndTheGatewayLinkOfTheRealRun() throws Exception {
+    a.beginVersion20(4);
+    a.deploy(2);
+    Typed.run("gateway", "deploy", a.path.toString(), "--key", a.key, "--yes");
+    b.deploy(2);
+    String[] expected = {
+      "Warning: contracts of chain 31431: in version 2.0, ",
+      "link the gateway permanently with " + Eip55.checksummed(b.file().gateway().orElseThrow())
+    };
+    Typed.assertSays(Typed.run(connect(a, "--dry-run")), expected);
+
+    activate(a);
+    activate(b);
+    long block = a.client.latestBlock();
+    String plan = Typed.run(connect(a, "--dry-run"));
+    Typed.assertSays(plan, expected);
+    assertFalse(plan.contains("on chain 31432, link"), "only its administrator links that gateway");
+    assertEquals(block, a.client.latestBlock());
+
+    Typed.run(connect(a));
+    Typed.run(connect(b));
+    Typed.assertSays(Typed.run(connect(a)), expected);
   }
 
   @Test
