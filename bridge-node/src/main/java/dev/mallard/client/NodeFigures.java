@@ -2,6 +2,7 @@ package dev.mallard.client;
 
 import dev.mallard.api.json.StatusJson;
 import dev.mallard.api.json.StreamJson;
+import dev.mallard.chain.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param startedMillis tells one run of the node from the next: counters start again with it
  * @param stake in its chain's present epoch, decimal; 0 for who is not in it, empty while the node
  *     doesn't know
+ * @param governanceNotices the notices about either chain's governance, including its prices
  */
 public record NodeFigures(
     long startedMillis,
@@ -21,11 +23,15 @@ public record NodeFigures(
     long finalizedBlock,
     List<Source> sources,
     List<Destination> destinations,
-    List<String> complaints) {
+    List<String> complaints,
+    List<String> governanceNotices) {
+  private static final List<String> GOVERNANCE_CHECKS = List.of("governance ", "price ");
+
   public NodeFigures {
     sources = List.copyOf(sources);
     destinations = List.copyOf(destinations);
     complaints = List.copyOf(complaints);
+    governanceNotices = List.copyOf(governanceNotices);
   }
 
   /** The source side of a stream at this node. */
@@ -56,6 +62,11 @@ public record NodeFigures(
         status.health().stream()
             .filter(row -> !row.ok())
             .map(row -> row.component() + ": " + row.detail())
+            .toList(),
+        status.health().stream()
+            .filter(row ->
+                row.isNotice() && GOVERNANCE_CHECKS.stream().anyMatch(row.component()::startsWith))
+            .map(row -> row.component() + ": " + Printable.of(row.detail()))
             .toList());
   }
 

@@ -30,7 +30,18 @@ record NetworkTable(NetworkStatus status) {
         lines.add("! " + watched.node().name() + "  " + complaint);
       }
     }
+    lines.addAll(governanceNotices());
     return lines;
+  }
+
+  /** Lists each notice once, although several nodes report it. */
+  private List<String> governanceNotices() {
+    return status.nodes().stream()
+        .flatMap(watched -> watched.figures().stream())
+        .flatMap(figures -> figures.governanceNotices().stream())
+        .distinct()
+        .map(notice -> "Warning: " + notice)
+        .toList();
   }
 
   private List<String> chains() {

@@ -3,10 +3,22 @@ package dev.mallard.testnet.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
+import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.NetworkFolder;
+import dev.mallard.testnet.localnet.NetworkState;
+import dev.mallard.testnet.localnet.NetworkStateFile;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +106,52 @@ final class MallardTestnetTest {
   }
 
   @Test
+  void statusShowsEachGovernanceNoticeOnceAndStaysHealthy() throws IOException {
+    byte[] status =
+        """
+        {"ready": true, "node": {"stake": "1"}, "chain": {"id": 1}, "health": [
+          {"component": "governance 1", "ok": true, "detail": "announced", "isNotice": true},
+          {"component": "governance 2", "ok": true, "detail": "nothing is pending"},
+          {"component": "price 1-2", "ok": true, "detail": "the range moved", "isNotice": true}]}
+        """
+            .getBytes(StandardCharsets.UTF_8);
+    HttpServer api =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    api.createContext(
+        "/v1/status",
+        exchange -> {
+          exchange.sendResponseHeaders(200, status.length);
+          exchange.getResponseBody().write(status);
+          exchange.close();
+        });
+    api.start();
+    try {
+      writeNetworkOfTwoNodes(api.getAddress().getPort());
+      NetworkStatus polled =
+          NetworkStatus.of(LocalNetwork.view(new NetworkFolder(temp)), Duration.ZERO);
+      assertEquals(
+          List.of("Warning: governance 1: announced", "Warning: price 1-2: the range moved"),
+          new NetworkTable(polled)
+              .lines().stream().filter(line -> line.startsWith("Warning")).toList());
+      assertTrue(polled.isHealthy());
+    } finally {
+      api.stop(0);
+    }
+  }
+
+  /** Describes a network without processes, whose nodes both have the given REST port. */
+  private void writeNetworkOfTwoNodes(int restPort) throws IOException {
+    List<NetworkState.Side> sides = new ArrayList<>();
+    for (int chain = 1; chain <= 2; chain++) {
+      var process = new NetworkState.Running("node-" + chain + "-0", Integer.MAX_VALUE, 0, "log");
+      var node = new NetworkState.Node(0, "1", "0xab", restPort, 0, "node.toml", process);
+      sides.add(new NetworkState.Side(chain, List.of(), Optional.empty(), List.of(node)));
+    }
+    NetworkStateFile.write(
+        new NetworkFolder(temp), new NetworkState(NetworkState.FORMAT, true, "1/1", sides));
+  }
+
+  @Test
   void commandsOnANetworkThatDoesNotRunSayHowToStartOne() {
     String dir = temp.resolve("none").toString();
     for (List<String> command :
@@ -109,7 +167,7 @@ final class MallardTestnetTest {
             List.of("validator", "status"),
             List.of("message", "1-2-3"),
             List.of("transfer"))) {
-      List<String> args = new java.util.ArrayList<>(command);
+      List<String> args = new ArrayList<>(command);
       args.addAll(List.of("--dir", dir));
       assertEquals(1, run(args.toArray(String[]::new)), command::toString);
       assertTrue(err.toString().contains("mallard testnet up"), err::toString);
