@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.api.FakeNodeView;
+import dev.mallard.guide.Governance.Kind;
 import dev.mallard.net.PeerTraffic;
 import dev.mallard.store.kv.StoreMetrics;
 import java.io.File;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The alerts, the dashboard and the operators' table speak of metrics that there are. */
 final class MonitoringTest {
@@ -70,14 +73,61 @@ final class MonitoringTest {
   @Test
   @Tag("system")
   void prometheusTakesTheAlerts() throws IOException, InterruptedException {
+    assertPromtoolPasses("check", "rules", ALERTS.toString());
+  }
+
+  @Test
+  @Tag("system")
+  void governanceNoticesFireTheirAlerts(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    Files.copy(ALERTS, folder.resolve("alerts.yml"));
+    String cases =
+        "rule_files: [alerts.yml]\ntests:\n"
+            + alertCase(Kind.REMOTE_REPLACEMENT, "MallardRemoteReplacementAnnounced", "page", 0)
+            + alertCase(Kind.LAPSED, "MallardGovernancePending", "ticket", 3)
+            + alertCase(Kind.PRICE_RANGE, "MallardGovernancePending", "ticket", 3)
+            + alertCase(Kind.MESSAGE_GAS, "MallardGovernancePending", "ticket", 3);
+    Path file = Files.writeString(folder.resolve("cases.yml"), cases);
+    assertPromtoolPasses("test", "rules", file.toString());
+  }
+
+  /**
+   * Returns a promtool test in which a notice appears in minute 5. No alert may fire before the
+   * delay has passed, and then only the given alert.
+   */
+  private static String alertCase(Kind kind, String alert, String severity, int delayMinutes) {
+    return String.format(
+        Locale.ROOT,
+        """
+        - interval: 1m
+          input_series:
+            - series: 'mallard_governance_notices{kind="%1$s",rsm="1"}'
+              values: '0+0x4 1+0x10'
+          promql_expr_test:
+            - expr: 'ALERTS{alertstate="firing"}'
+              eval_time: %4$dm
+              exp_samples: []
+            - expr: 'ALERTS{alertstate="firing"}'
+              eval_time: %5$dm
+              exp_samples:
+                - labels: 'ALERTS{alertname="%2$s",alertstate="firing",kind="%1$s",rsm="1",severity="%3$s"}'
+                  value: 1
+        """,
+        kind.word(),
+        alert,
+        severity,
+        4 + delayMinutes,
+        5 + delayMinutes);
+  }
+
+  private static void assertPromtoolPasses(String command, String subject, String file)
+      throws IOException, InterruptedException {
     boolean isHere =
         Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool")));
     assertTrue(isHere, "install promtool (Debian's package prometheus)");
     Process check =
-        new ProcessBuilder("promtool", "check", "rules", ALERTS.toString())
-            .redirectErrorStream(true)
-            .start();
+        new ProcessBuilder("promtool", command, subject, file).redirectErrorStream(true).start();
     String said = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, check.waitFor(), said);
   }
