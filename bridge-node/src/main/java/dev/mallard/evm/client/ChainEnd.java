@@ -4,11 +4,13 @@ import static dev.mallard.evm.client.ContractViews.ask;
 import static dev.mallard.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.TimedWait;
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.Amounts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 
@@ -16,9 +18,25 @@ import org.web3j.tx.Contract;
 public final class ChainEnd extends DeployedChain {
   private final Wallet admin;
 
+  /** Kept because each reading downloads the Outbox's code, which never changes once deployed. */
+  private volatile Optional<ContractsVersion> version = Optional.empty();
+
   public ChainEnd(ChainFile file, ChainClient chain, Wallet admin) {
     super(file, chain);
     this.admin = admin;
+  }
+
+  @Override
+  public ContractsVersion version() throws IOException {
+    Optional<ContractsVersion> known = version;
+    if (known.isPresent()) {
+      return known.get();
+    }
+    ContractsVersion read = super.version();
+    if (!read.equals(ContractsVersion.UNVERSIONED)) { // also the result before the deployment
+      version = Optional.of(read);
+    }
+    return read;
   }
 
   /** The account; perhaps not the administrator. */
