@@ -28,7 +28,8 @@ final class PageTest {
   void tokensMoveInABrowser() throws Exception {
     Path web = withBrowser();
     try {
-      Typed.run("testnet", "up", "--dir", network());
+      // The second chain needs two validators, so that it can lose half of them.
+      Typed.run("testnet", "up", "--stakes", "1/1,1", "--dir", network());
       Map<String, String> real =
           Map.of("MALLARD_NETWORK", network(), "MALLARD_COMMAND", mallard().encode());
       assertEquals(0, run(web, real, "npm", "test"), this::log);

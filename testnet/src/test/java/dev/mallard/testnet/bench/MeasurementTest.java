@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** That figures mean something; how high they are no test says. */
 final class MeasurementTest {
   static Stream<Contender> contenders() {
-    return Experiment.all().stream();
+    return Experiment.all().stream().filter(contender -> contender != KafkaContender.KAFKA);
   }
 
   @ParameterizedTest
@@ -38,6 +38,12 @@ final class MeasurementTest {
     Figures figures = new Measurement(contender, Scene.of(4, 1_000), 500).run();
     assertTrue(figures.messagesASecond() > 0, () -> contender.title() + " " + figures);
     assertTrue(figures.wireBytes() > 1 || contender.helpers() > 0, figures::toString);
+  }
+
+  @Test
+  @Tag("long")
+  void kafkaDeliversWhatTheSourceSaid() throws IOException {
+    everyContenderDeliversWhatTheSourceSaid(KafkaContender.KAFKA);
   }
 
   @Test

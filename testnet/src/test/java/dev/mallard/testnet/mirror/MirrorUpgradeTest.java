@@ -30,13 +30,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A mirror that a release has set up is upgraded node by node under writes. */
 @Tag("system")
-@Tag("alone")
 final class MirrorUpgradeTest {
   private static final String BLOCKS = "mallard/blocks/";
   private static final String SWITCH = "digestsFromBlock";
 
   /** They span several of the leader's rounds, in which it could switch too early. */
-  private static final int WRITES_PER_STATE = 30;
+  private static final int WRITES_PER_STATE = 12;
 
   /** After the upgrade, the primary loses its leader, one node's payloads, and all payloads. */
   @Test

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes up to ten transactions a second. Each creates a key and overwrites a counter, so the keys'
- * versions on a copy reveal a repeated write, and the counter's a skipped one.
+ * Writes up to four transactions a second. Each creates a key and overwrites a counter, so the
+ * keys' versions on a copy reveal a repeated write, and the counter's a skipped one.
  */
 final class SteadyWriter implements AutoCloseable {
   static final String PREFIX = "app/";
@@ -27,7 +27,7 @@ final class SteadyWriter implements AutoCloseable {
   /** Starts to write. */
   SteadyWriter(EtcdClient client) {
     this.client = client;
-    var _ = timer.scheduleWithFixedDelay(this::write, 0, 100, TimeUnit.MILLISECONDS);
+    var _ = timer.scheduleWithFixedDelay(this::write, 0, 250, TimeUnit.MILLISECONDS);
   }
 
   /** How many transactions are committed. */

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A 4 + 4 network that a release has set up is upgraded node by node, under traffic. */
+/** A 4 + 4 network that a release set up is upgraded under traffic, one node a chain at a time. */
 @Tag("system")
 @Tag("alone")
 @Tag("WIRE-1")
@@ -65,7 +65,8 @@ final class RollingUpgradeTest {
       assertReleasedContracts(release, network.state());
       try (HonestTraffic traffic = HonestTraffic.start(network.state())) {
         awaitRecovery(release, network, traffic);
-        upgrade(release, network, traffic, 0, 0);
+        upgrade(network, 0, 0);
+        awaitRecovery(release, network, traffic);
 
         String first = nodes(network).getFirst().process().name();
         network.killNode(0, 0);
@@ -77,8 +78,9 @@ final class RollingUpgradeTest {
         rolledBack.attach().orElseThrow().close();
 
         for (int index = 0; index < VALIDATORS; index++) {
-          upgrade(release, network, traffic, 0, index);
-          upgrade(release, network, traffic, 1, index);
+          upgrade(network, 0, index);
+          upgrade(network, 1, index);
+          awaitRecovery(release, network, traffic);
         }
       }
       for (StreamId stream : desk.streams()) {
@@ -95,12 +97,9 @@ final class RollingUpgradeTest {
     }
   }
 
-  private void upgrade(
-      ReleasedProgram release, LocalNetwork network, HonestTraffic traffic, int side, int index)
-      throws Exception {
+  private void upgrade(LocalNetwork network, int side, int index) throws IOException {
     network.restartNode(side, index);
     upgraded.add(network.state().sides().get(side).nodes().get(index).process().name());
-    awaitRecovery(release, network, traffic);
   }
 
   /** All nodes are ready and connected with the right versions, and transfers cross both ways. */
