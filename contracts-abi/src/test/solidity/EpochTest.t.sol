@@ -379,6 +379,29 @@ contract EpochTest is RegistryWorld {
         assertEq(stakeOf(vm.addr(700)), 1);
     }
 
+    /// [EPOCH-2] The same under the default cap, whose two allowances are both stored again at the epoch's end.
+    /// forge-config: default.isolate = true
+    function test_dustFillsNoTransactionWhileBothAllowancesAreInUse() public {
+        deploy(1, 700);
+        registry.setRules(1, 7 days, false);
+        begin();
+        for (uint64 chain = 1; chain <= 31; chain++) outbox.connect(chain);
+        for (uint256 key = 5; key <= 700; key++) register(key, 1);
+        leave(vm.addr(700));
+        addStake(first, 5 ether);
+        endEpoch();
+
+        addStake(vm.addr(700), 1); // its bond of one wei returns
+        addStake(first, 6 ether);
+        pass(1 days);
+        wakeAll();
+        registry.endEpoch();
+        uint256 gas = vm.lastCallGas().gasTotalUsed;
+        emit log_named_uint("gas of that epoch's end under the cap", gas);
+        assertLt(gas, 1 << 24);
+        assertEq(stakeOf(vm.addr(700)), 2);
+    }
+
     /// forge-config: default.isolate = true
     function test_gasOfAnEpochsEnd() public {
         outbox.connect(5);
