@@ -712,7 +712,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds the demos, the Go chains, the browser and Kafka. -->
+      <!-- Adds the demos, the Go chains and the browser. -->
       <id>system</id>
       <properties>
         <skipITs>false</skipITs>
@@ -770,7 +770,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Before a release: adds Avalanche, Ethereum and the search for mutants. -->
+      <!-- Before a release: adds Avalanche, Ethereum, Kafka and the search for mutants. -->
       <id>long</id>
       <build>
         <plugins>

@@ -57,11 +57,16 @@ public final class Diagnosis {
       }
     }
     for (NodeStatus.Health row : status.health()) {
-      if (row.isNotice() && NOTICE_CHECKS.stream().anyMatch(row.component()::startsWith)) {
+      if (isShownAsWarning(row)) {
         warnings.add(new Warning(row.component(), Printable.of(row.detail()), row.remedy()));
       }
     }
     return warnings;
+  }
+
+  /** Whether the check is a notice about governance, prices or fees. */
+  static boolean isShownAsWarning(NodeStatus.Health row) {
+    return row.isNotice() && NOTICE_CHECKS.stream().anyMatch(row.component()::startsWith);
   }
 
   /**

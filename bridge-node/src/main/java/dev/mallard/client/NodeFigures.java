@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param startedMillis tells one run of the node from the next: counters start again with it
  * @param stake in its chain's present epoch, decimal; 0 for who is not in it, empty while the node
  *     doesn't know
- * @param governanceNotices the notices about either chain's governance, including its prices
+ * @param notices the notices about governance, prices and fees
  */
 public record NodeFigures(
     long startedMillis,
@@ -24,14 +24,13 @@ public record NodeFigures(
     List<Source> sources,
     List<Destination> destinations,
     List<String> complaints,
-    List<String> governanceNotices) {
-  private static final List<String> GOVERNANCE_CHECKS = List.of("governance ", "price ");
+    List<String> notices) {
 
   public NodeFigures {
     sources = List.copyOf(sources);
     destinations = List.copyOf(destinations);
     complaints = List.copyOf(complaints);
-    governanceNotices = List.copyOf(governanceNotices);
+    notices = List.copyOf(notices);
   }
 
   /** The source side of a stream at this node. */
@@ -64,8 +63,7 @@ public record NodeFigures(
             .map(row -> row.component() + ": " + row.detail())
             .toList(),
         status.health().stream()
-            .filter(row ->
-                row.isNotice() && GOVERNANCE_CHECKS.stream().anyMatch(row.component()::startsWith))
+            .filter(Diagnosis::isShownAsWarning)
             .map(row -> row.component() + ": " + Printable.of(row.detail()))
             .toList());
   }

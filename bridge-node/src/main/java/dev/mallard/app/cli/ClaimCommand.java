@@ -59,6 +59,10 @@ public final class ClaimCommand extends BaseCommand {
     for (Claimable owed : found) {
       switch (owed) {
         case Claimable.Left left -> println(left.why());
+        case Claimable.Unknown unknown -> {
+          err().println("mallard: " + unknown.why());
+          code = ExitCode.FAILED;
+        }
         case Claimable.Due due -> {
           try {
             if (options.carryOut(due.work()) == TransactionOptions.End.REFUSED) {

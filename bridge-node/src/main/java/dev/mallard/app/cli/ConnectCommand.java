@@ -206,6 +206,11 @@ public final class ConnectCommand extends BaseCommand {
       awaitEpochs(List.of(left, right));
       limits.plan(out());
       end = advance(turns, left, right);
+    } else if (end == TransactionOptions.End.ONLY_SHOWN) {
+      println(
+          "Later, once both chains have an epoch: connect them, and "
+              + limitOptions.describe()
+              + ".");
     }
     if (end.isDone()) {
       limits.warnOfMissing(out());

@@ -45,6 +45,13 @@ final class LimitOptions extends CommandSupport {
       description = "Goes without rate limits, and records that choice on the chains.")
   private boolean isUnlimited;
 
+  /** The choice in words, for a plan that cannot name amounts yet. */
+  String describe() {
+    return isUnlimited
+        ? "go without rate limits"
+        : "set a rate limit for each token in both directions (see --limit)";
+  }
+
   /** Returns the choice for each token, in order. A wrong option is a usage error. */
   Map<BridgedAsset, LimitChoice> choose(List<BridgedAsset> assets) {
     require(

@@ -15,4 +15,7 @@ public sealed interface Claimable {
 
   /** It cannot, for a reason that is a sentence. */
   record Left(String why) implements Claimable {}
+
+  /** A search failed, so more may be owed than was found. */
+  record Unknown(String why) implements Claimable {}
 }

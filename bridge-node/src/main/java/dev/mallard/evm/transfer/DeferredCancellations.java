@@ -29,6 +29,31 @@ record DeferredCancellations(ChainEnd source, ChainEnd destination) {
     if (!canDefer()) {
       return List.of();
     }
+    List<Sent> genuine = new ArrayList<>();
+    List<Claimable> found = new ArrayList<>();
+    try {
+      Set<Hash32> causes = waitingCauses();
+      if (!causes.isEmpty()) {
+        var _ =
+            new SentSearch(source, destination.number())
+                .newest(
+                    sent -> causes.remove(sent.hash()) && genuine.add(sent) && causes.isEmpty());
+      }
+      for (Sent sent : genuine) {
+        of(sent).ifPresent(found::add);
+      }
+    } catch (IOException unfinished) {
+      found.add(
+          new Claimable.Unknown(
+              "not all deferred cancellations on chain "
+                  + destination.id()
+                  + " were checked, so give your transfer's ID: "
+                  + unfinished.getMessage()));
+    }
+    return found;
+  }
+
+  private Set<Hash32> waitingCauses() throws IOException {
     Set<Hash32> causes = new HashSet<>();
     for (Log log :
         destination
@@ -39,28 +64,7 @@ record DeferredCancellations(ChainEnd source, ChainEnd destination) {
         causes.add(Hash32.of(cause));
       }
     }
-    List<Sent> genuine = new ArrayList<>();
-    List<Claimable> found = new ArrayList<>();
-    try {
-      if (!causes.isEmpty()) {
-        var _ =
-            new SentSearch(source, destination.number())
-                .newest(
-                    sent -> causes.remove(sent.hash()) && genuine.add(sent) && causes.isEmpty());
-      }
-    } catch (IOException unfinished) {
-      found.add(
-          new Claimable.Left(
-              "Not all deferred cancellations on chain "
-                  + destination.id()
-                  + " were checked, so give your transfer's ID: "
-                  + unfinished.getMessage()));
-    }
-
-    for (Sent sent : genuine) {
-      of(sent).ifPresent(found::add);
-    }
-    return found;
+    return causes;
   }
 
   /** That of one transfer, if it still waits. */

@@ -30,15 +30,15 @@ record NetworkTable(NetworkStatus status) {
         lines.add("! " + watched.node().name() + "  " + complaint);
       }
     }
-    lines.addAll(governanceNotices());
+    lines.addAll(notices());
     return lines;
   }
 
   /** Lists each notice once, although several nodes report it. */
-  private List<String> governanceNotices() {
+  private List<String> notices() {
     return status.nodes().stream()
         .flatMap(watched -> watched.figures().stream())
-        .flatMap(figures -> figures.governanceNotices().stream())
+        .flatMap(figures -> figures.notices().stream())
         .distinct()
         .map(notice -> "Warning: " + notice)
         .toList();

@@ -18,8 +18,9 @@ import java.util.stream.IntStream;
  *
  * <p>A port is unused until its server starts, and again while the server restarts. Two rules keep
  * others from taking it meanwhile. The ports lie below those that the operating system assigns by
- * itself. And all of a user's processes share one cursor, so a port is handed out again only after
- * the whole range has been used.
+ * itself. And a user's processes share a cursor file in the temporary folder, so a port is handed
+ * out again only after the whole range has been used. If that file cannot be opened, the search
+ * starts at a random port.
  */
 public final class FreePorts {
   private static final int FIRST = 20_000;

@@ -19,7 +19,10 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.testnet.app.HolderBridge.Side;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.web3j.abi.EventEncoder;
 import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
@@ -84,9 +88,31 @@ final class ClaimCommandTest extends HolderScene {
     Typed.run(v2.reading("audit")); // the refund is counted, so nothing is missing
 
     chains.b.pass(Duration.ofHours(2));
+    claimWhileSentLogsFail().is(1, "not all deferred cancellations on chain 72 were checked");
     v2.run("claim").is(0, "report the cancelled payout of " + id);
     v2.deliver(v2.b.last(v2.a)).is(0);
     v2.run("claim " + id).is(0, id + " is refunded");
+  }
+
+  /** Runs {@code claim} through an RPC of chain A that refuses searches for sent entries. */
+  private HolderChains.Result claimWhileSentLogsFail() throws Exception {
+    String topic = EventEncoder.encode(Outbox.SENT_EVENT);
+    try (DialectProxy proxy = new DialectProxy(chains.a.anvil.rpcUrl())) {
+      proxy.speak(
+          List.of(DialectRules.http(call -> call.params().encode().contains(topic), 403, "no")));
+      List<String> files = new ArrayList<>();
+      for (String argument : v2.reading()) {
+        files.add(argument.endsWith(".toml") ? behind(proxy, argument) : argument);
+      }
+      return chains.run("claim", files);
+    }
+  }
+
+  private String behind(DialectProxy proxy, String file) throws IOException {
+    String text =
+        Files.readString(Path.of(file))
+            .replace(chains.a.anvil.rpcUrl().toString(), proxy.url().toString());
+    return Files.writeString(Path.of(file + ".proxied"), text).toString();
   }
 
   /** Writes {@code Notice.entriesUntil} on chain B, which saves thousands of transactions. */

@@ -150,7 +150,9 @@ final class ConnectCommandTest {
       "Warning: contracts of chain 31431: in version 2.0, ",
       "link the gateway permanently with " + Eip55.checksummed(b.file().gateway().orElseThrow())
     };
-    Typed.assertSays(Typed.run(connect(a, "--dry-run")), expected);
+    String early = Typed.run(connect(a, "--dry-run"));
+    Typed.assertSays(early, expected);
+    Typed.assertSays(early, "set a rate limit for each token in both directions");
 
     activate(a);
     activate(b);
