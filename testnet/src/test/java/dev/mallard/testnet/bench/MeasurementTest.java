@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** That figures mean something; how high they are no test says. */
 final class MeasurementTest {
   static Stream<Contender> contenders() {
-    return Experiment.all().stream().filter(contender -> contender != KafkaContender.KAFKA);
+    return Experiment.all().stream().filter(Predicate.not(KafkaContender.KAFKA::equals));
   }
 
   @ParameterizedTest
