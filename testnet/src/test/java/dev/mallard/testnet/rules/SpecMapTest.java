@@ -1,17 +1,20 @@
 package dev.mallard.testnet.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -25,10 +28,30 @@ final class SpecMapTest {
   private static final Pattern TEST_TAG = Pattern.compile("@Tag\\(\"([A-Z]+[0-9]*-[0-9]+)\"\\)");
   static final Path ROOT = findRoot();
 
+  /** The number of clauses in each group. A group's clauses are numbered from 1, without gaps. */
+  private static final Map<String, Integer> CLAUSES_BY_GROUP =
+      Map.ofEntries(
+          Map.entry("G", 7),
+          Map.entry("OUT", 6),
+          Map.entry("CERT", 5),
+          Map.entry("SCHED", 5),
+          Map.entry("SEND", 3),
+          Map.entry("RECV", 3),
+          Map.entry("ACK", 3),
+          Map.entry("QUACK", 3),
+          Map.entry("LOSS", 3),
+          Map.entry("GC", 3),
+          Map.entry("CATCH", 3),
+          Map.entry("DLV", 6),
+          Map.entry("EPOCH", 9),
+          Map.entry("WIRE", 1));
+
   @Test
   void theProtocolHasTheClausesOfTheDesign() {
-    Set<String> clauses = clauses();
-    assertTrue(clauses.size() >= 37, "PROTOCOL.md lost clauses: " + clauses);
+    List<String> expected = new ArrayList<>();
+    CLAUSES_BY_GROUP.forEach((group, count) ->
+        IntStream.rangeClosed(1, count).forEach(number -> expected.add(group + "-" + number)));
+    assertEquals(expected.stream().sorted().toList(), definitions().stream().sorted().toList());
   }
 
   @Test
@@ -47,11 +70,10 @@ final class SpecMapTest {
   @Test
   void codeNamesNoClauseThatDoesNotExist() {
     Set<String> known = clauses();
-    Set<String> unknown = find(SpecMapTest::isMainSource, MENTION);
+    Set<String> unknown = find(SpecMapTest::isSource, MENTION);
     unknown.addAll(find(SpecMapTest::isJavaTest, TEST_TAG));
     unknown.removeAll(known);
-    unknown.removeIf(tag -> tag.startsWith("EPOCH-"));
-    assertEquals(Set.of(), unknown);
+    assertEquals(Set.of(), unknown, "tags that PROTOCOL.md does not define");
   }
 
   private static Set<String> missing(Set<String> present) {
@@ -61,7 +83,12 @@ final class SpecMapTest {
   }
 
   private static Set<String> clauses() {
-    Set<String> tags = new TreeSet<>();
+    return new TreeSet<>(definitions());
+  }
+
+  /** A clause that is defined twice appears twice. */
+  private static List<String> definitions() {
+    List<String> tags = new ArrayList<>();
     for (String line : read(ROOT.resolve("docs/PROTOCOL.md")).split("\n", -1)) {
       Matcher matcher = CLAUSE.matcher(line);
       if (matcher.find()) {
@@ -88,9 +115,16 @@ final class SpecMapTest {
     return tags;
   }
 
+  /** Main and test code of every module. */
+  private static boolean isSource(String path) {
+    return path.contains("/src/")
+        && !isBuildOutput(path)
+        && Stream.of(".java", ".sol", ".go").anyMatch(path::endsWith);
+  }
+
   private static boolean isMainSource(String path) {
     return (path.contains("/src/main/java/") && path.endsWith(".java"))
-        || (isSolidity(path) && !isSolidityTest(path));
+        || (isSolidity(path) && path.contains("/src/main/"));
   }
 
   private static boolean isJavaTest(String path) {
@@ -102,10 +136,11 @@ final class SpecMapTest {
   }
 
   private static boolean isSolidity(String path) {
-    return path.startsWith("contracts-abi/")
-        && !path.contains("node_modules")
-        && !path.contains("/target/")
-        && path.endsWith(".sol");
+    return path.startsWith("contracts-abi/") && !isBuildOutput(path) && path.endsWith(".sol");
+  }
+
+  private static boolean isBuildOutput(String path) {
+    return path.contains("node_modules") || path.startsWith("target/") || path.contains("/target/");
   }
 
   private static String read(Path path) {
