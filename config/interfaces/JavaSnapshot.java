@@ -1,7 +1,6 @@
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
-import java.lang.classfile.constantpool.StringEntry;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -27,10 +26,18 @@ final class JavaSnapshot {
   public static void main(String[] args) throws IOException, ReflectiveOperationException {
     Path checkout = Path.of(args[0]);
     Path out = Path.of(args[1]);
-    Files.write(out.resolve("cli.txt"), commands());
+    List<String> commands = commands();
+    Files.write(out.resolve("cli.txt"), commands);
     Files.write(out.resolve("exit-codes.txt"), exitCodes());
     Files.write(out.resolve("configuration.txt"), configurationKeys());
-    Files.write(out.resolve("metrics.txt"), metrics(classes(checkout, "bridge-node")));
+    List<ClassModel> node = classes(checkout, "bridge-node");
+    Program program =
+        new Program(Stream.concat(node.stream(), classes(checkout, "testnet").stream()).toList());
+    Files.write(
+        out.resolve("metrics.txt"),
+        node.stream().flatMap(model -> MetricLabels.namesIn(model).stream()).toList());
+    Files.write(out.resolve("metric-labels.txt"), MetricLabels.facts(program, node));
+    Files.write(out.resolve("json.txt"), JsonDocuments.facts(program, commands));
     ApiJar.write(
         classes(checkout, "contracts-abi", "stake-registry", "chain-connectors"),
         out.resolve("java-api.jar"));
@@ -145,19 +152,6 @@ final class JavaSnapshot {
         facts.add("environment " + variableOf.invoke(null, key));
       }
     }
-  }
-
-  /** Read from string constants, because no single node publishes every metric. */
-  private static List<String> metrics(List<ClassModel> classes) {
-    List<String> names = new ArrayList<>();
-    for (ClassModel model : classes) {
-      for (var entry : model.constantPool()) {
-        if (entry instanceof StringEntry text && text.stringValue().matches("mallard_\\w+")) {
-          names.add(text.stringValue());
-        }
-      }
-    }
-    return names;
   }
 
   private static List<ClassModel> classes(Path checkout, String... modules) throws IOException {

@@ -1,0 +1,82 @@
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Finds the enum constants whose names the code converts to a string, such as by lowering them. */
+final class EnumWords {
+  private final Program program;
+  private final Set<Value> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<String> words = new TreeSet<>();
+
+  private EnumWords(Program program) {
+    this.program = program;
+  }
+
+  /** The names that a string value can take, as they are written. */
+  static Set<String> of(Program program, Value value) {
+    EnumWords search = new EnumWords(program);
+    search.follow(value);
+    return search.words;
+  }
+
+  private void follow(Value value) {
+    if (!visited.add(value)) {
+      return;
+    }
+    switch (value) {
+      case Value.Call call when sourceOf(call).isPresent() -> addWords(call);
+      case Value.Call call when call.isCallOf(Optional.class, "of") ->
+          follow(call.arguments().getFirst());
+      case Value.Call call
+          when call.isCallOf(Optional.class, "map") || call.isCallOf(Stream.class, "map") ->
+          follow(call.arguments().getLast());
+      case Value.Call call when call.isCallOf(Stream.class, "toList") ->
+          follow(call.arguments().getFirst());
+      case Value.Lambda lambda -> follow(lambda.body());
+      // A shared helper's parameter would bring in the values of unrelated callers.
+      case Value.Parameter parameter when !parameter.method().name().equals("<init>") -> {}
+      default -> program.originsOf(value).forEach(this::follow);
+    }
+  }
+
+  private void addWords(Value.Call call) {
+    for (Object constant : sourceOf(call).orElseThrow().getEnumConstants()) {
+      String name = ((Enum<?>) constant).name();
+      // Any other text, such as a description, may be reworded.
+      if (apply(call, constant) instanceof String word
+          && word.replaceAll("[- ]", "_").equalsIgnoreCase(name)) {
+        words.add(word);
+      }
+    }
+  }
+
+  /** The enum, if the call returns a string that depends only on one of its constants. */
+  private static Optional<Class<?>> sourceOf(Value.Call call) {
+    List<Value> arguments = call.arguments();
+    boolean isCaseChange =
+        call.isCallOf(String.class, "toLowerCase") || call.isCallOf(String.class, "toUpperCase");
+    if (isCaseChange && arguments.getFirst() instanceof Value.Call inner) {
+      return sourceOf(inner);
+    }
+    if (arguments.size() != 1 || !call.target().descriptor().endsWith(")Ljava/lang/String;")) {
+      return Optional.empty();
+    }
+    Class<?> type = Program.typeOf(arguments.getFirst()).getRawClass();
+    return type.isEnum() ? Optional.of(type) : Optional.empty();
+  }
+
+  private static Object apply(Value.Call call, Object constant) {
+    if (call.isCallOf(String.class, "toLowerCase") || call.isCallOf(String.class, "toUpperCase")) {
+      String text = (String) apply((Value.Call) call.arguments().getFirst(), constant);
+      return call.isCallOf(String.class, "toLowerCase")
+          ? text.toLowerCase(Locale.ROOT)
+          : text.toUpperCase(Locale.ROOT);
+    }
+    return Program.invoke(call, List.of(constant));
+  }
+}

@@ -1,0 +1,177 @@
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.lang.constant.ClassDesc;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.introspect.AnnotatedField;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.ser.AnyGetterWriter;
+import tools.jackson.databind.ser.PropertyWriter;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
+import tools.jackson.databind.util.Converter;
+
+/**
+ * The paths that a mapper can write for a type: {@code .nodes[].name} for a field, {@code
+ * .state=executed} for an enum value, and {@code .*} for any key of a map. The mapper's own
+ * serializers supply the names, so its annotations, mix-ins and getters count.
+ */
+final class JsonFields {
+  final Set<String> paths = new TreeSet<>();
+
+  private final Program program;
+  private final ObjectMapper mapper;
+  private final SerializationContext context;
+  private final Set<JavaType> enclosing = new HashSet<>();
+
+  JsonFields(Program program, ObjectMapper mapper) {
+    this.program = program;
+    this.mapper = mapper;
+    var visitor = new JsonFormatVisitorWrapper.Base();
+    mapper.acceptJsonFormatVisitor(String.class, visitor);
+    this.context = visitor.getContext();
+  }
+
+  void addField(String path, JavaType type) {
+    paths.add(path);
+    addValue(path, type);
+  }
+
+  void addValue(String path, JavaType type) {
+    if (!enclosing.add(type)) {
+      return; // A recursive type is listed once.
+    }
+    Class<?> raw = type.getRawClass();
+    if (raw.isEnum()) {
+      for (Object constant : raw.getEnumConstants()) {
+        paths.add(path + "=" + mapper.readTree(mapper.writeValueAsString(constant)).asString());
+      }
+    } else if (type.isReferenceType()) {
+      addValue(path, type.getContentType());
+    } else if (type.isMapLikeType()) {
+      addKeys(path, type.getKeyType().getRawClass());
+      addValue(path + ".*", type.getContentType());
+    } else if (type.isContainerType()) {
+      addValue(path + "[]", type.getContentType());
+    } else if (raw.isSealed() && raw.isInterface()) {
+      addCases(path, type);
+    } else if (isUntyped(type) || (type.isAbstract() && isOurs(raw))) {
+      throw new IllegalStateException(
+          "Cannot list the JSON fields at '"
+              + path
+              + "': "
+              + raw
+              + " is no record or sealed type.");
+    } else if (context.findValueSerializer(type) instanceof BeanSerializerBase bean) {
+      bean.properties().forEachRemaining(property -> addProperty(path, property));
+    }
+    enclosing.remove(type);
+  }
+
+  private void addKeys(String path, Class<?> keys) {
+    for (Object key : keys.isEnum() ? keys.getEnumConstants() : new Object[0]) {
+      String map = mapper.writeValueAsString(Map.of(key, 0));
+      mapper.readTree(map).propertyNames().forEach(name -> paths.add(path + "." + name));
+    }
+  }
+
+  /** The fields of a tagged case follow its tag, as in {@code .faults[](Crash).node}. */
+  private void addCases(String path, JavaType type) {
+    TypeSerializer tags = context.findTypeSerializer(type);
+    for (Class<?> each : type.getRawClass().getPermittedSubclasses()) {
+      String casePath = path;
+      if (tags != null && !each.isInterface()) {
+        if (tags.getTypeInclusion() != JsonTypeInfo.As.PROPERTY) {
+          throw new IllegalStateException("Cannot list the JSON fields of " + type);
+        }
+        String tag = tags.getTypeIdResolver().idFromValueAndType(context, null, each);
+        paths.add(path + "." + tags.getPropertyName() + "=" + tag);
+        casePath += "(" + tag + ")";
+      }
+      addValue(casePath, mapper.constructType(each));
+    }
+  }
+
+  private void addProperty(String path, PropertyWriter property) {
+    JavaType type = writtenType(property);
+    if (isUntyped(type)) {
+      typesOf(valueOf(property)).forEach(each -> addProperty(path, property, each));
+    } else {
+      addProperty(path, property, type);
+    }
+  }
+
+  /** Follows a value that is declared as {@code Object} or {@code Record} to its possible types. */
+  private Stream<JavaType> typesOf(Value value) {
+    if (value instanceof Value.Constant) {
+      return Stream.empty(); // Null and other constants have no fields.
+    }
+    JavaType type = Program.typeOf(value);
+    List<Value> origins = isUntyped(type) ? program.originsOf(value) : List.of();
+    return origins.isEmpty() ? Stream.of(type) : origins.stream().flatMap(this::typesOf);
+  }
+
+  private void addProperty(String path, PropertyWriter property, JavaType type) {
+    JsonUnwrapped unwrapped = property.getAnnotation(JsonUnwrapped.class);
+    if (property instanceof AnyGetterWriter) {
+      addValue(path, type);
+    } else if (unwrapped != null && unwrapped.enabled()) {
+      if (!(unwrapped.prefix() + unwrapped.suffix()).isEmpty()) {
+        throw new IllegalStateException("Cannot list the JSON fields of " + property);
+      }
+      addValue(path, type);
+    } else {
+      String field = path + "." + property.getName();
+      addField(field, type);
+      if (type.hasRawClass(String.class)
+          || type.containedTypeOrUnknown(0).hasRawClass(String.class)) {
+        String strings = type.isContainerType() ? field + "[]" : field;
+        EnumWords.of(program, valueOf(property)).forEach(word -> paths.add(strings + "=" + word));
+      }
+    }
+  }
+
+  /** The result of the property's accessor, or its field. */
+  private static Value valueOf(PropertyWriter property) {
+    AnnotatedMember member = property.getMember();
+    ClassDesc owner = member.getDeclaringClass().describeConstable().orElseThrow();
+    String type = member.getRawType().descriptorString();
+    if (member instanceof AnnotatedField) {
+      return new Value.FieldRead(new Value.Member(owner, member.getName(), type));
+    }
+    var accessor = new Value.Member(owner, member.getName(), "()" + type);
+    return new Value.Call(accessor, accessor, List.of(new Value.Instance(owner)));
+  }
+
+  private JavaType writtenType(PropertyWriter property) {
+    JsonSerialize how = property.getAnnotation(JsonSerialize.class);
+    if (how != null && how.converter() != Converter.None.class) {
+      return outputOf(how.converter());
+    }
+    if (how != null && how.contentConverter() != Converter.None.class) {
+      return property.getType().withContentType(outputOf(how.contentConverter()));
+    }
+    return property.getType();
+  }
+
+  private JavaType outputOf(Class<?> converter) {
+    return mapper.constructType(converter).findTypeParameters(Converter.class)[1];
+  }
+
+  static boolean isUntyped(JavaType type) {
+    return type.isJavaLangObject() || type.hasRawClass(Record.class);
+  }
+
+  private static boolean isOurs(Class<?> type) {
+    return type.getName().startsWith("dev.mallard.");
+  }
+}
