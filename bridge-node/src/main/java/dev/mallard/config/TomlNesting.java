@@ -41,7 +41,12 @@ final class TomlNesting {
     String closing = toml.startsWith(quote.repeat(3), start) ? quote.repeat(3) : quote;
     for (int at = start + closing.length(); at < toml.length(); at++) {
       if (toml.startsWith(closing, at)) {
-        return at + closing.length() - 1;
+        int end = at + closing.length();
+        // Up to two quotes before the closing three belong to a multi-line string.
+        while (closing.length() > 1 && end < at + 5 && toml.startsWith(quote, end)) {
+          end++;
+        }
+        return end - 1;
       }
       if (toml.charAt(at) == '\n' && closing.length() == 1) {
         return at - 1;

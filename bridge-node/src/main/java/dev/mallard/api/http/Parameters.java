@@ -48,7 +48,7 @@ public final class Parameters {
   /** It goes back to the client: short, and nothing that a terminal obeys. */
   private static String printable(String name) {
     String cut = name.length() > NAME_CHARS_MAX ? name.substring(0, NAME_CHARS_MAX) + "…" : name;
-    return cut.replaceAll("[^\\p{Alnum}_.-…]", "?");
+    return cut.replaceAll("[^\\p{Alnum}_.…-]", "?");
   }
 
   /**
