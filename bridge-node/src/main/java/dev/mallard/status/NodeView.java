@@ -3,6 +3,7 @@ package dev.mallard.status;
 import dev.mallard.c3b.stream.CertifiedBundle;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.net.PeerStatus;
+import dev.mallard.stake.Quorum;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
@@ -85,8 +86,9 @@ public interface NodeView {
    * @param name how people name it: {@code 31338/2}
    * @param index its place in its chain's stake table
    * @param share of that chain's stake, 0 to 1, for display
+   * @param quorum the stake that a certificate of that chain needs
    */
-  record Peer(PeerStatus status, String name, int index, Stake stake, double share) {
+  record Peer(PeerStatus status, String name, int index, Stake stake, double share, Stake quorum) {
     /** The one at a place of a stake table. */
     public static Peer of(PeerStatus status, StakeTable table, int index) {
       Stake stake = table.stakeOf(index);
@@ -94,7 +96,8 @@ public interface NodeView {
           new BigDecimal(stake.units())
               .divide(new BigDecimal(table.total().units()), MathContext.DECIMAL32)
               .doubleValue();
-      return new Peer(status, table.nameOf(index), index, stake, share);
+      return new Peer(
+          status, table.nameOf(index), index, stake, share, new Quorum(table).certificate());
     }
   }
 }

@@ -1,6 +1,5 @@
 package dev.mallard.status;
 
-import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import java.math.BigInteger;
@@ -13,9 +12,16 @@ import java.util.TreeSet;
  *
  * @param isLocal the chain of this node, which counts itself as connected
  * @param peers other nodes
+ * @param quorum the stake that a certificate of this chain needs
  */
 public record PeerSide(
-    RsmId rsm, boolean isLocal, int peers, int connected, Stake stake, Stake connectedStake) {
+    RsmId rsm,
+    boolean isLocal,
+    int peers,
+    int connected,
+    Stake stake,
+    Stake connectedStake,
+    Stake quorum) {
 
   private static final long SHARE_STEPS = 1_000_000;
 
@@ -35,16 +41,18 @@ public record PeerSide(
         all.stream().filter(p -> p.status().id().rsm().equals(rsm)).toList();
     List<NodeView.Peer> up = peers.stream().filter(p -> p.status().connected()).toList();
     Stake own = isLocal ? identity.stake() : Stake.ZERO;
-    return new PeerSide(rsm, isLocal, peers.size(), up.size(), sum(own, peers), sum(own, up));
+    Stake quorum = peers.isEmpty() ? own : peers.getFirst().quorum();
+    return new PeerSide(
+        rsm, isLocal, peers.size(), up.size(), sum(own, peers), sum(own, up), quorum);
   }
 
   private static Stake sum(Stake first, List<NodeView.Peer> peers) {
     return peers.stream().map(NodeView.Peer::stake).reduce(first, Stake::plus);
   }
 
-  /** Whether they can certify what leaves their chain ([CERT-2]), as the StakeRegistry sets it. */
+  /** Whether they can certify what leaves their chain ([CERT-2]). */
   public boolean isEnough() {
-    return !stake.isZero() && connectedStake.isAtLeast(stake.minus(FaultModel.bft(stake).u()));
+    return !stake.isZero() && connectedStake.isAtLeast(quorum);
   }
 
   /** 0 to 1 in millionths, rounded down; for display, no threshold uses it. */

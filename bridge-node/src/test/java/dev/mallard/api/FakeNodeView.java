@@ -208,7 +208,7 @@ public final class FakeNodeView implements NodeView {
             connected ? "" : "connection refused",
             connected && index == 0 ? "0.2.0" : "",
             connected ? 10 - Math.min(index, 1) : 0);
-    return new Peer(status, rsm + "/" + index, index, Stake.of(stake), stake / 100.0);
+    return new Peer(status, rsm + "/" + index, index, Stake.of(stake), stake / 100.0, Stake.of(67));
   }
 
   @Override

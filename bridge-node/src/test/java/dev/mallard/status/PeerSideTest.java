@@ -1,0 +1,43 @@
+package dev.mallard.status;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.c3b.fixture.Tables;
+import dev.mallard.net.PeerStatus;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StakeTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the status applies each chain's own certificate threshold. */
+final class PeerSideTest {
+  @Test
+  void aMajorityCanCertifyIfOnlyCrashesAreTolerated() {
+    assertTrue(canCertify(Tables.cft(1, 1, 1, 1), 2));
+    assertFalse(canCertify(Tables.cft(1, 1, 1, 1), 1));
+  }
+
+  @Test
+  void moreThanTwoThirdsAreNeededAgainstByzantineFaults() {
+    assertFalse(canCertify(Tables.bft(1, 1, 1, 1), 2));
+    assertTrue(canCertify(Tables.bft(1, 1, 1, 1, 1), 3));
+    assertTrue(canCertify(Tables.bft(1, 1), 1));
+  }
+
+  /** Returns what validator 0 reports while the first {@code up} validators are running. */
+  private static boolean canCertify(StakeTable table, int up) {
+    List<NodeView.Peer> peers = new ArrayList<>();
+    for (int i = 1; i < table.size(); i++) {
+      PeerStatus status =
+          new PeerStatus(table.replica(i), "", i < up, 0, 0, 0, Map.of(), List.of(), "", "", 0);
+      peers.add(NodeView.Peer.of(status, table, i));
+    }
+    NodeStatus.Identity self =
+        new NodeStatus.Identity(
+            table.rsm(), 0, BridgeAddress.ZERO, table.stakeOf(0), table.total(), table.epoch());
+    return PeerSide.of(self, peers).getFirst().isEnough();
+  }
+}
