@@ -77,7 +77,11 @@ final class GovernanceReader {
     var notice = ReplacementNotice.read(at, at.version(), BigInteger.valueOf(remote.value()));
     Optional<Instant> lapse = notice.lapsesAt().map(ChainTime::instant);
     if (notice.isOnlyRemote()) {
-      add(Kind.REMOTE_REPLACEMENT, remote, Optional.empty(), notice.describeRemote() + ADVICE);
+      add(
+          Kind.REMOTE_REPLACEMENT,
+          remote,
+          Optional.empty(),
+          notice.describeRemote() + remoteAdvice(remote));
     } else if (notice.isLapsed(BigInteger.valueOf(now.getEpochSecond()))) {
       add(Kind.LAPSED, remote, lapse, notice.describeLapse() + "; " + notice.describeWithdrawal());
     } else if (notice.readyAt().isPresent()) {
@@ -95,6 +99,16 @@ final class GovernanceReader {
               + lapse.map(last -> " until " + last).orElse("")
               + ADVICE);
     }
+  }
+
+  /** Returns advice that also holds after a lapse, which the announcing chain does not report. */
+  private static String remoteAdvice(RsmId remote) {
+    return "; only chain "
+        + remote
+        + " shows whether the announcement still stands: if so, holders who do not trust that"
+        + " administrator should return wrapped tokens to their origin chain now; if it has lapsed,"
+        + " deposits stay closed until any account withdraws it on chain "
+        + remote;
   }
 
   private void readRewind(RsmId remote) throws IOException {

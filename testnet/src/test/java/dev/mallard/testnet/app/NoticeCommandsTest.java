@@ -85,6 +85,18 @@ final class NoticeCommandsTest {
   }
 
   @Test
+  void theOtherChainsNoticeStaysTrueAfterALapse() throws Exception {
+    chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
+    bridge.deliver(bridge.b.last(bridge.a)).is(0, "executed");
+    chains.b.pass(Duration.ofDays(45));
+    assertSays(
+        Typed.output(bridge.reading("audit")).replaceAll("\\s+", " "),
+        "of chain 71 lapsed at",
+        "only chain 72 shows whether the announcement still stands: if so, holders",
+        "if it has lapsed, deposits stay closed until any account withdraws it on chain 72");
+  }
+
+  @Test
   void aHolderWithoutNativeTokensLeavesAtTheLowestPrice() throws Exception {
     BigInteger gas = bridge.b.outbox().LONE_GAS().send();
     chains.b.pass(Duration.ofDays(1));
