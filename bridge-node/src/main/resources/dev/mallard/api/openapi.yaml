@@ -533,6 +533,7 @@ components:
             outbox: { type: array, items: { type: object } }
             inbox: { type: array, items: { type: object } }
             bridge: { type: array, items: { type: object } }
+        isComplete: { type: boolean, description: "False if tokens may be missing, as while a chain is unreachable or its logs are still being read. Nodes before 0.3.0 omit it." }
     Escrow:
       type: object
       required: [connections, isComplete]

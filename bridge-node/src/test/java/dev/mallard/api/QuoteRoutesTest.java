@@ -152,8 +152,33 @@ final class QuoteRoutesTest {
   }
 
   @Test
+  void aFailedQuoteMentionsTheOverdueMessageOfItsDirection() throws Exception {
+    guide.goAway();
+    rest.view().setOverdue(true);
+    String transfer = "&amount=1&token=0x" + "0".repeat(40);
+    HttpResponse<String> answer = rest.get("/v1/quote?from=1&to=2" + transfer);
+    assertEquals(503, answer.statusCode());
+    assertEquals("5", answer.headers().firstValue("Retry-After").orElseThrow());
+    JsonObject problem = new JsonObject(answer.body());
+    assertEquals("urn:mallard:problem:chain-away", problem.getString("type"));
+    assertEquals(
+        "A node of one of the two chains doesn't answer, or not in time. A message from chain 1 to"
+            + " chain 2 is overdue after 75 seconds: it waits for chain 2.",
+        problem.getString("detail"));
+    assertFalse(answer.body().contains("secret"), answer.body());
+    assertFalse(rest.get("/v1/quote?from=2&to=1" + transfer).body().contains("overdue"));
+  }
+
+  @Test
+  void theDeploymentSaysThatTokensMayBeMissing() throws Exception {
+    guide.goAway();
+    assertEquals(false, rest.json("/v1/deployment").getBoolean("isComplete"));
+  }
+
+  @Test
   void theDeploymentIsReadOnceForAll() throws Exception {
     JsonObject first = rest.json("/v1/deployment");
+    assertEquals(true, first.getBoolean("isComplete"));
     assertEquals(2, first.getJsonArray("chains").size());
     assertEquals("C1", first.getJsonArray("tokens").getJsonObject(0).getString("symbol"));
     assertEquals(1, first.getJsonObject("abi").getJsonArray("bridge").size());

@@ -176,6 +176,12 @@ public record Problem(
         type, title, status, detail, remedy, errors, reasons, OptionalInt.of(seconds));
   }
 
+  /** Returns this problem with a sentence appended to its detail. */
+  public Problem withNote(String sentence) {
+    return new Problem(
+        type, title, status, detail + " " + sentence, remedy, errors, reasons, retryAfterSeconds);
+  }
+
   static Problem badParameters(List<Parameters.Mistake> errors) {
     String detail =
         errors.size() == 1

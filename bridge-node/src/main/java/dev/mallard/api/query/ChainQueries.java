@@ -83,11 +83,21 @@ public final class ChainQueries implements AutoCloseable {
    */
   public <T> void ask(
       Exchange exchange, StreamId stream, Callable<T> question, Consumer<T> answer) {
+    ask(exchange, stream, question, answer, exchange::sendProblem);
+  }
+
+  /** Runs a query in the same way, but {@code onFailure} responds if the query throws. */
+  public <T> void ask(
+      Exchange exchange,
+      StreamId stream,
+      Callable<T> question,
+      Consumer<T> answer,
+      Consumer<Problem> onFailure) {
     if (!ofClient.isWithin(exchange.request().client())) {
       exchange.sendProblem(Problem.TOO_FAST);
     } else if (!ofAll.isWithin(1, System.nanoTime())
         || !Objects.requireNonNull(quotes.get(stream))
-            .run(question, answer, cause -> exchange.sendProblem(problem(cause)))) {
+            .run(question, answer, cause -> onFailure.accept(problem(cause)))) {
       exchange.sendProblem(Problem.BUSY);
     }
   }

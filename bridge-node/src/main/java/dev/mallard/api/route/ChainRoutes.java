@@ -19,7 +19,6 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.status.NodeView;
-import dev.mallard.status.Overdue;
 import dev.mallard.store.index.MessageRecord;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -67,7 +66,8 @@ public final class ChainRoutes {
   private record Deployment(
       List<BridgeDirectory.Chain> chains,
       List<BridgeDirectory.Token> tokens,
-      Map<String, JsonNode> abi) {}
+      Map<String, JsonNode> abi,
+      boolean isComplete) {}
 
   private record Arrival(RsmId chain, BridgeAddress token) {}
 
@@ -95,7 +95,8 @@ public final class ChainRoutes {
     Map<String, JsonNode> abi = new TreeMap<>();
     directory.abis().forEach((name, text) -> abi.put(name, JsonMapper.shared().readTree(text)));
     return new DocumentCache.Document(
-        new Deployment(directory.chains(), directory.tokens(), abi), directory.isComplete());
+        new Deployment(directory.chains(), directory.tokens(), abi, directory.isComplete()),
+        directory.isComplete());
   }
 
   /** Blocks. */
@@ -111,19 +112,32 @@ public final class ChainRoutes {
       if (exchange.checkParameters() && request.isPresent()) {
         StreamId stream = new StreamId(request.get().from(), request.get().to());
         queries.ask(
-            exchange, stream, () -> json(stream, guide.quote(request.get())), exchange::sendJson);
+            exchange,
+            stream,
+            () -> json(stream, guide.quote(request.get())),
+            exchange::sendJson,
+            problem -> exchange.sendProblem(withOverdue(stream, problem)));
       }
     }
+  }
+
+  private Problem withOverdue(StreamId stream, Problem problem) {
+    return overdue(stream).map(warning -> problem.withNote(warning.text())).orElse(problem);
+  }
+
+  private Optional<Quote.Warning> overdue(StreamId stream) {
+    return view.overdue().stream()
+        .filter(late -> late.stream().equals(stream))
+        .findFirst()
+        .map(late -> Quote.Warning.overdue(stream, late.waitedMillis() / 1_000, late.summary()));
   }
 
   /** Blocks. */
   private QuoteJson json(StreamId stream, Quote quote) {
     List<Quote.Warning> warnings = new ArrayList<>(quote.warnings());
     // Read for each request, so that the caches of the guide and of the latency cannot hide it.
-    Optional<Overdue> overdue =
-        view.overdue().stream().filter(late -> late.stream().equals(stream)).findFirst();
-    overdue.ifPresent(late ->
-        warnings.add(Quote.Warning.overdue(stream, late.waitedMillis() / 1_000, late.summary())));
+    Optional<Quote.Warning> overdue = overdue(stream);
+    overdue.ifPresent(warnings::add);
     boolean isHalted =
         view.status().sources().stream()
             .anyMatch(source ->
