@@ -47,11 +47,15 @@ export async function readDeployment(): Promise<void> {
 /** No token is ever unregistered. The node leaves some out only while a chain is unreachable. */
 function merge(known: Deployment, next: Deployment): Deployment {
   const keyOf = ({ home }: Token) => `${home.chain} ${home.address}`;
-  if (JSON.stringify(known.chains) !== JSON.stringify(next.chains)) return next;
+  // A native token's name may come from its wrapped token on the unreachable chain.
+  const chainsOf = ({ chains }: Deployment) => JSON.stringify(chains.map((one) => ({ ...one, nativeToken: null })));
+  if (chainsOf(known) !== chainsOf(next)) return next;
+  if (known.isComplete === false && next.isComplete) return next;
   const tokens = new Map(known.tokens.map((token) => [keyOf(token), token]));
   for (const token of next.tokens)
     if (token.at.length >= (tokens.get(keyOf(token))?.at.length ?? 0)) tokens.set(keyOf(token), token);
-  return { ...next, tokens: [...tokens.values()] };
+  const base = next.isComplete === false && known.isComplete !== false ? known : next;
+  return { ...base, tokens: [...tokens.values()] };
 }
 
 export function toError(error: unknown): MallardError {

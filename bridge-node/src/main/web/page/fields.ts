@@ -24,17 +24,25 @@ export function readFields(deployment: Deployment, query: URLSearchParams): Fiel
     .flatMap((one) =>
       chains.filter((other) => other !== one && isNamed('to', other)).map((other) => [one.id, other.id]),
     );
+  // An incomplete list may lack a token's wrapped address. The next best token must not take its place.
+  const isIncomplete = deployment.isComplete === false;
+  const mayCross = (token: Token, from: number, to: number) =>
+    isIncomplete && (!wanted || token.home.chain === from) ? token.home.chain === from : crosses(token, from, to);
   const tokenOn = ([from = 0, to = 0]: number[]) =>
     // Two chains may both call their native token ETH: the source's own comes first.
     [...tokens.filter(({ home }) => home.chain === from), ...tokens].find(
       (one) =>
-        crosses(one, from, to) &&
+        mayCross(one, from, to) &&
         (!wanted ||
           [symbolOf(deployment, one), one.symbol, addressOn(one, from)].some((name) => name?.toLowerCase() === wanted)),
     );
-  const way = ways.find(tokenOn) ?? ways[0];
+  const way = isIncomplete && !wanted ? ways[0] : (ways.find(tokenOn) ?? ways[0]);
   const [from = 0, to = 0] = way ?? chains.map(({ id }) => id);
-  const token = way && tokenOn(way);
+  const best = way && tokenOn(way);
+  const token = best && crosses(best, from, to) ? best : undefined;
+  const missing = isIncomplete
+    ? 'The token that was named is not available at present.'
+    : 'The token that was named does not cross between these chains.';
   return {
     from,
     to,
@@ -42,7 +50,7 @@ export function readFields(deployment: Deployment, query: URLSearchParams): Fiel
     unknown: !way
       ? 'This bridge does not go between the chains that the link names.'
       : !token && wanted
-        ? 'The token that was named does not cross between these chains.'
+        ? missing
         : undefined,
     amount: query.get('amount') ?? '',
     recipient: query.get('recipient') ?? '',

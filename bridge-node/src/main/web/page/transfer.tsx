@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type Address, formatUnits, getAddress, zeroAddress } from 'viem';
-import type { Deployment, NativeToken, Quote, SendStep } from '../client/index.js';
+import type { Deployment, NativeToken, Overdue, Quote, QuoteWarning, SendStep } from '../client/index.js';
 import { MallardError, nativeTokenOf } from '../client/index.js';
 import { parseAddress, trim } from '../client/input.js';
 import { bridge, deploymentError, toError, useAnswer } from './bridge.js';
@@ -12,6 +12,7 @@ import { Account, MessageList, Notice, Trouble, Waiting } from './parts.js';
 import { noteQuery, replaceRoute, route } from './route.js';
 import { chooseWallet } from './wallet-button.js';
 import { connected } from './wallets.js';
+import { withOverdue } from './warnings.js';
 
 const QUOTE_MILLIS = 6_000;
 const TYPING_MILLIS = 250;
@@ -68,6 +69,8 @@ function Form({ deployment }: { deployment: Deployment }) {
     ...(other && { recipient: other }),
   };
   const { quote, quoteError } = useQuote(request, wallet?.account);
+  const late = useOverdue().find(({ stream }) => stream === `${from}-${to}`);
+  const isIncomplete = deployment.isComplete === false;
   /** Whether that was said. */
   const toContract = !!quote?.warnings.some(({ code }) => code === 'recipient-is-a-contract');
 
@@ -134,7 +137,8 @@ function Form({ deployment }: { deployment: Deployment }) {
 
   const there = nameOf(deployment, to);
   const what = `${amount && units ? amountOf(units, token?.decimals ?? 18, true) : ''} ${names?.symbol ?? ''}`.trim();
-  const warnings = (quote?.warnings ?? []).filter(({ code }) => units || code !== 'balance');
+  const quoted = (quote?.warnings ?? []).filter(({ code }) => units || code !== 'balance');
+  const warnings = withOverdue(deployment, quoted, late);
   const isStopped = !!units && warnings.some(({ isFatal }) => isFatal);
   const fieldError = isChecked && problem;
   return (
@@ -200,7 +204,11 @@ function Form({ deployment }: { deployment: Deployment }) {
           </select>
           <p id="amount-note" class={fieldError ? 'wrong' : 'soft'}>
             {fieldError ||
-              (unknown ? 'Which token?' : <Balance quote={quote} token={names} onMax={() => void takeMax()} />)}
+              (unknown || (isIncomplete && !token) ? (
+                'Which token?'
+              ) : (
+                <Balance quote={quote} token={names} onMax={() => void takeMax()} />
+              ))}
           </p>
         </div>
         <dl class="facts">
@@ -245,7 +253,7 @@ function Form({ deployment }: { deployment: Deployment }) {
           </div>
           <div>
             <dt>Takes</dt>
-            <dd>{quote ? tellTime(quote) : '…'}</dd>
+            <dd>{tellTime(quote, warnings)}</dd>
           </div>
         </dl>
       </fieldset>
@@ -257,6 +265,11 @@ function Form({ deployment }: { deployment: Deployment }) {
       {unknown && (
         <Notice mood="bad" title={unknown}>
           Choose one, and look whether amount and recipient are still right.
+        </Notice>
+      )}
+      {isIncomplete && (
+        <Notice mood="waits" title="The token list may be incomplete.">
+          A chain does not answer, or the node is still reading its tokens. This page tries again by itself.
         </Notice>
       )}
       {isChanged && (
@@ -298,10 +311,12 @@ function useLook(changes: number, isFilled: boolean): { isSeen: boolean; isChang
   return { isSeen: seen === changes, isChanged };
 }
 
-function tellTime({ seconds, limitSeconds, warnings }: Quote): string {
+function tellTime(quote: Quote | undefined, warnings: QuoteWarning[]): string {
   if (warnings.some(({ code }) => code === 'stream-halted')) return 'an unknown time: this direction is halted';
   if (warnings.some(({ code }) => code === 'overdue')) return 'an unknown time: earlier messages are overdue';
   if (warnings.some(({ code }) => code === 'paused')) return 'an unknown time: the bridge is paused';
+  if (!quote) return '…';
+  const { seconds, limitSeconds } = quote;
   if (limitSeconds) return `${roughly(limitSeconds + (seconds ?? 0))}, because of the rate limit`;
   return seconds ? roughly(seconds) : 'some seconds after its block is final';
 }
@@ -383,6 +398,18 @@ function useQuote(request: Parameters<typeof bridge.value.quote>[0] | undefined,
   const ask = async (signal: AbortSignal) => (request ? mallard.quote(request, account, signal) : undefined);
   const { value, error } = useAnswer(ask, [settled, mallard], QUOTE_MILLIS);
   return { quote: value, quoteError: error?.kind === 'node-away' ? undefined : error };
+}
+
+/** Polls the node's status for overdue messages, unless it needs an API token that the page does not have. */
+function useOverdue(): Overdue[] {
+  const mallard = useCell(bridge);
+  const [refused, setRefused] = useState<typeof mallard>();
+  const ask = async (signal: AbortSignal) => (refused === mallard ? [] : (await mallard.status(signal)).overdue);
+  const { value, error } = useAnswer(ask, [mallard, refused], QUOTE_MILLIS);
+  useEffect(() => {
+    if (error?.status === 401) setRefused(mallard);
+  }, [error]);
+  return value ?? [];
 }
 
 /** The account's transfers, in both directions. */

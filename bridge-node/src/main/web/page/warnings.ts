@@ -1,15 +1,28 @@
-import type { Deployment, Endpoint, Health, Status } from '../client/index.js';
+import type { Deployment, Endpoint, Health, Overdue, QuoteWarning, Status } from '../client/index.js';
 import { duration, nameOf } from './format.js';
 
 export function describeState(state: NonNullable<Endpoint['state']>): string {
   return state.replaceAll('_', ' ');
 }
 
+function describeOverdue(deployment: Deployment, { stream, waitedSeconds, summary }: Overdue): string {
+  const [from, to] = stream.split('-').map((id) => nameOf(deployment, Number(id)));
+  return `A message from ${from} to ${to} has waited for ${duration(1000 * waitedSeconds)}: ${summary}`;
+}
+
+/** Returns a quote's warnings with the status's overdue message, which is known even if no quote arrives. */
+export function withOverdue(deployment: Deployment, quoted: QuoteWarning[], late: Overdue | undefined): QuoteWarning[] {
+  if (!late) return quoted;
+  const text = `${describeOverdue(deployment, late)}.`;
+  const remedy = 'Yours would wait behind it for an unknown time. If it is urgent, do not send it now.';
+  return [...quoted.filter(({ code }) => code !== 'overdue'), { code: 'overdue', text, remedy, isFatal: false }];
+}
+
 /** Returns the faults that do not affect readiness, as passing health checks: overdue messages, then faulty RPCs. */
 export function findWarnings(deployment: Deployment, { overdue = [], chain }: Status): Health[] {
-  const late = overdue.map(({ stream, waitedSeconds, summary, detail, remedy }) => {
-    const [from, to] = stream.split('-').map((id) => nameOf(deployment, Number(id)));
-    const text = `A message from ${from} to ${to} has waited for ${duration(1000 * waitedSeconds)}: ${summary}`;
+  const late = overdue.map((one) => {
+    const { stream, detail, remedy } = one;
+    const text = describeOverdue(deployment, one);
     return { component: `overdue ${stream}`, ok: true, detail: detail ? `${text}: ${detail}` : text, remedy };
   });
   const faulty = chain.endpoints.flatMap(({ url, state, detail }) => {

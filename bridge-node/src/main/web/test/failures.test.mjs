@@ -134,6 +134,66 @@ test('the form promises no time while a message is overdue, and adds a rate limi
   await close(page);
 });
 
+test('the form warns of an overdue message in its direction while no quote arrives', async () => {
+  const page = await open('#/network');
+  const status = await (await fetch(`${node.url}/v1/status`)).json();
+  status.overdue = [{ stream: '31337-31338', waitedSeconds: 75, summary: 'it waits for chain 31338' }];
+  await page.route(/\/v1\/status/, (route) => route.fulfill({ json: status }));
+  await page.route(/\/v1\/quote/, () => undefined);
+  await page.goto(`${node.url}/#/transfer?amount=1`);
+  await page.getByRole('heading', { name: 'Move tokens' }).waitFor(PATIENCE);
+  const warning = page.getByText('has waited for 75 s: it waits for chain 31338');
+  await warning.waitFor(PATIENCE);
+  assert.match(await page.locator('dt:text-is("Takes") + dd').innerText(), /^an unknown time/);
+  await page.getByRole('button', { name: 'Swap the chains' }).click();
+  await warning.waitFor({ state: 'detached', ...PATIENCE });
+  await close(page);
+});
+
+/** Returns the deployment as a node reads it while Southchain does not answer. */
+async function readWithoutSouthchain() {
+  const whole = await (await fetch(`${node.url}/v1/deployment`)).json();
+  const tokens = whole.tokens.map((token) => ({
+    ...token,
+    at: token.at.filter(({ chain }) => chain === 31337 || chain === token.home.chain),
+  }));
+  return { ...whole, tokens, isComplete: false };
+}
+
+test('an incomplete token list is called so, and no other token or direction is chosen', async () => {
+  const page = await open('#/network');
+  const json = await readWithoutSouthchain();
+  await page.route(/\/v1\/deployment/, (route) => route.fulfill({ json }));
+  for (const query of ['', '&token=ETH', `&token=0x${'0'.repeat(40)}`]) {
+    await page.goto(`${node.url}/#/transfer?amount=1${query}`);
+    await page.reload();
+    assert.equal(await page.getByLabel('Token', { exact: true }).inputValue(PATIENCE), '');
+    assert.equal(await page.getByLabel('From', { exact: true }).inputValue(), '31337');
+    await page.getByText('The token list may be incomplete.').waitFor(PATIENCE);
+    assert.doesNotMatch(await page.locator('form').innerText(), /does not cross|No token crosses/);
+  }
+  await close(page);
+});
+
+test('an open form keeps its tokens while a chain does not answer', async () => {
+  const page = await open('#/network');
+  await page.clock.install();
+  await page.goto(`${node.url}/#/transfer?amount=1`);
+  await page.reload();
+  const select = page.getByLabel('Token', { exact: true });
+  const known = await select.innerText(PATIENCE);
+  const json = await readWithoutSouthchain();
+  // A native token that only its wrapped token names gets a placeholder.
+  json.chains[0].nativeToken.symbol = 'C31337';
+  let polls = 0;
+  await page.route(/\/v1\/deployment/, (route) => route.fulfill({ json }).then(() => polls++));
+  // The second poll shows that the page has handled the first response.
+  while (polls < 2) await page.clock.fastForward(15_000);
+  assert.equal(await select.innerText(), known);
+  assert.equal(await select.inputValue(), `0x${'0'.repeat(40)}`);
+  await close(page);
+});
+
 test('a transfer to another account is listed once the wallet is on its chain', async () => {
   const wallet = client.fromKey(KEY)(chains);
   const mallard = await client.connect(node.url, { wallet });
