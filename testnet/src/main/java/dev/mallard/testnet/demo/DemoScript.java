@@ -105,11 +105,13 @@ public final class DemoScript {
     int before = Math.min(BEFORE_KILL, orders.size());
     dispatch.send(orders.subList(0, before), this::show);
     outages.killValidators();
-    view.onStep("sending " + (orders.size() - before) + " transfers without them");
+    boolean hasKilled = !outages.killed().isEmpty();
+    view.onStep(
+        "sending " + (orders.size() - before) + " transfers" + (hasKilled ? " without them" : ""));
     dispatch.send(orders.subList(before, orders.size()), this::show);
-    await("traffic went on without them", this::isSettled);
+    await(hasKilled ? "traffic went on without them" : "all has arrived", this::isSettled);
     outages.restartValidators();
-    await("they caught up", outages::hasRecovered);
+    await(hasKilled ? "they caught up" : "all nodes are ready", outages::hasRecovered);
     outages.end();
   }
 
@@ -142,7 +144,11 @@ public final class DemoScript {
     view.onStep("the chain goes on");
     await("all has arrived", this::isSettled);
     outages.heal();
-    await("the node that was cut off caught up, and all are ready", outages::hasRecovered);
+    await(
+        outages.hasCutOff()
+            ? "the node that was cut off caught up, and all are ready"
+            : "all nodes are ready",
+        outages::hasRecovered);
     outages.end();
   }
 

@@ -80,6 +80,11 @@ final class Outages {
     }
   }
 
+  /** Returns whether {@link #cutOff} has partitioned a node. */
+  boolean hasCutOff() {
+    return cutOff.isPresent();
+  }
+
   /** Lets it back. */
   void heal() throws IOException {
     if (cutOff.isPresent()) {

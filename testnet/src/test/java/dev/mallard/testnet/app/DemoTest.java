@@ -91,6 +91,17 @@ final class DemoTest {
   }
 
   @Test
+  void aDemoWithoutASpareNodeReportsNoOutage() {
+    String dir = temp.resolve("demo").toString();
+    String text =
+        run(0, "demo", "--stakes", "1/1", "--transfers", "10", "--halt", "1", "--dir", dir);
+    assertTrue(text.contains("none is harmed"), text);
+    assertEquals(
+        List.of(),
+        text.lines().filter(line -> line.matches(".*(without them|caught up|cut off).*")).toList());
+  }
+
+  @Test
   void twoNetworksLiveSideBySideAndAreWorkedWithFromOutside() throws IOException {
     List<String> dirs = List.of(temp.resolve("a").toString(), temp.resolve("b").toString());
     for (String dir : dirs) {
