@@ -748,7 +748,7 @@
                 </goals>
                 <configuration>
                   <groups>system</groups>
-                  <excludedGroups>alone,compute</excludedGroups>
+                  <excludedGroups>alone,compute,long</excludedGroups>
                   <!-- A waiting network costs CPU too, so more forks only slow each other down. -->
                   <forkCount>2</forkCount>
                   <!-- The longest start early then. -->

@@ -24,23 +24,18 @@ public final class Checks {
   /** Every check, in the order in which the report shows them. */
   public static List<Check> of(Evidence evidence) {
     Checks checks = new Checks(evidence);
-    List<Check> all =
-        new ArrayList<>(
-            List.of(
-                checks.nothingLost(),
-                checks.outcomesAsIntended(),
-                checks.nothingTwice(),
-                checks.orderKept(),
-                checks.supplyConserved(),
-                checks.oneDeliveryPerRange(),
-                checks.noFailedDeliveries(),
-                checks.crossedOnce()));
-    if (evidence.nodes().stream().anyMatch(NodeEvidence::killed)) {
-      all.add(checks.killedCaughtUp());
-    }
-    all.add(checks.validatorsChanged());
-    all.add(checks.allReady());
-    return List.copyOf(all);
+    return List.of(
+        checks.nothingLost(),
+        checks.outcomesAsIntended(),
+        checks.nothingTwice(),
+        checks.orderKept(),
+        checks.supplyConserved(),
+        checks.oneDeliveryPerRange(),
+        checks.noFailedDeliveries(),
+        checks.crossedOnce(),
+        checks.killedCaughtUp(),
+        checks.validatorsChanged(),
+        checks.allReady());
   }
 
   /** Entries that were sent and not accepted. */
@@ -276,7 +271,10 @@ public final class Checks {
     List<NodeEvidence> killed = evidence.nodes().stream().filter(NodeEvidence::killed).toList();
     List<String> violations =
         killed.stream().filter(node -> !node.caughtUp()).map(NodeEvidence::name).toList();
-    String figures = String.join(", ", killed.stream().map(NodeEvidence::name).toList());
+    String figures =
+        killed.isEmpty()
+            ? "none was killed: no node holds u stake or less"
+            : String.join(", ", killed.stream().map(NodeEvidence::name).toList());
     return check("killed nodes caught up", violations, figures);
   }
 

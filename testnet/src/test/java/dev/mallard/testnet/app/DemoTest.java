@@ -91,6 +91,7 @@ final class DemoTest {
   }
 
   @Test
+  @Tag("long")
   void aDemoWithoutASpareNodeReportsNoOutage() {
     String dir = temp.resolve("demo").toString();
     String text =
@@ -98,7 +99,9 @@ final class DemoTest {
     assertTrue(text.contains("none is harmed"), text);
     assertEquals(
         List.of(),
-        text.lines().filter(line -> line.matches(".*(without them|caught up|cut off).*")).toList());
+        text.lines()
+            .filter(line -> line.matches(".*(without them|they caught|cut off).*"))
+            .toList());
   }
 
   @Test

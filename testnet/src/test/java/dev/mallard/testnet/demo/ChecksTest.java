@@ -166,12 +166,6 @@ final class ChecksTest {
   }
 
   @Test
-  void catchingUpIsNotCheckedIfNoNodeWasKilled() {
-    List<Check> checks = Checks.of(Runs.withNodes(Runs.node("node-31337-0", true, false, false)));
-    assertEquals(List.of(), checks.stream().filter(one -> one.name().contains("killed")).toList());
-  }
-
-  @Test
   void aNodeThatIsNotReadyIsSeen() {
     List<Check> checks = Checks.of(Runs.withNodes(Runs.node("node-31337-0", false, false, false)));
     Check ready = checks.getLast();
