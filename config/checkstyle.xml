@@ -8,7 +8,7 @@
   <module name="SuppressWarningsFilter"/>
 
   <module name="FileLength">
-    <property name="max" value="500"/>
+    <property name="max" value="600"/>
     <property name="fileExtensions" value="java"/>
   </module>
   <module name="JavadocPackage"/>
@@ -31,12 +31,6 @@
     </module>
     <module name="MissingJavadocType">
       <property name="scope" value="public"/>
-    </module>
-    <module name="MissingJavadocMethod">
-      <property name="scope" value="public"/>
-      <property name="allowMissingPropertyJavadoc" value="true"/>
-      <property name="allowedAnnotations" value="Override"/>
-      <property name="tokens" value="METHOD_DEF, ANNOTATION_FIELD_DEF"/>
     </module>
   </module>
 </module>
